@@ -8,8 +8,9 @@ import bench.finding.Finding;
 import bench.history.History;
 
 /**
- * The checkers of one workload, and what they may expect of a correct node. Begin with {@link #of}, and add the
- * optional parts. Availability and the number of messages are checked elsewhere, in the same way for all workloads.
+ * The checkers of one workload, together with the demands that are fair to make of its nodes. Begin with {@link #of},
+ * and add the optional parts. Availability and the number of messages are checked elsewhere, in the same way for all
+ * workloads.
  *
  * @param official       gives the verdict that upstream Maelstrom would give
  * @param safety         finds the wrong replies that upstream Maelstrom accepts

@@ -110,7 +110,10 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
         return DurabilityChecker.leftOver(history, this::accesses).or(() -> ReadChecker.impossibleTotal(history));
     }
 
-    /** Audits only a run in which nodes may lag. In any other, {@link #check} fails each node with a wrong total. */
+    /**
+     * Returns an audit that waits for lagging nodes, if the run tolerates lag. Other runs need no audit, because
+     * {@link #check} fails each node with a wrong total.
+     */
     @Override
     public Audits audits() {
         if (!settings.rules().contains(Rule.TOLERATE_LAG)) {
@@ -157,6 +160,9 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
         details.put(Keyword.of("errors"), wrongReads.isEmpty() ? null : wrongReads);
         details.put(Keyword.of("final-reads"), finalReads.stream().map(Op::value).toList());
         details.put(Keyword.of("acceptable"), total.acceptableAsPairs());
-        return Verdict.of(details, wrongReads.isEmpty() ? List.of() : List.of(total.violatedBy(wrongReads.getFirst())));
+        if (wrongReads.isEmpty()) {
+            return Verdict.of(details, List.of());
+        }
+        return Verdict.of(details, List.of(total.violatedBy(wrongReads.getFirst())));
     }
 }

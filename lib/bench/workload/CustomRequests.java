@@ -17,7 +17,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The workload of a run whose requests are given as JSON, such as the scenario line
- * {@code n0 {"type":"remove","element":7} -> {"type":"remove_ok"}}. The quiet run sends its requests in this way, too.
+ * {@code n0 {"type":"remove","element":7} -> {"type":"remove_ok"}}. The
+ * {@linkplain bench.workload.model.QuietRun quiet run}, which has no faults and one request at a time, sends its
+ * requests in this way, too.
  *
  * <p>The bench cannot know what a scenario's own request does. So it checks only the replies that the scenario says to
  * expect, and nothing else.
@@ -74,7 +76,10 @@ public record CustomRequests(Optional<Workload> named, boolean isQuiet) implemen
         return named.orElseThrow().model();
     }
 
-    /** A custom request need never succeed, because an error may be what the scenario expects. */
+    /**
+     * Returns the checker of the expected replies. A custom request need never succeed, because an error may be what
+     * the scenario expects.
+     */
     @Override
     public Checkers checkers() {
         Checker alwaysValid = _ -> Verdict.of(Map.of(), List.of());

@@ -16,8 +16,8 @@ import bench.workload.Settings;
  * whereas Maelstrom's checker is content if any node has ever returned a message.
  *
  * <p>The final polls are those that read the logs again from their beginnings, after the last send. They begin with an
- * {@code assign}, in one of two forms. In Maelstrom's own form, that operation seeks to the beginning. In a larger run,
- * the operation and the polls are flagged as final instead.
+ * {@code assign}, in one of two forms. In Maelstrom's own form, that operation seeks to the beginning. In a run with
+ * {@code --writes}, the operation and the polls are flagged as final instead.
  */
 public final class LogBacklog implements Backlog {
 

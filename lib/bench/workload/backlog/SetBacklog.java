@@ -167,24 +167,23 @@ public final class SetBacklog implements Backlog {
         }
         Object element = missing.firstEntry().getKey();
         Op madeKnownBy = missing.get(element);
-        Violation.Proof proof =
-                mayLag
-                        ? _ -> explainNoProgress(element, waitedNanos)
-                        : clients -> explainLoss(element, madeKnownBy, waitedNanos, clients);
+        Violation.Proof proof = clients -> explain(element, madeKnownBy, waitedNanos, clients);
         Violation.Others others = Violation.Others.after(List.copyOf(missing.keySet()), "value");
         return Optional.of(new Violation("lost", List.of(element), List.of(madeKnownBy, finalRead), proof, others));
     }
 
-    private List<String> explainNoProgress(Object element, long waitedNanos) {
-        return List.of(
-                "The value %s is lost on %s: %s after its final read, the node lacks it, and makes no progress."
-                        .formatted(Json.write(element), node, Times.seconds(waitedNanos)));
-    }
+    private List<String> explain(Object element, Op madeKnownBy, long waitedNanos, Violation.Clients clients) {
+        String value = Json.write(element);
+        String waited = Times.seconds(waitedNanos);
+        if (mayLag) {
+            return List.of(
+                    "The value %s is lost on %s: %s after its final read, the node lacks it, and makes no progress."
+                            .formatted(value, node, waited));
+        }
 
-    private List<String> explainLoss(Object element, Op madeKnownBy, long waitedNanos, Violation.Clients clients) {
         String claim =
                 "The value %s is lost on %s: its final read misses it, and so do its reads for %s more."
-                        .formatted(Json.write(element), node, Times.seconds(waitedNanos));
+                        .formatted(value, node, waited);
         String evidence = isRead(madeKnownBy) ? "%s read it." : "%s got an acknowledgement for it.";
         return List.of(
                 claim,

@@ -6,8 +6,11 @@ import bench.history.Op;
 import bench.workload.larger.LogScale;
 
 /**
- * Generates the operations of {@code lin-kv} for a chaos run, in which no value is written twice, so that a lost write
- * shows.
+ * Generates the operations of {@code lin-kv} for a chaos run ({@code --chaos}), whose faults make many writes time out.
+ * It writes no value twice, so that a lost write shows.
+ *
+ * <p>It has two modes. Either reads choose their keys at random, or they <em>follow the writes</em>: they then prefer
+ * keys that were written lately.
  *
  * <p>Maelstrom's own clients write only five different values, to one key at a time. After a few timeouts, any read can
  * then be explained, and the next write covers up a lost one.

@@ -22,7 +22,7 @@ public record FinalPhase(
         Predicate<Op> beginsWith) {
 
     /**
-     * Returns a phase in which each client reads once.
+     * Returns a phase in which each client invokes this read once.
      *
      * @param makeStrict wraps the generator for a run under stress, and may add further reads
      */

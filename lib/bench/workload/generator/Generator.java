@@ -48,7 +48,10 @@ public interface Generator {
         return new DealtOperations(threads, operations);
     }
 
-    /** Returns a generator for the final reads of a larger run. It deals them out to the first client of each node. */
+    /**
+     * Returns a generator for the final reads of a run with {@code --writes}. It deals them out to the first client of
+     * each node.
+     */
     static Generator finalReads(Settings settings, List<Invocation> reads) {
         return deal(settings.nodesWithClients(), reads.stream().map(Invocation::asFinal).toList());
     }

@@ -4,7 +4,8 @@ import module java.base;
 import bench.check.KeyAccess;
 
 /**
- * Chooses the keys that the operations of a larger run read and write, and the values that they write.
+ * Chooses the keys and values for the operations of a larger run, which goes on until {@code --writes} writes are
+ * acknowledged.
  *
  * <p>The keys are 0, 1, 2 and so on. They come into use at an even pace, and none is ever retired. For example, in a
  * run with 100 keys and 1,000 writes, every ninth write takes a new key. If the first write of a key fails, a later

@@ -10,9 +10,9 @@ import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
 
 /**
- * The operations of the workload {@code kafka} in a larger run. A write sends a message to a log. A reading client is
- * first assigned a few keys, and then polls their logs. It often crashes and begins again at offset 0, so some readers
- * are always far behind.
+ * The operations of the workload {@code kafka} in a larger run, which goes on until {@code --writes} writes are
+ * acknowledged. A write sends a message to a log. A reading client is first assigned a few keys, and then polls their
+ * logs. It often crashes and begins again at offset 0, so some readers are always far behind.
  */
 public final class LogOperations implements Operations {
 

@@ -6,8 +6,8 @@ import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
 
 /**
- * The operations on a set or a counter in a larger run. A write adds a number, and a read returns the whole set or the
- * sum.
+ * The operations on a set or a counter in a larger run, which goes on until {@code --writes} writes are acknowledged. A
+ * write adds a number, and a read returns the whole set or the sum.
  *
  * @param add     the name of the operation that adds a number, such as {@code broadcast}
  * @param numbers supplies the number for each write

@@ -68,10 +68,7 @@ public record Ranges(Sizes ends, String container, String item) {
 
     /** Describes the sizes of many runs, as in "4 requests at once on a node, logs of 1,100 messages". */
     public String describeRuns(Sizes sizes) {
-        return sizes.dimensions()
-                .filter(ends::has)
-                .map(dimension -> phraseForManyRuns(dimension, sizes.get(dimension)))
-                .collect(Collectors.joining(", "));
+        return String.join(", ", phrases(sizes, this::phraseForManyRuns));
     }
 
     /**
@@ -79,12 +76,16 @@ public record Ranges(Sizes ends, String container, String item) {
      * size in any of this workload's dimensions.
      */
     public Optional<String> describeRun(Sizes sizes) {
-        List<String> phrases =
-                sizes.dimensions()
-                        .filter(ends::has)
-                        .map(dimension -> phraseForOneRun(dimension, sizes.get(dimension)))
-                        .toList();
+        List<String> phrases = phrases(sizes, this::phraseForOneRun);
         return phrases.isEmpty() ? Optional.empty() : Optional.of(Nouns.list(phrases));
+    }
+
+    /** Returns a phrase for each size whose dimension this workload has. */
+    private List<String> phrases(Sizes sizes, BiFunction<Dimension, Integer, String> toPhrase) {
+        return sizes.dimensions()
+                .filter(ends::has)
+                .map(dimension -> toPhrase.apply(dimension, sizes.get(dimension)))
+                .toList();
     }
 
     private String phraseForManyRuns(Dimension dimension, int size) {

@@ -9,8 +9,9 @@ import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
 
 /**
- * The operations of the workload {@code lin-kv} in a larger run: reads, writes and compare-and-sets of registers. No
- * value is written twice to a key, so a stale read or a lost write shows.
+ * The operations of the workload {@code lin-kv} in a larger run, which goes on until {@code --writes} writes are
+ * acknowledged. They are reads, writes and compare-and-sets of registers. No value is written twice to a key, so a
+ * stale read or a lost write shows.
  */
 public final class RegisterOperations implements Operations {
 

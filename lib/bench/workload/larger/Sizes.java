@@ -36,8 +36,8 @@ public record Sizes(Map<Dimension, Integer> values) {
 
     /** Returns the sizes in those dimensions that pass the filter. */
     public Sizes only(Predicate<Dimension> isKept) {
-        return new Sizes(
-                dimensions().filter(isKept).collect(Collectors.toUnmodifiableMap(Function.identity(), this::get)));
+        Stream<Dimension> kept = dimensions().filter(isKept);
+        return new Sizes(kept.collect(Collectors.toUnmodifiableMap(Function.identity(), this::get)));
     }
 
     /** Returns the sizes that are large enough for a failure to depend on them, and so are worth reporting. */

@@ -9,7 +9,8 @@ import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
 
 /**
- * The transactions of a larger run. Each is a list of micro-operations such as {@code [:r 1 nil]} or {@code [:w 1 7]}.
+ * The transactions of a larger run, which goes on until {@code --writes} writes are acknowledged. Each transaction is a
+ * list of micro-operations such as {@code [:r 1 nil]} or {@code [:w 1 7]}.
  *
  * @param ofLists true if transactions append to lists, and false if they write to registers
  */

@@ -5,7 +5,10 @@ import static bench.workload.model.QuietClient.body;
 import module java.base;
 import bench.workload.model.Expected.Kind;
 
-/** The model of the workload {@code echo}. It has no state: each reply must repeat the text of its request. */
+/**
+ * The sequential reference {@link Model} of the workload {@code echo}. It has no state: each reply must repeat the text
+ * of its request.
+ */
 public final class EchoModel implements Model {
 
     @Override

@@ -11,7 +11,8 @@ import bench.history.OpError;
 import bench.history.format.Json;
 
 /**
- * A request of the quiet run together with its outcome: a reply, an error or a timeout.
+ * A request together with its outcome: a reply, an error or a timeout. A {@link QuietRun}, which has no faults and
+ * sends one request at a time, is a sequence of these.
  *
  * @param end the completion of the request's operation in the history
  */

@@ -6,7 +6,8 @@ import bench.check.Violation;
 import bench.check.liveness.Coordination;
 
 /**
- * Compares the requests and replies of a quiet run with a {@link Model}, one after another, up to the first mismatch.
+ * Compares the requests and replies of a quiet run with a {@link Model}, one after another, up to the first mismatch. A
+ * quiet run has no faults, and sends one request at a time.
  *
  * <p>Not every unexpected reply is a mismatch. A read may lag, and a node may refuse requests during an election. Such
  * a reply leaves the model as it is, and the client tries again. It becomes a mismatch only if the retries do no better

@@ -7,8 +7,8 @@ import bench.workload.model.Expected.Description;
 import bench.workload.model.Expected.Kind;
 
 /**
- * The model of the workload {@code unique-ids}. Each reply must have an id that no earlier reply had. Maelstrom's
- * checker sorts the ids, so they must also be comparable with each other.
+ * The sequential reference {@link Model} of the workload {@code unique-ids}. Each reply must have an id that no earlier
+ * reply had. Maelstrom's checker sorts the ids, so they must also be comparable with each other.
  */
 public final class IdModel implements Model {
 

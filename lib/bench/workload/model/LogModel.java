@@ -9,7 +9,8 @@ import bench.workload.model.Expected.Description;
 import bench.workload.model.Expected.Kind;
 
 /**
- * The model of the workload {@code kafka}: a log of messages and a committed offset for each key.
+ * The sequential reference {@link Model} of the workload {@code kafka}: a log of messages and a committed offset for
+ * each key.
  *
  * <p>The protocol leaves a node much freedom. Offsets may have gaps. A poll may lag, and may return only the first few
  * messages. A commit need be known only to the node that has acknowledged it.
@@ -122,7 +123,10 @@ public final class LogModel implements Model {
         };
     }
 
-    /** A new message must get an offset beyond all that were polled, or a client that polls on would skip it. */
+    /**
+     * Returns what a send must reply. A new message must get an offset beyond all that were polled, or a client that
+     * polls on would skip it.
+     */
     private Optional<Expected> expectSend(Request request) {
         Log log = log(keysOf(request).getFirst());
         boolean isNewMessage =
@@ -180,7 +184,10 @@ public final class LogModel implements Model {
         return Optional.of(Expected.ACKNOWLEDGED_CHANGE);
     }
 
-    /** The protocol leaves out a key without a commit. Many nodes list 0 or -1 for it, which gets only a warning. */
+    /**
+     * Returns what {@code list_committed_offsets} must reply. The protocol leaves out a key without a commit. Many
+     * nodes list 0 or -1 for it, which gets only a warning.
+     */
     private Optional<Expected> expectList(Request request) {
         List<String> keys = keysOf(request);
         Map<String, Long> committed = new TreeMap<>();
@@ -198,10 +205,8 @@ public final class LogModel implements Model {
         Predicate<Object> isRight = offsets -> listsCommits(offsets, keys, Objects::isNull);
         Predicate<Map<?, ?>> isTolerated = reply -> listsCommits(reply.get("offsets"), keys, LogModel::mayMeanNoCommit);
         Description form = new Description("a whole number for each key with a commit, and no other key");
-        return Optional.of(
-                Expected.matching(Kind.LAGGING_READ, "offsets", committed, isRight)
-                        .tolerating(isTolerated)
-                        .requiringForm(form, this::isUsableList));
+        Expected rightOffsets = Expected.matching(Kind.LAGGING_READ, "offsets", committed, isRight);
+        return Optional.of(rightOffsets.tolerating(isTolerated).requiringForm(form, this::isUsableList));
     }
 
     /**
@@ -215,8 +220,8 @@ public final class LogModel implements Model {
         }
         for (String key : keys) {
             Long committed = log(key).committedOffset;
-            boolean isRight =
-                    committed == null ? meansNoCommit.test(listed.get(key)) : committed.equals(listed.get(key));
+            Object actual = listed.get(key);
+            boolean isRight = committed == null ? meansNoCommit.test(actual) : committed.equals(actual);
             if (!isRight) {
                 return false;
             }
@@ -291,9 +296,10 @@ public final class LogModel implements Model {
 
     /** Whether a change is a send whose message a poll from these offsets has asked for, but not returned. */
     private static boolean isMissedSend(Exchange change, Map<String, Long> from, Object msgs) {
-        if (change.request().get("key") instanceof String key && change.reply().get("offset") instanceof Long offset) {
-            return offset >= from.get(key)
-                    && !pairsOf(msgs, key).contains(List.of(offset, change.request().get("msg")));
+        Request request = change.request();
+        if (request.get("key") instanceof String key && change.reply().get("offset") instanceof Long offset) {
+            boolean isAskedFor = offset >= from.get(key);
+            return isAskedFor && !pairsOf(msgs, key).contains(List.of(offset, request.get("msg")));
         }
         return false;
     }

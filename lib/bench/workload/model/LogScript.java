@@ -5,8 +5,9 @@ import static bench.workload.model.QuietClient.body;
 import module java.base;
 
 /**
- * Sends the requests of the quiet run for the workload {@code kafka}. The nodes choose the offsets of messages, so this
- * script looks up in the {@link LogModel} where to poll from, and what to commit.
+ * Sends the requests of the workload {@code kafka} in the quiet run (a test without faults that sends one request at a
+ * time). The nodes choose the offsets of messages, so this script looks up in the {@link LogModel} where to poll from,
+ * and what to commit.
  */
 final class LogScript {
 

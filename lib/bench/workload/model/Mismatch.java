@@ -11,7 +11,8 @@ import bench.history.OpError;
 import bench.history.format.Json;
 
 /**
- * A reply of the quiet run that is not the expected one. It turns itself into a violation with a text such as this:
+ * A reply that differs from what the {@link Model} expects, in a run without faults that sends one request at a time.
+ * It is reported as a violation with a text such as this:
  *
  * <pre>{@code
  * n1 gave a wrong reply to "read", with no fault and no other request in flight.

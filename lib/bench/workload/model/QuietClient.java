@@ -7,8 +7,9 @@ import bench.check.liveness.LivenessChecker;
 import bench.workload.generator.Invocation;
 
 /**
- * The only client of a quiet run, through which a {@link Model}'s script sends its requests. It has each reply checked,
- * and repeats a request for as long as the node may only lag, or may wait for an election.
+ * The only client of the quiet run (a test without faults that sends one request at a time). {@link Model#exercise},
+ * the <em>script</em>, sends its requests through this client. The client passes each reply to an
+ * {@link ExchangeChecker}, and repeats a request for as long as the node may only lag, or may wait for an election.
  */
 public final class QuietClient {
 

@@ -7,8 +7,8 @@ import bench.check.linear.RegisterCall;
 import bench.workload.model.Expected.Kind;
 
 /**
- * The model of the workload {@code lin-kv}: a map whose keys can be read, written, and changed by compare-and-set
- * (CAS). The store is linearizable, so no read may lag.
+ * The sequential reference {@link Model} of the workload {@code lin-kv}: a map whose keys can be read, written, and
+ * changed by compare-and-set (CAS). The store is linearizable, so no read may lag.
  */
 public final class RegisterModel implements Model {
 
@@ -17,12 +17,12 @@ public final class RegisterModel implements Model {
 
     private static final Expected CAS_OF_OTHER_VALUE = Expected.error(Kind.CHANGE, RegisterCall.PRECONDITION_FAILED);
 
-    /** The error for another value is tolerated here. */
+    /** A CAS of a missing key must say that the key does not exist. "Precondition failed" gets only a warning. */
     private static final Expected CAS_OF_MISSING_KEY =
             Expected.error(Kind.CHANGE, RegisterCall.NO_SUCH_KEY)
                     .tolerating(reply -> CAS_OF_OTHER_VALUE.accepts().test(reply.get("code")));
 
-    /** A successful read of null is tolerated here. */
+    /** A read of a missing key must say that the key does not exist. A successful read of null gets only a warning. */
     private static final Expected READ_OF_MISSING_KEY =
             Expected.error(Kind.READ, RegisterCall.NO_SUCH_KEY).tolerating(body("read_ok", "value", null)::equals);
 

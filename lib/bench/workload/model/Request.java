@@ -3,7 +3,7 @@ package bench.workload.model;
 import module java.base;
 
 /**
- * A request that the client of the quiet run has sent.
+ * A request that the client of the quiet run (a test without faults that sends one request at a time) has sent.
  *
  * @param node  the node that it was sent to
  * @param body  its JSON body, in which whole numbers are {@link Long}s

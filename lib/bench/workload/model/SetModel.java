@@ -6,8 +6,8 @@ import module java.base;
 import bench.workload.model.Expected.Kind;
 
 /**
- * The model of the workloads {@code broadcast} and {@code g-set}: a set that only grows. Reads may lag, and may list
- * the elements in any order.
+ * The sequential reference {@link Model} of the workloads {@code broadcast} and {@code g-set}: a set that only grows.
+ * Reads may lag, and may list the elements in any order.
  */
 public final class SetModel implements Model {
 
@@ -43,7 +43,7 @@ public final class SetModel implements Model {
 
     /** Adds the next of 1, 0, 3, 2, 5, 4, … A node must not rely on ascending elements, which nobody promises. */
     private void addNextElement(QuietClient client, String node) {
-        long element = elements.size() ^ 1;
+        long element = elements.size() ^ 1; // flipping the lowest bit swaps each pair of neighbours
         client.ask(node, body(addType, elementField, element));
     }
 

@@ -5,7 +5,10 @@ import static bench.workload.model.QuietClient.body;
 import module java.base;
 import bench.workload.model.Expected.Kind;
 
-/** The model of the workloads {@code g-counter} and {@code pn-counter}: the sum of all additions. Reads may lag. */
+/**
+ * The sequential reference {@link Model} of the workloads {@code g-counter} and {@code pn-counter}: the sum of all
+ * additions. Reads may lag.
+ */
 public final class SumModel implements Model {
 
     /**
@@ -51,7 +54,7 @@ public final class SumModel implements Model {
         for (int i = 0; i < batchSize; i++) {
             long signedDelta = DELTAS.get(additions % DELTAS.size());
             long delta = onlyGrows ? Math.abs(signedDelta) : signedDelta;
-            // The second node gets the first addition. The next reads then ask idle nodes both before and after it.
+            // Begins with the second node, so that the reads which follow ask idle nodes before and after the writer.
             String node = client.node(additions + 1);
             client.ask(node, body("add", "delta", delta));
         }

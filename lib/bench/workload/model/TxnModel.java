@@ -6,8 +6,8 @@ import module java.base;
 import bench.workload.model.Expected.Kind;
 
 /**
- * The model of the transactional workloads: a map of registers or of lists. A transaction is a list of micro-operations
- * such as {@code ["r", 1, null]} or {@code ["w", 1, 7]}, which take effect in order.
+ * The sequential reference {@link Model} of the transactional workloads: a map of registers or of lists. A transaction
+ * is a list of micro-operations such as {@code ["r", 1, null]} or {@code ["w", 1, 7]}, which take effect in order.
  *
  * <p>Under a weak consistency model, reads may lag. That excuses only read-only transactions, because only those can be
  * repeated. So a transaction that writes is checked only if lag cannot affect it. For each of its keys, the node must
@@ -21,7 +21,9 @@ public final class TxnModel implements Model {
     /** Two writes that are closer in time may get the same timestamp, and then either may win. */
     private static final Duration TIE_WINDOW = Duration.ofSeconds(1);
 
-    /** A little longer than that, so that a replay whose writes take a little longer has no tie either. */
+    /**
+     * A little longer than {@link #TIE_WINDOW}, so that a replay whose writes take a little longer has no tie either.
+     */
     private static final Duration PAUSE_BETWEEN_WRITES = TIE_WINDOW.plusMillis(100);
 
     /** Each round uses two new keys, so even a single node is tested with several. */
