@@ -60,8 +60,10 @@ final class CausalNemesis implements Journal {
         }
     }
 
+    /** A moment at which a timer has sent messages on a channel. */
     private record TimerFiring(Channel channel, long nanos) {}
 
+    /** The state of the connection from one sender to one receiver. */
     private static final class Link {
         private long sentMessages;
 
@@ -97,9 +99,10 @@ final class CausalNemesis implements Journal {
         fingerprinter.next(nanos, event).ifPresent(message -> decideFate(nanos, message));
     }
 
+    /** Applies the fault that is planned for a message, if any, and keeps the message behind delayed earlier ones. */
     private void decideFate(long sentNanos, Fingerprint message) {
         Link link = linksBySrcAndDest.computeIfAbsent(List.of(message.src(), message.dest()), _ -> new Link());
-        long number = ++link.sentMessages;
+        long number = ++link.sentMessages; // Fates identifies a message by its link and this number
         if (sentNanos < startNanos) {
             return; // a scenario, which names messages by their numbers, could not repeat such an early fault
         }

@@ -91,7 +91,8 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
             rules.removeAll(ONLY_IF_SAFETY_IS_REQUIRED);
         }
 
-        // An official run, which has no stress, keeps upstream's clients.
+        // Final polls that commit would hide lost commits from the audit. But an official run, which has no stress,
+        // must keep upstream's clients.
         boolean auditsCommitsUnderStress = options.stress() && rules.contains(Rule.AUDIT_COMMITS);
         if (!auditsCommitsUnderStress) {
             rules.remove(Rule.READ_ONLY_FINAL_POLLS);

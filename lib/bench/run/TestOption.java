@@ -57,7 +57,7 @@ public final class TestOption<T> {
                     "NUMBER",
                     OptionType.of(Concurrency::parse, Object::toString)
                             .where(clients -> clients.count() > 0, "Must be at least 1"),
-                    new Concurrency(1, true),
+                    new Concurrency(1, /* isPerNode= */ true),
                     "How many clients run at once; 2n means two per node. Default: {}.");
 
     public static final TestOption<Long> TIME_LIMIT =

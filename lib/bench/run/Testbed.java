@@ -80,7 +80,9 @@ public final class Testbed {
     /** The random numbers for requests and faults. */
     final RandomGenerator random;
 
+    /** Decides each message's latency, and whether the message is lost or duplicated. */
     final Fates fates;
+
     final DeliveryCost deliveryCost;
     public final Network network;
     public final Cluster cluster;
@@ -95,9 +97,15 @@ public final class Testbed {
     private final boolean isSimulated;
     private final Fates.Dice serviceDice;
     private final Map<String, Service> services;
+
+    /** Sends the nodes {@code init} and the workload's setup. */
     private final Introduction introduction;
+
     private final PlannedKills plannedKills;
+
+    /** Collects notes on how the nodes use the protocol, such as a request that a service does not know. */
     private final Conduct conduct = new Conduct();
+
     private final RaftCheck raft;
     private final ClosingChecks closing;
 
@@ -132,7 +140,8 @@ public final class Testbed {
      * Connects the parts, but starts no node yet.
      *
      * @param wallClocks the clocks that the launcher's nodes read
-     * @param isSimulated whether time is virtual. The closing audit, which upstream Maelstrom lacks, then always counts
+     * @param isSimulated whether time is virtual. The audit that compares the nodes after the test, which upstream
+     *     Maelstrom lacks, then counts for the verdict even if the test does not require safety
      * @param observer gets all events of the run
      */
     public Testbed(
@@ -179,7 +188,7 @@ public final class Testbed {
 
         this.faults = newFaults(wallClocks);
         this.plannedKills = new PlannedKills(loop, target -> faults.begin(FaultType.KILL, target));
-        killSwitch().ifPresent(this::connect);
+        killSwitch().ifPresent(this::installKillSwitch);
     }
 
     /**
@@ -214,7 +223,7 @@ public final class Testbed {
         };
     }
 
-    /** Whether a line is no message, and does not look like an attempt at one either. */
+    /** Whether a line of stdout is not a valid message, and does not begin like JSON either. */
     private static boolean isDebuggerOutput(StdoutLine line) {
         return line.mistake() != null && !line.text().startsWith("{");
     }
@@ -251,9 +260,9 @@ public final class Testbed {
     }
 
     private Cluster newCluster() {
-        Node.Launcher overheard = conduct.overhear(launcher, loop);
+        Node.Launcher observedLauncher = conduct.overhear(launcher, loop);
         boolean trustsSrc = options.required().isEmpty(); // as upstream Maelstrom does
-        return new Cluster(loop, network, overheard, observers, deafNodes::add, this::abort, trustsSrc);
+        return new Cluster(loop, network, observedLauncher, observers, deafNodes::add, this::abort, trustsSrc);
     }
 
     private Interpreter newInterpreter(RecoveryPhase recovery) {
@@ -279,6 +288,7 @@ public final class Testbed {
         network.add(name, request -> serve(name, service, request));
     }
 
+    /** Lets a service answer a request. A request of a type that the service does not know only gets a note. */
     private void serve(String name, Service service, Message request) {
         ObjectNode reply = service.handle(request.claimedSrc(), request.body().json());
         if (reply == null) {
@@ -304,7 +314,8 @@ public final class Testbed {
         return Optional.empty();
     }
 
-    private void connect(Node.KillSwitch killSwitch) {
+    /** Lets the nodes ask the switch at each kill point. A kill inside {@code Files.move} needs a rule of its own. */
+    private void installKillSwitch(Node.KillSwitch killSwitch) {
         boolean killsInsideMoves = options.follows(Rule.KILL_INSIDE_MOVE);
         launcher.connect((node, place) -> {
             boolean isKillPoint = killsInsideMoves || !place.equals(KillPoint.INSIDE_MOVE);
@@ -345,6 +356,7 @@ public final class Testbed {
         }
     }
 
+    /** Launches each node at a time of its own, as real nodes start. */
     private void startNodesStaggered(Executor beforeSetup, Runnable next) {
         Map<String, Long> startNanos = StartTimes.draw(options);
         nodes().forEach(network::awaitStart);
@@ -400,7 +412,8 @@ public final class Testbed {
     /** Adds a client to the network. Clients are named c0, c1, and so on. */
     public RpcClient newClient() {
         String id = "c" + nextClientNumber++;
-        return new RpcClient(loop, network, cluster, id, conduct, !hasTimeouts);
+        boolean waitsForEver = !hasTimeouts;
+        return new RpcClient(loop, network, cluster, id, conduct, waitsForEver);
     }
 
     private void hurryClients() {
@@ -579,14 +592,14 @@ public final class Testbed {
         services.values().forEach(Service::stopLagging); // or a stale read would look like a diverged replica
     }
 
-    /** Removes all that still disturbs the network, and calls {@code next} once all delayed messages have arrived. */
+    /** Removes what still disturbs the network, and calls {@code next} once all delayed messages have arrived. */
     private void prepareRecoveryPhase(Runnable next) {
         isInRecoveryPhase = true;
         fates.stopForcing(); // a scenario's faults for single messages no longer apply
         if (options.get(TestOption.CHAOS)) { // the latency of chaos is a fault, too, under which nothing may get done
             fates.slowDown(0);
         }
-        // Upstream's test would have ended by now, so a reply to a client that has left no longer makes a node deaf.
+        // Upstream's test would have ended by now, so a reply to a client that has left is no longer an error.
         network.silenceDeparted();
         loop.at(Math.max(loop.now(), network.lastLateNanos()), next);
     }
@@ -604,6 +617,7 @@ public final class Testbed {
         return raft.complete(wasAlreadyInvalid ? result : result.brokenBy(failure));
     }
 
+    /** Returns the result as if no node had broken the run. Its checkers run only when they are needed. */
     private RunResult resultWithoutFailure() {
         History history = recorder.history();
         RequirementChecker requirements =

@@ -9,8 +9,9 @@ import bench.net.Message;
  *
  * <p>A <i>chain</i> is a first message and all messages that follow from it, because a node sends them at once when it
  * receives one of the chain. A chain may be long enough to flood the cluster once. Each further message adds to a
- * <i>debt</i>, which client requests, lost messages and time pay off. So a queue in which each acknowledgement releases
- * the next entry is fine, but two nodes that send a value back and forth for ever exhaust the account.
+ * <i>debt</i>, which client requests, lost messages and time pay off. The account is <i>exhausted</i> when the debt
+ * gets too high. So a queue in which each acknowledgement releases the next entry is fine, but two nodes that send a
+ * value back and forth for ever exhaust the account.
  *
  * <p>Some storms have no long chain that counts: each timeout starts a new chain, or a client waits all the time, which
  * makes messages free. Such storms show in messages that <i>go in circles</i>: a request leads to the next request
@@ -21,16 +22,19 @@ final class ChainAccount {
     /** A chain may have this many messages beyond one flood, which leaves room for protocols with many rounds. */
     private static final int FREE_LENGTH = 100;
 
-    /** In messages: about one second of ping-pong without latency. */
+    /** The highest debt that is tolerated, in messages: about one second of ping-pong without latency. */
     private static final int MAX_DEBT = 3_000;
 
-    /** In messages, beyond those that requests have paid for: ten times what counts as congestion. */
+    /** The highest {@link #backlog} beyond what requests have paid for: ten times what counts as congestion. */
     private static final int MAX_BACKLOG = 1_000;
 
     /** How fast time pays off debt: each node may have a request and its reply every 10 ms. */
     private static final int MESSAGES_PER_NODE_SECOND = 200;
 
-    /** The depth allowed beyond a path through all nodes and back, for a few rounds of messages that get no reply. */
+    /**
+     * A message goes in circles if its {@link Link#depth} exceeds a path through all nodes and back by more than this.
+     * The margin leaves room for a few rounds of messages that get no reply.
+     */
     private static final int FREE_DEPTH = 10;
 
     /** A lost message may be sent again, and answered. */
@@ -42,7 +46,7 @@ final class ChainAccount {
     /** The size of one flood: a message and its reply between all pairs of nodes. */
     private final long floodMessages;
 
-    /** In messages. It is negative if requests and losses have paid for more messages than were charged. */
+    /** The number of unpaid messages. Negative if requests and losses have paid for more than was charged. */
     private long debt;
 
     /**

@@ -12,9 +12,13 @@ final class Growth {
     /** A quantity that jumps once rises in at most two samples, because the jump may fall inside the first of them. */
     private static final int MAX_RISES_OF_ONE_JUMP = 2;
 
+    /** This many rises count as growth without end. A lower number stops a run sooner, but on weaker evidence. */
     private static final int SUSTAINED_RISES = 6;
 
-    /** Higher than the fraction of the peak at which sustained growth began. */
+    /**
+     * A value of at least this fraction of the peak is still near the peak. Sustained growth began below that fraction,
+     * so a quantity that has fallen back to its old level is not near the peak.
+     */
     private static final double NEAR_PEAK_FRACTION = 0.7;
 
     /** The value of the last rise. */

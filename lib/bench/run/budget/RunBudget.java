@@ -32,8 +32,8 @@ public final class RunBudget implements Journal {
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(1) / WINDOWS_PER_SECOND;
 
     /**
-     * Five nodes need longer than a client's timeout to receive this many messages. The number is below the cluster's
-     * limit that protects the heap.
+     * With more messages in flight, the run stops as an overload. Five nodes need longer than a client's timeout to
+     * receive this many. The number is below the limit with which the cluster protects the heap.
      */
     private static final int MAX_IN_FLIGHT = 99_000;
 
@@ -74,13 +74,13 @@ public final class RunBudget implements Journal {
 
     private long windowEndNanos = WINDOW_NANOS;
 
-    /** The latest time at which a message was lost, or until which a message is delayed. */
+    /** The latest time at which a message was lost, or until which a message is delayed; -1 if there is none. */
     private long faultUntilNanos = -1;
 
-    /** The number of the loop's latest event in which a timer fired. */
+    /** The number of the loop's latest event in which a timer fired; -1 before the first. */
     private long timerTurn = -1;
 
-    /** The number of the loop's latest event in which a message of a chain arrived. */
+    /** The number of the loop's latest event in which a message of a chain arrived; -1 before the first. */
     private long chainTurn = -1;
 
     /** The place in its chain of the message that arrived in {@link #chainTurn}. */
@@ -91,13 +91,13 @@ public final class RunBudget implements Journal {
     /**
      * Creates the budget of one run.
      *
-     * @param readsHeaders whether replies are recognized exactly. It is false for versions 1 to 4 of the simulator,
+     * @param parsesHeaders whether replies are recognized exactly. False for versions 1 to 4 of the simulator,
      *     which take {@code "in_reply_to": null} for a reply, and so stop a storm of such messages later
      */
-    public RunBudget(EventLoop loop, int nodes, boolean readsHeaders) {
+    public RunBudget(EventLoop loop, int nodes, boolean parsesHeaders) {
         this.loop = loop;
         this.nodes = nodes;
-        this.chains = new ChainAccount(nodes, readsHeaders ? Header::isReply : Header::mentionsReply);
+        this.chains = new ChainAccount(nodes, parsesHeaders ? Header::isReply : Header::mentionsReply);
         this.timers = new TimerAccount(nodes);
     }
 

@@ -5,7 +5,8 @@ package bench.run.budget;
  *
  * <p>The account measures the work of timers in each window of virtual time. Each wake-up is one unit of work, and so
  * is each message that is sent in a wake-up. A steady rate is allowed however high it is, and so are retries that pile
- * up during a fault. The account is exhausted by work that has kept growing, and that stays high on a healthy network.
+ * up during a fault. The account is <i>exhausted</i>, which stops the run, by work that has kept growing, and that
+ * stays high on a healthy network.
  */
 final class TimerAccount {
 
@@ -15,7 +16,7 @@ final class TimerAccount {
     /** Allows each node a message to each node every 20 ms. */
     private static final int WORK_PER_LINK_SECOND = 50;
 
-    /** Retries have three seconds to end after a fault. */
+    /** How long the work may stay too high without a fault. Retries get these three seconds to end after a fault. */
     private static final int MAX_EXCESSIVE_WINDOWS = 3 * RunBudget.WINDOWS_PER_SECOND;
 
     /** The number of ordered pairs of nodes. */
@@ -26,7 +27,10 @@ final class TimerAccount {
 
     private final Growth totalWork = new Growth();
 
-    /** The part of the work that retries during a fault do not explain. It also rises when a partition heals. */
+    /**
+     * The work that retries do not explain: during a fault, only the timers' messages that were not lost. This measure
+     * alone is no proof of a leak, because it also rises when a partition heals.
+     */
     private final Growth unexplainedWork = new Growth();
 
     private Window current = new Window();

@@ -137,7 +137,7 @@ public final class ClosingChecks {
         }
     }
 
-    /** Waits until the nodes show their backlogs. The first node that never does adds to {@code violations}. */
+    /** Waits until the nodes show their missing values. The first that never does adds to {@code violations}. */
     private void awaitBacklogs(List<Backlog> backlogs, History history, List<Violation> violations, Runnable next) {
         Consumer<List<Violation>> done =
                 found -> {
@@ -149,7 +149,7 @@ public final class ClosingChecks {
 
     /**
      * Whether the nodes can be expected to recover now. That is not so if a scenario ends before its faults do, or if
-     * the run has requests of its own, whose effects the bench does not know.
+     * the clients' requests come from a scenario or a model, so that the workload's audits do not know their effects.
      */
     private boolean canRecover() {
         boolean hasFaultsLeft = options.hasPlan() && hasFaultsLeft(options.plan());
@@ -187,12 +187,9 @@ public final class ClosingChecks {
         boolean findsCycles = options.follows(Rule.CHECK_FINAL_WRITES) && canRecover();
         Consumer<ClosingAudit.Result> onResult =
                 result -> {
-                    lastAudit = result;
-                    boolean hasNewAnswers = auditAnswers.addAll(result.answers());
-                    if (hasNewAnswers) {
-                        timeout.noteProgress();
-                    }
-                    if (mayStillConverge(result, hasNewAnswers) && !timeout.isOver() && round < MAX_AUDIT_ROUNDS) {
+                    boolean hasNewAnswers = recordAudit(result, timeout);
+                    boolean hasTimeLeft = !timeout.isOver() && round < MAX_AUDIT_ROUNDS;
+                    if (hasTimeLeft && mayStillConverge(result, hasNewAnswers)) {
                         runAuditRound(audit, timeout, round + 1, next);
                     } else {
                         next.run();
@@ -201,6 +198,21 @@ public final class ClosingChecks {
         loop.after(options.rules().stress().recoveryNanos(), () -> askAllNodes(audit, findsCycles, onResult));
     }
 
+    /** Keeps the result of a round. Returns whether it has an answer that is new, which counts as progress. */
+    private boolean recordAudit(ClosingAudit.Result result, ProgressTimeout timeout) {
+        lastAudit = result;
+        boolean hasNewAnswers = auditAnswers.addAll(result.answers());
+        if (hasNewAnswers) {
+            timeout.noteProgress();
+        }
+        return hasNewAnswers;
+    }
+
+    /**
+     * Asks all nodes for their state, and compares the answers.
+     *
+     * @param findsCycles whether the final values are also checked for dependency cycles between transactions
+     */
     private void askAllNodes(ReplicaAudit audit, boolean findsCycles, Consumer<ClosingAudit.Result> onResult) {
         ClosingAudit round = new ClosingAudit(loop, clients, workload, audit, findsCycles, lateReplies, notes::add);
         round.ask(options.settings().nodes(), onResult);

@@ -88,6 +88,7 @@ final class ProgressProbe {
         client.call(node, request, timeout.requestMillis(workload.timeoutMillis()), onAnswer);
     }
 
+    /** Handles a failed attempt: asks the next node at once, gives up, or tries again after a pause. */
     private void retryOrGiveUp(String node, OpError error, boolean isLastRound, Consumer<Optional<LastAttempt>> done) {
         String nextNode = isRefusalOfFollower(error) ? nodeAfter(node) : node;
         boolean changesNode = !nextNode.equals(node);
@@ -117,6 +118,7 @@ final class ProgressProbe {
         };
     }
 
+    /** Returns an error if a client could not read this reply. */
     private Optional<OpError> formatErrorIn(RpcClient.Reply reply) {
         try {
             failed.ask().take(reply.body());

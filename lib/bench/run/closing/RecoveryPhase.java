@@ -31,10 +31,10 @@ import bench.workload.Workload;
  */
 public final class RecoveryPhase {
 
-    /** Twice a lease or a backoff of one minute. Virtual time costs little. */
+    /** How long a simulated node gets to serve one request: twice a lease or a backoff of one minute. */
     private static final long VIRTUAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
 
-    /** Shorter, because in real time somebody waits for the verdict. */
+    /** The timeout for one request in real time. It is shorter, because somebody waits for the verdict. */
     private static final long REAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** The phase repeats requests for as long as this many timeouts. Thousands of slow requests would take hours. */

@@ -4,7 +4,7 @@ import module java.base;
 import bench.finding.Frame;
 
 /**
- * A log line of the helper, which is the library that Java scripts use to be a node. An example:
+ * A log line of the helper, which is the library that JBang scripts use to be a node. An example:
  *
  * <pre>[uncaught-error 0 2000] node.java:12: … failed: …</pre>
  *

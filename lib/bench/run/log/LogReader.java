@@ -11,6 +11,8 @@ import bench.history.Thrown.Fate;
  * <p>For a node that runs in-process, the log event already carries the exception. For processes, earlier helpers and
  * stored runs, there is only text: either a {@link HelperLine}, or whatever the node's language prints, which {@link
  * LoggedExceptions} recognizes. This class is the one place that turns such text into a {@link Thrown}.
+ *
+ * <p>The <i>helper</i> is the library that JBang scripts use to be a node. It logs the exceptions of their handlers.
  */
 public final class LogReader {
 
@@ -44,6 +46,7 @@ public final class LogReader {
     /** Splits a text of the helper such as {@code {"type":"read"} failed: Oops}. Matches any text. */
     private static final Pattern FAILURE = Pattern.compile("(?:(?<task>\\{.*?}|.*?) failed: )?(?<exception>.*)");
 
+    /** A time that no log line has. */
     private static final long NEVER = -1;
 
     private final Map<String, LoggedExceptions> recognizersByNode = new HashMap<>();
@@ -116,9 +119,9 @@ public final class LogReader {
      */
     public Optional<Thrown> readJava(long nanos, Event.Log log) {
         Optional<Thrown> recognized = read(nanos, log, _ -> {}).map(Supplier::get);
-        Optional<Thrown> loggedForNode = exceptionIn(log);
-        if (loggedForNode.isPresent() || HelperLine.parse(log.line()).isPresent()) {
-            return loggedForNode;
+        Optional<Thrown> fromHelperOrSimulator = exceptionIn(log);
+        if (fromHelperOrSimulator.isPresent() || HelperLine.parse(log.line()).isPresent()) {
+            return fromHelperOrSimulator;
         }
 
         boolean isRecognizedInText = recognized.isPresent() && log.thrown().isEmpty();

@@ -17,8 +17,9 @@ import bench.run.log.Occurrence.Effect;
 import bench.run.storage.Store;
 
 /**
- * Turns the errors in the nodes' logs into findings: exceptions, wrong uses of the helper, and messages from other
- * nodes that no handler can take. Only the log shows such a message, because its sender gets no answer.
+ * Turns the errors in the nodes' logs into findings: exceptions, wrong uses of the helper (the library on which scripts
+ * run), and messages from other nodes that no handler can take. Only the log shows such a message, because its sender
+ * gets no answer.
  *
  * <p>A node often logs the same error many times. So each error has a <i>key</i>, a text that is the same for all its
  * occurrences, such as the exception's message without its numbers. There is one finding per key.
@@ -83,7 +84,7 @@ public final class LoggedNodeErrors implements Journal {
     /** The text of the last misuse at each line of the script. */
     private final Map<String, String> lastMisuseByPlace = new HashMap<>();
 
-    /** By node, when the simulator last logged a hidden exception. The program may print the same one at once. */
+    /** By node, when the simulator last logged a swallowed exception. The program may print the same one at once. */
     private final Map<String, Long> lastHiddenNanos = new HashMap<>();
 
     private long lineCount;
@@ -174,8 +175,13 @@ public final class LoggedNodeErrors implements Journal {
         String problem = parts.group("problem");
         Matcher misread = MISREAD_REPLY.matcher(problem);
         Detail detail = misread.lookingAt() ? new Detail.MisreadReply(misread.group("type")) : Detail.Plain.NONE;
-        Finding finding = Finding.of(Code.MISUSE).with(detail).withStack(line.stack());
-        finding = finding.with("place", line.place()).with("mistake", problem).with("advice", parts.group("advice"));
+        Finding finding =
+                Finding.of(Code.MISUSE)
+                        .with(detail)
+                        .with("place", line.place())
+                        .with("mistake", problem)
+                        .with("advice", parts.group("advice"))
+                        .withStack(line.stack());
         count(problem, occurrence.with(Effect.OBJECTED), finding);
     }
 
@@ -237,13 +243,13 @@ public final class LoggedNodeErrors implements Journal {
         boolean isOutsideScript = thrown.stack().isEmpty();
         boolean repeatsMisuse = lastMisuseByPlace.getOrDefault(thrown.place(), "").endsWith(messageWithoutClass);
         if (isOutsideScript || repeatsMisuse) {
-            return;
+            return; // the script has no part in it, or the helper has thrown the misuse that it had just logged
         }
 
         rememberIfTimeout(thrown);
-        Finding finding = timeoutFindingOf(thrown).orElseGet(() -> findingOf(thrown));
-        finding = withException(finding, thrown).with("task", thrown.work());
-        boolean wasHandlingMessage = thrown.work().startsWith("{");
+        Finding classified = timeoutFindingOf(thrown).orElseGet(() -> findingOf(thrown));
+        Finding finding = withException(classified, thrown).with("task", thrown.work());
+        boolean wasHandlingMessage = thrown.work().startsWith("{"); // the work is then the message's JSON
         Effect effect = wasHandlingMessage ? Effect.ENDED_HANDLER : Effect.ENDED_TASK;
         count(thrown.place() + finding.code(), occurrence.with(effect), finding);
     }

@@ -62,7 +62,7 @@ public final class LostReplies implements Journal {
         /** Null unless the request has failed. */
         private OpError error;
 
-        /** Whether the task that the request has started has sent a reply to it that is no error. */
+        /** Whether the task that this request started has sent the request's client a reply other than an error. */
         private boolean isServedByItsTask;
 
         /** Whether that task has also replied to another client, or has logged something after its own reply. */
@@ -162,7 +162,8 @@ public final class LostReplies implements Journal {
         if (last == null || nanos - last.nanos >= TURN_NANOS) {
             return reported;
         }
-        Cause cause = reported.cause() == Cause.UNKNOWN && nanos == last.nanos ? last.cause : reported.cause();
+        boolean isWokenByArrival = reported.cause() == Cause.UNKNOWN && nanos == last.nanos;
+        Cause cause = isWokenByArrival ? last.cause : reported.cause();
         Cause task = reported.task() == Cause.UNKNOWN ? last.cause : reported.task();
         return new Attribution(cause, task);
     }
@@ -205,13 +206,12 @@ public final class LostReplies implements Journal {
      * if that was still waiting, and otherwise to the request of its cause if that was.
      */
     private boolean isOwner(Request request, Occurrence exception) {
-        for (Cause origin : Arrays.asList(exception.by().task(), exception.by().cause())) {
-            Request owner = requestsByArrival.get(origin);
-            if (owner != null && owner.wasWaitingAt(exception)) {
-                return owner == request;
-            }
+        Request ofTask = requestsByArrival.get(exception.by().task());
+        if (ofTask != null && ofTask.wasWaitingAt(exception)) {
+            return ofTask == request;
         }
-        return false;
+        Request ofCause = requestsByArrival.get(exception.by().cause());
+        return ofCause != null && ofCause.wasWaitingAt(exception) && ofCause == request;
     }
 
     // ---- whether an exception has made a request fail ----
@@ -220,7 +220,7 @@ public final class LostReplies implements Journal {
      * Whether an exception has left an operation without a reply, or with the error "crash". An exception on another
      * node than the client's counts only if the error reply quotes the exception's text.
      */
-    public boolean hasCost(Occurrence exception, String text, Op end) {
+    public boolean hasMadeFail(Occurrence exception, String text, Op end) {
         Request request = failedByIndex.get(end.index());
         if (request == null || !request.wasWaitingAt(exception) || hasRecovered(exception)) {
             return false;

@@ -32,10 +32,15 @@ import bench.workload.larger.Dimension;
  * Fails a run in which a bug in a handler has made a client's request fail. There are two checks, each under its rule.
  *
  * <p>{@link Rule#CHECK_HANDLERS} fails a malformed reply, and an exception that leaves a request without a proper
- * reply. {@link LostReplies} says which exceptions do that, and this class excuses those that a correct node may throw,
- * too. Nodes wrap timeouts and error replies in exceptions of their own, so an exception is excused if its node may
- * have given up waiting. A handler that has not waited for anything has no such excuse. If only the text of an
- * exception sounds like a timeout, and the journal shows nothing that could have timed out, there is a warning.
+ * reply. {@link LostReplies} says which exceptions do that. This class excuses those that a correct node may throw:
+ *
+ * <ul>
+ *   <li>Nodes wrap timeouts and error replies in exceptions of their own. So an exception is excused if its node may
+ *       have given up waiting.
+ *   <li>A handler that has not waited for anything has no such excuse.
+ *   <li>If the text of an exception sounds like a timeout, but the journal shows nothing that could have timed out, the
+ *       exception is excused with a warning.
+ * </ul>
  *
  * <p>{@link Rule#CHECK_CONCURRENT_MODIFICATION} fails a data race: a {@link ConcurrentModificationException} that the
  * simulator has seen in a handler, after which the node never went on with the handler's request.
@@ -121,6 +126,7 @@ public final class HandlerChecker implements Journal {
         this.hasElections = workload.coordination() == Coordination.CONSENSUS && !takesWritesWhileIsolated(workload);
     }
 
+    /** Whether an isolated node is expected to accept writes. Such a node cannot depend on a leader. */
     private static boolean takesWritesWhileIsolated(Workload workload) {
         return workload.requests().ranges().ends().has(Dimension.BACKLOG);
     }
@@ -240,8 +246,8 @@ public final class HandlerChecker implements Journal {
         if (!mayHaveGivenUp || suspect.followsArrival()) {
             suspects.add(suspect);
         } else if (!TIMEOUTS.matches(suspect.thrown())) {
-            // This excused exception may be why a request fails. The node's earlier ones may have come from a timer
-            // that fired just as a request arrived.
+            // If a request now fails, this excused exception may be the reason. So the node's earlier suspects are
+            // dropped, too: they may have come from a timer that fired just as a request arrived.
             suspects.removeIf(earlier -> earlier.node().equals(suspect.node()));
         }
     }
@@ -312,10 +318,11 @@ public final class HandlerChecker implements Journal {
         return Optional.empty();
     }
 
+    /** Records a violation for each race in the handler of this operation that has made the operation fail. */
     private void blameRaces(Op end, String requestType) {
         racesByTask.forEach((task, race) -> {
-            boolean hasCostReply = replies.hasCost(race.occurrence(), race.thrown().text(), end);
-            if (hasCostReply && replies.belongsTo(race.occurrence(), end)) {
+            boolean hasMadeFail = replies.hasMadeFail(race.occurrence(), race.thrown().text(), end);
+            if (hasMadeFail && replies.belongsTo(race.occurrence(), end)) {
                 raceViolationsByTask.put(task, failedHandler(end, requestType, becauseOfRace(race)));
             }
         });
@@ -342,8 +349,9 @@ public final class HandlerChecker implements Journal {
         return false;
     }
 
+    /** Whether an exception has made an operation fail. One thrown as a request arrived counts only for that one. */
     private boolean hasMadeFail(Suspect suspect, Op end) {
-        if (!replies.hasCost(suspect.occurrence(), suspect.thrown().text(), end)) {
+        if (!replies.hasMadeFail(suspect.occurrence(), suspect.thrown().text(), end)) {
             return false;
         }
         return !suspect.followsArrival() || replies.belongsTo(suspect.occurrence(), end);
@@ -353,10 +361,11 @@ public final class HandlerChecker implements Journal {
 
     /** Returns the first violation so far. A data race comes before any other. */
     public Optional<Violation> violation() {
-        raceViolationsByTask.keySet().retainAll(racesByTask.keySet());
-        return raceViolationsByTask.isEmpty()
-                ? handlerViolation
-                : Optional.of(raceViolationsByTask.firstEntry().getValue());
+        raceViolationsByTask.keySet().retainAll(racesByTask.keySet()); // drops races that a late reply has excused
+        if (raceViolationsByTask.isEmpty()) {
+            return handlerViolation;
+        }
+        return Optional.of(raceViolationsByTask.firstEntry().getValue());
     }
 
     /**

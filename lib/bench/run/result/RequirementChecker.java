@@ -156,7 +156,7 @@ public final class RequirementChecker {
     }
 
     private List<Violation> safetyViolations() {
-        if (options.hasOwnRequests()) { // the workload's checker does not know such requests
+        if (options.hasOwnRequests()) { // the workload's checker does not know the requests of a scenario or a model
             return modelViolation(Requirement.SAFETY).stream().toList();
         }
         List<Violation> inHistory = safety.violations(history, auditViolations);
@@ -197,7 +197,7 @@ public final class RequirementChecker {
         return new LivenessChecker(history, this::nodeOf, workload.coordination(), recovery.isChecked());
     }
 
-    /** Returns a violation if a node went deaf. Its evidence is the first request that timed out because of that. */
+    /** Returns a violation if a node's output is ignored. Its evidence is the first request that timed out since. */
     private Optional<Violation> deafNodeViolation() {
         if (deafNodes.isEmpty()) {
             return Optional.empty();

@@ -27,7 +27,7 @@ import bench.workload.larger.Sizes;
 /**
  * The result of one run on any engine: what happened, and what the checkers say about it.
  *
- * <p>The checkers run on demand, because a probe needs no verdict, and nobody reads the advice for most runs of a
+ * <p>The checkers run on demand, because some runs need no verdict, and nobody reads the advice for most runs of a
  * search. A verdict can fail the run, while advice is only shown as a warning. A run is <i>broken</i> if a node has
  * ended it early, as by a crash. A broken run has neither verdicts nor advice.
  *

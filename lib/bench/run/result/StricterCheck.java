@@ -13,8 +13,9 @@ import bench.workload.ReplicaAudit;
  * The checks of the bench that can fail a run which upstream Maelstrom 0.2.4 accepts. If one of them fails a run, the
  * user gets a note which says that upstream would not have reported the failure.
  *
- * <p>Each check is recognized by the names of its anomalies, because a sweep or a soak keeps nothing else of a run. The
- * name of each constant selects a sentence under {@code stricter-than-upstream} in {@code findings.txt}.
+ * <p>Each check is recognized by the names of its anomalies, because a command that makes many runs, such as a soak,
+ * keeps nothing else of each run. The name of each constant selects a sentence under {@code stricter-than-upstream} in
+ * {@code findings.txt}.
  */
 public enum StricterCheck {
     /** Upstream does not compare what the nodes have at the end. */

@@ -44,7 +44,9 @@ public final class SimulatedLauncher implements Node.Launcher {
     /** The latest node of each name. The watchdog reads this map on another thread. */
     public final Map<String, SimulatedNode> nodes = new ConcurrentHashMap<>();
 
+    /** Where earlier runs of the same test were stopped in endless loops; see {@link #sharing}. */
     public LongTurns longTurns = new LongTurns(ActivityListener.NONE);
+
     final TestOptions options;
 
     private final Function<String, Path> disks;
@@ -197,6 +199,7 @@ public final class SimulatedLauncher implements Node.Launcher {
         return firstStartDice.containsKey(id) ? firstStartDice.remove(id) : newDice(id);
     }
 
+    /** Creates the generator for one start of a node. Released seeds depend on how its seed and label are formed. */
     private Dice newDice(String id) {
         int startNumber = diceCounts.merge(id, 1, Integer::sum);
         Dice dice = Dice.of(~options.seed(), id + " " + startNumber);
@@ -205,7 +208,7 @@ public final class SimulatedLauncher implements Node.Launcher {
         return dice;
     }
 
-    /** Gives each generator a new seed of its own, at the fork of a scenario. */
+    /** Gives each generator a new seed of its own, at the moment from which a scenario goes on with another seed. */
     private void reseedAllDice(long seed) {
         for (int i = 0; i < allDice.size(); i++) {
             allDice.get(i).reseed(seed ^ i);
@@ -228,7 +231,8 @@ public final class SimulatedLauncher implements Node.Launcher {
         if (failedHandler.isPresent() && run.failure().isEmpty()) {
             return run.failedBy(failedHandler.get());
         }
-        return handlers.warning().map(run::with).orElse(run);
+        Optional<Finding> warning = handlers.warning();
+        return warning.isPresent() ? run.with(warning.get()) : run;
     }
 
     /** Returns notes on the data races and the effects of power failures that the run could not have shown. */

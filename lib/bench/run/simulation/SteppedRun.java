@@ -152,7 +152,7 @@ public final class SteppedRun implements AutoCloseable {
         runNow(() -> {
             if (!bed.network.isHeld(src, dest)) {
                 bed.network.hold(src, dest);
-                noteFaultBegins(FaultType.HOLD, holdName(src, dest), FaultTarget.ALL);
+                bed.noteFault(holdFault(src, dest, /* begins= */ true));
             }
         });
     }
@@ -163,21 +163,22 @@ public final class SteppedRun implements AutoCloseable {
             throw new IllegalStateException("the messages from " + src + " to " + dest + " are not held");
         }
         runNow(() -> {
-            noteFaultEnds(FaultType.HOLD, holdName(src, dest));
+            bed.noteFault(holdFault(src, dest, /* begins= */ false));
             bed.network.release(src, dest);
         });
     }
 
-    /** Names the fault of one held link, because each link is released separately. It must be a valid EDN keyword. */
-    private static String holdName(String src, String dest) {
-        return "hold-" + src + "->" + dest;
+    /** Returns the fault of one held link. Each link has a name of its own, because it is released separately. */
+    private static Event.Fault holdFault(String src, String dest, boolean begins) {
+        String name = "hold-" + src + "->" + dest; // must be a valid EDN keyword
+        return new Event.Fault(FaultType.HOLD, name, begins, FaultTarget.ALL);
     }
 
     /** Drops the messages of this type between servers, until {@link #stopDropping}. */
     public void drop(String type) {
         runNow(() -> {
             if (!bed.network.isDropping()) {
-                noteFaultBegins(FaultType.DROP, FaultType.DROP.toString(), FaultTarget.ALL);
+                noteFaultBegins(FaultType.DROP, FaultTarget.ALL);
             }
             bed.network.drop(type);
         });
@@ -188,7 +189,7 @@ public final class SteppedRun implements AutoCloseable {
         if (bed.network.isDropping()) {
             runNow(() -> {
                 bed.network.stopDropping();
-                noteFaultEnds(FaultType.DROP, FaultType.DROP.toString());
+                noteFaultEnds(FaultType.DROP);
             });
         }
     }
@@ -209,7 +210,7 @@ public final class SteppedRun implements AutoCloseable {
             boolean wasRunning = killedNodes.add(node);
             if (wasRunning) {
                 bed.cluster.kill(node);
-                noteFaultBegins(FaultType.KILL, FaultType.KILL.toString(), FaultTarget.of(node));
+                noteFaultBegins(FaultType.KILL, FaultTarget.of(node));
             }
         });
     }
@@ -221,17 +222,17 @@ public final class SteppedRun implements AutoCloseable {
             killedNodes.remove(node);
             bed.restart(node);
             if (killedNodes.isEmpty()) { // in a history, a kill ends only for all nodes together
-                noteFaultEnds(FaultType.KILL, FaultType.KILL.toString());
+                noteFaultEnds(FaultType.KILL);
             }
         });
     }
 
-    private void noteFaultBegins(FaultType type, String name, FaultTarget target) {
-        bed.noteFault(new Event.Fault(type, name, /* begins= */ true, target));
+    private void noteFaultBegins(FaultType type, FaultTarget target) {
+        bed.noteFault(new Event.Fault(type, /* begins= */ true, target));
     }
 
-    private void noteFaultEnds(FaultType type, String name) {
-        bed.noteFault(new Event.Fault(type, name, /* begins= */ false, FaultTarget.ALL));
+    private void noteFaultEnds(FaultType type) {
+        bed.noteFault(new Event.Fault(type, /* begins= */ false, FaultTarget.ALL));
     }
 
     // ---- results ----

@@ -22,12 +22,16 @@ import bench.workload.generator.Requests;
 /**
  * What {@code --stress} changes in a run. It asks nothing of a node that Maelstrom does not ask, but makes rare
  * interleavings common. Every choice follows from the run's seed, so released seeds depend on all numbers here.
+ *
+ * <p>A stressed run may have several <i>rounds</i>, each with client work, recovery and final operations. Some runs
+ * have <i>single-use keys</i>: clients write each key only a few times, so that no later write hides a lost one.
  */
 record SeededStress(TestOptions options) implements Stress {
 
     /** A short test gets as many rounds as fit into this time of client work. */
     private static final long TOTAL_WORK_SECONDS = 8;
 
+    /** A longer test gets more time to recover; see {@link #recoveryNanos}. */
     private static final long LONGEST_OFFICIAL_TEST_SECONDS = 30;
 
     /** The probability that a single message is late, in a round that has late messages. */
@@ -47,7 +51,10 @@ record SeededStress(TestOptions options) implements Stress {
     /** The mean number of operations in a burst. */
     private static final int BURST_SIZE = 12;
 
-    /** For runs in which nodes can serve only for moments. Larger bursts, with longer pauses, would miss half. */
+    /**
+     * The mean size of a burst if faults let the nodes serve only for moments. The longer pauses between larger bursts
+     * would miss half of those moments.
+     */
     private static final int SMALL_BURST_SIZE = 3;
 
     /** One run in this many has single-use keys. They are rare, because most bugs need nodes that share a key. */
@@ -91,7 +98,7 @@ record SeededStress(TestOptions options) implements Stress {
         loop.at(startNanos + Math.clamp(steps, 0, MAX_SETUP_STEPS) * SETUP_STEP_NANOS, setup);
     }
 
-    /** True in few runs. A search picks some seeds on purpose for which it is true. */
+    /** True in few runs, so a search picks some seeds with single-use keys on purpose. */
     @Override
     public boolean hasSingleUseKeys() {
         return options.allowsSingleUseKeys()

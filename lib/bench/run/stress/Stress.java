@@ -78,7 +78,7 @@ public interface Stress {
         return false;
     }
 
-    /** Chooses which messages are late during one round of work. */
+    /** Chooses which messages are late during one round of work; see {@link #extraRounds}. */
     default Delays messageDelays(RandomGenerator random) {
         return Delays.NONE;
     }
