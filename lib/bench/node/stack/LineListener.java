@@ -27,7 +27,10 @@ public interface LineListener {
     /** Reports that the program, or a future on its behalf, has caught an exception. */
     default void caught(Throwable exception) {}
 
-    /** Reports that the bench reads the running thread's stack, which costs as much time as hundreds of lines. */
+    /**
+     * Reports that the bench reads the running thread's stack. Reading a stack takes as long as reporting hundreds of
+     * lines, so a listener that limits its work should count it.
+     */
     default void readsStack() {}
 
     /** Reports that the running task sets a timer. */

@@ -23,8 +23,8 @@ public interface StackListener {
     void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin);
 
     /**
-     * Reports where the thread that makes the next write has last waited, or where its timer was set. Only nodes that
-     * run as processes report this, and they need not.
+     * Reports where the thread that makes the next write has last waited, or where its timer was set. This report is
+     * optional, and comes only from nodes that run as processes.
      */
     default void wokeAt(List<Frame> stack) {}
 
