@@ -11,7 +11,10 @@ public record CallStack(ThreadedProgram program) {
     /** The depth that the walker expects. A stack of this depth is fetched in one batch. */
     private static final int ESTIMATED_DEPTH = 32;
 
-    /** Each stall walks a stack. That is several times faster if the walker reports only classes, and no methods. */
+    /**
+     * A walker that reports only classes, and no methods, which is several times faster. Speed matters because the
+     * stack is walked whenever the simulator is about to hold a thread up.
+     */
     private static final StackWalker CLASS_WALKER =
             StackWalker.getInstance(
                     Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.DROP_METHOD_INFO),
@@ -79,7 +82,10 @@ public record CallStack(ThreadedProgram program) {
         return file.isPresent() && isInLoggingLibrary() ? file : Optional.empty();
     }
 
-    /** Guesses from the names of the classes whether the program has called a logging library. */
+    /**
+     * Whether the current thread seems to be in a logging library: a class that the program has called, directly or
+     * not, has "log" in its name.
+     */
     private boolean isInLoggingLibrary() {
         return framesAboveProgram(new Throwable().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().matches("(?i).*log.*"));

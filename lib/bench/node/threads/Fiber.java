@@ -37,7 +37,10 @@ public final class Fiber {
     /** The carrier blocks on this semaphore. The scheduler releases it to let the thread run. */
     final Semaphore turn = new Semaphore(0);
 
-    /** The virtual thread that runs the code; empty before the start and after the end. The watchdog also reads it. */
+    /**
+     * The virtual thread that runs the code; empty before the start and after the end. It is volatile because the
+     * watchdog, which looks for stuck nodes, reads it from another thread.
+     */
     volatile Optional<Thread> carrier = Optional.empty();
 
     /** The state that the program sees. */
@@ -55,7 +58,10 @@ public final class Fiber {
     /** The request or timer that this thread works for. */
     Task task;
 
-    /** How many static initializers the thread is inside. It cannot wait there, because the JVM pins its carrier. */
+    /**
+     * How many static initializers the thread is inside. A thread must not wait in one, because the JVM pins a virtual
+     * thread to its platform thread there.
+     */
     int initializerDepth;
 
     /**
@@ -201,7 +207,7 @@ public final class Fiber {
         }
     }
 
-    // ---- The probe ----
+    // ---- The probe of ThreadLocalRandom ----
 
     public int probe() {
         return probe;
@@ -224,7 +230,10 @@ public final class Fiber {
         streamsAroundParallel = OptionalInt.of(CallStack.streamDepth());
     }
 
-    /** Notes that the thread has created a parallel stream, and counts any stream that it now evaluates as that one. */
+    /**
+     * Notes that the thread has created a parallel stream. This is for older versions of the simulator, which do not
+     * track which stream is evaluated: any stream on the thread's stack then counts as the parallel one.
+     */
     public void assumeParallelStream() {
         streamsAroundParallel = OptionalInt.of(0);
     }

@@ -12,8 +12,8 @@ import bench.history.Thrown.Fate;
  * nobody may ever read. The user would only see a request without a reply. This class adds a line to the node's log,
  * such as {@code [hidden future NullPointerException] Node.java:12: ...}.
  *
- * <p>A program's own exception class may override {@code getCause} or {@code toString}. Such a method has stall sites,
- * so calling it more or less often changes a run.
+ * <p>Take care when changing this class. A program's own exception may override {@code getCause} or {@code toString},
+ * and the simulator may switch threads inside any method of the program. So one call more or less changes a run.
  */
 public final class HiddenExceptions {
     /** The types that programs throw on purpose, to report a timeout or an error reply. */
@@ -87,11 +87,14 @@ public final class HiddenExceptions {
                         .flatMap(cause -> node.stack.programFrames(cause.getStackTrace()).stream())
                         .distinct()
                         .toList();
+        // The announcement attaches the exception to the next line of the node's log.
         node.announce(new Thrown(Fate.ENDED_THREAD, exception.getClass().getSimpleName(), text, frames));
 
         node.streams.err().print(prefix);
         exception.printStackTrace(node.streams.err());
-        node.takeAnnounced(); // if the program has redirected its stderr, no line of the log has taken the announcement
+
+        // If the program has redirected its stderr, nothing has reached the log, and the announcement must be dropped.
+        node.takeAnnounced();
     }
 
     /** Returns the last exception from the program's code that has ended a thread or a task. */
@@ -105,10 +108,12 @@ public final class HiddenExceptions {
         return cause instanceof ConcurrentModificationException && isAccidental(cause);
     }
 
+    /** Ends the simulation if the simulator's rewriting of classes, and not the program, may be at fault. */
     private void checkLinkage(Throwable exception) {
         linkageErrors.refuseIfCausedByRewriting(exception, rootCauseOf(exception));
     }
 
+    /** Remembers an exception for {@link #lastFatal()}, if it has passed through the program's code. */
     private void recordFatal(Throwable cause) {
         if (Stream.of(cause.getStackTrace()).anyMatch(node.stack::isInProgram)) {
             lastFatal = Optional.of(cause);
@@ -138,8 +143,11 @@ public final class HiddenExceptions {
         if (isDeliberate) {
             return false;
         }
-        boolean isTypeOfJdk = type.getModule().isNamed();
-        return isTypeOfJdk || RedirectTable.SHARED.has(type.getName()); // or of a JSON library
+        return isTypeOfJdkOrJsonLibrary(type);
+    }
+
+    private static boolean isTypeOfJdkOrJsonLibrary(Class<?> type) {
+        return type.getModule().isNamed() || RedirectTable.SHARED.has(type.getName());
     }
 
     private void logIfRace(Throwable exception, Fate fate) {
@@ -148,7 +156,10 @@ public final class HiddenExceptions {
         }
     }
 
-    /** Logs an exception if the program has a part in it. A repeat is logged only if it ends a periodic task. */
+    /**
+     * Logs an exception if its stack trace has a frame of the program. An exception that is already in the log is
+     * logged again only if it ends a periodic task.
+     */
     private void log(Throwable cause, Fate fate) {
         List<Frame> frames = node.stack.programFrames(cause.getStackTrace());
         if (frames.isEmpty()) {

@@ -43,7 +43,8 @@ final class LinkageErrors {
             return true;
         }
         if (error instanceof IncompatibleClassChangeError) {
-            // If the message names no such class, the mismatch is the program's own, as between two of its jars.
+            // If the message names no class that rewriting replaces, the mismatch is the program's own, as between two
+            // of its jars. Older versions of the simulator, without EXACT_FALLBACK, do not make that distinction.
             boolean namesReplacedClass = ORIGINAL_OF_COPY.matcher(message).find() || message.contains("bench.node.");
             return namesReplacedClass || !node.follows(Rule.EXACT_FALLBACK);
         }
@@ -77,7 +78,7 @@ final class LinkageErrors {
         return false;
     }
 
-    /** Returns the rest of a sentence that begins with the node's name. */
+    /** Describes the error as the rest of a sentence that begins with the node's name: "gets VerifyError (...)". */
     private static String describe(Throwable error, String message) {
         Matcher malformed = MALFORMED_CLASS.matcher(message);
         if (error.getClass() == ClassFormatError.class && malformed.find()) {

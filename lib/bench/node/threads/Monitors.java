@@ -27,6 +27,7 @@ public final class Monitors {
     /** The monitors that are in use, by their objects. A monitor is removed when nobody holds it or waits for it. */
     private final Map<Object, Monitor> monitors = new IdentityHashMap<>();
 
+    /** The state of one object's monitor. */
     private static final class Monitor {
         /** The threads that wait to enter, in the order of their arrival. */
         private final List<Fiber> entrySet = new LinkedList<>();
@@ -89,7 +90,8 @@ public final class Monitors {
         }
 
         observer.unlocked(object);
-        monitor.owner.heldSelfLockingObjects.removeIf(held -> held == object); // equals could run the program's code
+        // Compare by identity, because equals could run the program's code.
+        monitor.owner.heldSelfLockingObjects.removeIf(held -> held == object);
         if (!monitor.entrySet.isEmpty()) {
             scheduler.wake(monitor.entrySet.getFirst());
         } else if (monitor.waitSet.isEmpty()) {
@@ -127,7 +129,9 @@ public final class Monitors {
 
         enter(object);
         held(object).holdCount = holdCount;
-        if (!wasNotified) { // a notified thread must return normally, or the notification would be lost: JLS 17.2.4
+
+        // A notified thread must return normally, or the notification would be lost (JLS 17.2.4).
+        if (!wasNotified) {
             fiber.checkInterrupt();
         }
     }

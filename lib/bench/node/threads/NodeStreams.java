@@ -189,8 +189,8 @@ public final class NodeStreams {
         }
 
         /**
-         * Whether a write of this many bytes is the first one of a message. Only that write is a kill point, because a
-         * kill before a later write of the same message would have the same effect.
+         * Whether a write of this many bytes is the first one of a message. The nemesis may kill the node only before
+         * that write, because a kill before a later write of the same message would have the same effect.
          */
         private boolean beginsMessage(int length) {
             return length > 0 && unfinished().isEmpty();
@@ -202,7 +202,7 @@ public final class NodeStreams {
         /** What the program has not yet read of the current message. */
         private ByteArrayInputStream line = new ByteArrayInputStream(new byte[0]);
 
-        /** Whether a read has come since the last call of {@link #available}. */
+        /** Whether the program has read from this stream since its last call of {@link #available}. */
         private boolean hasJustRead;
 
         private boolean isClosed;

@@ -24,7 +24,10 @@ public final class ProcessState {
 
     private final Map<String, String> environmentWithoutDisk;
 
-    /** Also names the folder of the node's disk. It is lazy, so that only a node that asks for its disk gets one. */
+    /**
+     * All variables, including the one that names the folder of the node's disk. The map is made on first use, so that
+     * only a node that asks for its disk gets one.
+     */
     private final Supplier<Map<String, String>> environment;
 
     /** What the program has passed to {@code Thread.Builder.OfPlatform.daemon}. A builder has no getter for that. */
@@ -119,6 +122,7 @@ public final class ProcessState {
         return ownInstances.get(shared);
     }
 
+    /** Creates an object in the same initial state as the shared one, or aborts the simulation if it cannot. */
     private static Object newInstanceLike(Object shared) {
         try {
             return switch (shared) {
@@ -131,7 +135,7 @@ public final class ProcessState {
         }
     }
 
-    /** Calls the private constructor that ForkJoinPool has for its common pool. That ignores its parameter. */
+    /** Calls the private constructor that ForkJoinPool has for its common pool. Its parameter is a dummy. */
     private static Object newCommonPool(Class<?> poolClass) throws ReflectiveOperationException {
         Constructor<?> constructor = poolClass.getDeclaredConstructor(byte.class);
         constructor.setAccessible(true);

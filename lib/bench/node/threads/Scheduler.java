@@ -64,7 +64,7 @@ public final class Scheduler {
     /** The context switches since the simulator last had the turn. */
     private int switches;
 
-    /** When the last stall ends, by the node's clock. */
+    /** When the last stall ends, by the node's clock. In a stall, a thread is held up so that others overtake it. */
     private long stallsEndNanos;
 
     /** Unwinds a thread of a node that has stopped, if the thread is in a place where it cannot block forever. */
@@ -111,7 +111,10 @@ public final class Scheduler {
         return stallsEndNanos;
     }
 
-    /** Returns when a thread other than the running one can next run, unless a message comes first, or NEVER. */
+    /**
+     * Returns the earliest time at which a thread other than the running one can run, if no message arrives before.
+     * Returns {@link #NEVER} if all other threads wait without a deadline.
+     */
     public long nextTurnNanos() {
         if (!ready.isEmpty()) {
             return node.now();
@@ -136,8 +139,8 @@ public final class Scheduler {
         if (failure.isPresent()) {
             throw new SimulationAbortedException(failure.get());
         }
-        boolean hasEndedEarly = !ready.isEmpty();
-        return hasEndedEarly ? node.now() + MAX_SWITCHES_NANOS : nextTurnNanos();
+        boolean wasCutShort = !ready.isEmpty(); // as by MAX_SWITCHES_AT_ONCE
+        return wasCutShort ? node.now() + MAX_SWITCHES_NANOS : nextTurnNanos();
     }
 
     /** Gives the turn to one of the ready threads, or back to the simulator. */
@@ -271,7 +274,7 @@ public final class Scheduler {
         }
     }
 
-    /** Refuses a wait that could hang the simulation, or lead to a schedule that no JVM allows. */
+    /** Aborts the simulation if this wait could hang it, or could lead to a schedule that no JVM allows. */
     private void checkMayWait(Fiber fiber, WaitReason reason) {
         if (node.isOutsideSimulation()) {
             throw new IllegalStateException("the bench reads a collection that a thread has locked");
@@ -293,6 +296,7 @@ public final class Scheduler {
         }
     }
 
+    /** Whether a wait is for a monitor or a reentrant lock. Older versions recognize only monitors. */
     private boolean isWaitForLock(Fiber fiber, WaitReason reason) {
         if (reason == WaitReason.MONITOR) {
             return true;
@@ -356,7 +360,10 @@ public final class Scheduler {
         return halt();
     }
 
-    /** Like {@link #refuse}, but always returns. This is for a thread that must not block, as in a class loader. */
+    /**
+     * Aborts the simulation like {@link #refuse}, but does not block. The caller throws the returned error to unwind
+     * its thread. This is for a thread that must not block, as in a class loader.
+     */
     public Stopped refuseAndUnwind(String what) {
         stop(node.refusal(what + node.stack.locationSuffix(new Throwable())));
         return new Stopped();

@@ -19,7 +19,7 @@ import bench.node.stack.Task;
  * <p>In the replay of a failure, it also reports lines, writes and waits to the replay's {@link StackListener}.
  */
 public final class ThreadObserver implements LineListener {
-    /** Limits the {@link #roots}. Further objects are mostly messages, or parts of the earlier objects. */
+    /** The most {@link #roots} that are kept. Later objects are mostly messages, or parts of earlier objects. */
     private static final int MAX_ROOTS = 50;
 
     private final ThreadedNode node;
@@ -39,7 +39,9 @@ public final class ThreadObserver implements LineListener {
      */
     private final Map<Fiber, List<Frame>> queuedAt = new HashMap<>();
 
+    /** The objects in whose fields a replay looks for the node's state; see {@link #roots()}. */
     private final List<Object> roots = new ArrayList<>();
+
     private boolean hasReadMessage;
 
     /** The last line that the running thread has reported since it got the turn or a new task. */
@@ -108,7 +110,10 @@ public final class ThreadObserver implements LineListener {
         handovers.put(work, new Handover(giver, node.now(), isScheduled, stackIfReplay()));
     }
 
-    /** Notes that the running thread takes work from a queue. It now works for whoever has queued that, or a timer. */
+    /**
+     * Notes that the running thread takes work from a queue. The thread now works for the same request as the task that
+     * has queued the work. If the work has waited in a timer's queue, the thread works for that timer instead.
+     */
     public void takesOver(Object work) {
         Handover handover = handovers.get(work);
         if (handover == null) {
@@ -218,7 +223,7 @@ public final class ThreadObserver implements LineListener {
         report(listener -> listener.acted(line));
     }
 
-    /** Reports a caught exception, unless it shows a race. That is logged, and so appears in the trace anyway. */
+    /** Reports a caught exception, unless it shows a race. A race is logged, and so is in the trace already. */
     @Override
     public void caught(Throwable exception) {
         if (!node.exceptions.isRace(exception)) {

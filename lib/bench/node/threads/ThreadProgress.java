@@ -10,7 +10,10 @@ import module java.base;
  * uses them to spread stalls over the stretch.
  */
 public final class ThreadProgress {
-    /** A small handler passes about half as many stall sites, so the map of passes rarely has to grow. */
+    /**
+     * The initial capacity of {@link #passes}. A small handler passes about half this many stall sites, so the map
+     * rarely has to grow.
+     */
     private static final int EXPECTED_SITES = 48;
 
     /** When the stretch began, by the node's clock. */
@@ -30,6 +33,7 @@ public final class ThreadProgress {
     /** Whether the thread's last operation on a lock was a release, and no strategy has asked about that since. */
     boolean hasJustUnlocked;
 
+    /** The sum of the weights given to {@link #addWeightedStep}. */
     private double weightedSteps;
 
     /** How often the thread has passed each stall site, by the number of the site. */

@@ -31,8 +31,9 @@ public final class ThreadedMachine extends SimulatedMachine {
     private static final int ITERATIONS_OF_A_SPIN = 1 << 12;
 
     /**
-     * A thread is taken to loop forever if its own iterations, without a wait, are 1/64 of the node's limit. They need
-     * not reach the limit, because stall sites and other threads count toward it, too.
+     * When a node exceeds its limit of iterations, the running thread is taken to loop forever if it alone has made
+     * 1/64 of that many without a wait. It need not reach the limit, because stall sites and other threads count toward
+     * the limit, too.
      */
     private static final int ENDLESS_LOOP_DIVISOR = 64;
 
@@ -45,10 +46,10 @@ public final class ThreadedMachine extends SimulatedMachine {
     /** The longest time for which a thread that keeps catching exceptions waits for another thread to run. */
     private static final long MAX_RETRY_PAUSE_NANOS = 8_000_000;
 
-    /** A polling thread pauses this long after its first slice, twice as long after its second, and so on. */
+    /** After its nth time slice, a polling thread pauses for n times this long. */
     private static final long POLL_PAUSE_NANOS = 10_000;
 
-    /** Caps those pauses, which delay the moment at which the thread notices what it polls for. */
+    /** The longest pause of a polling thread. A pause delays the moment at which the thread notices a change. */
     private static final long MAX_POLL_PAUSE_NANOS = 2_000_000;
 
     /** The shortest wait, which is Linux's timer slack. With less, a loop around a wait would hardly move the clock. */
@@ -145,8 +146,9 @@ public final class ThreadedMachine extends SimulatedMachine {
             return;
         }
 
-        boolean hasDoubled = Long.bitCount(count) == 1; // at 16, 32, 64 and so on
-        if (hasDoubled) {
+        // After 16, 32, 64 and so on exceptions, pause until another thread can run, which may end the retries.
+        boolean isPowerOfTwo = Long.bitCount(count) == 1;
+        if (isPowerOfTwo) {
             long nanosUntilOtherThread = node.scheduler.nextTurnNanos() - node.now();
             preempt(fiber, Math.min(nanosUntilOtherThread, MAX_RETRY_PAUSE_NANOS));
         } else {
@@ -189,8 +191,9 @@ public final class ThreadedMachine extends SimulatedMachine {
     }
 
     /**
-     * Aborts the simulation of a node that computes too much. If the node merely has much work, it is refused, and runs
-     * faster as a process. An endless loop is reported as a failure, because it would stop virtual time there, too.
+     * Aborts the simulation of a node that computes too much. If the node merely has much work, it is run as a process
+     * instead, which is faster. An endless loop is reported as a failure, because it would stop virtual time in a
+     * process, too.
      */
     private Scheduler.Stopped giveUp(Fiber fiber) {
         long iterations = fiber.progress().iterations;
@@ -244,14 +247,14 @@ public final class ThreadedMachine extends SimulatedMachine {
                 && !CallStack.hasFrameOf(TAKES_REAL_LOCKS::get);
     }
 
-    // ---- The rest of a Machine ----
+    // ---- Kill points, stderr, thread ids and source lines ----
 
     @Override
     protected boolean hasKillPoints() {
         return node.hasKillPoints() && ThreadedNode.active() != null;
     }
 
-    /** Asks the nemesis whether it kills the node here. Not in a static initializer: a thread cannot halt there. */
+    /** Whether the nemesis kills the node here. It never does in a static initializer, where a thread cannot halt. */
     @Override
     protected boolean diesAt(String place) {
         return node.scheduler.running().initializerDepth == 0 && node.diesAt(place);

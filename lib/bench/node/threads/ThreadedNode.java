@@ -87,7 +87,7 @@ public final class ThreadedNode extends SimulatedNode {
         return context.random().seed();
     }
 
-    /** Whether the simulator's version for this run has a rule. */
+    /** Whether this run follows a rule, which depends on the simulator's version that the run asks for. */
     public boolean follows(Rule rule) {
         return program.rules().contains(rule);
     }
@@ -132,7 +132,7 @@ public final class ThreadedNode extends SimulatedNode {
         super.kill();
         cancel();
 
-        // Neither cache must keep the dead node's classes in memory.
+        // These caches would keep the dead node's classes in memory.
         Arrays.fill(CURRENT_CACHE, null);
         program.clearLibraryCaches();
 
@@ -176,10 +176,11 @@ public final class ThreadedNode extends SimulatedNode {
         if (carrier.isEmpty()) {
             return null;
         }
-        boolean waits = carrier.get().getState() != Thread.State.RUNNABLE;
+        boolean isWaiting = carrier.get().getState() != Thread.State.RUNNABLE;
         Optional<String> line = stack.innermostLine(carrier.get().getStackTrace());
         String location = line.isPresent() ? "at " + line.get() : "in a library";
-        return new Activity(location, waits, processorTime.sample(waits ? Optional.empty() : carrier));
+        Optional<Thread> computingThread = isWaiting ? Optional.empty() : carrier;
+        return new Activity(location, isWaiting, processorTime.sample(computingThread));
     }
 
     @Override
@@ -245,7 +246,10 @@ public final class ThreadedNode extends SimulatedNode {
         return node;
     }
 
-    /** Like {@link #current}, but also null while the thread is {@linkplain #isOutsideSimulation outside}. */
+    /**
+     * Returns the node for which a hook should act. That is the node of the calling thread, or null for a thread of the
+     * bench and for a thread that is {@linkplain #isOutsideSimulation outside the simulation}.
+     */
     public static ThreadedNode active() {
         ThreadedNode node = current();
         return node == null || node.isOutsideSimulation() ? null : node;
@@ -334,6 +338,7 @@ public final class ThreadedNode extends SimulatedNode {
                 });
     }
 
+    /** Runs the program's main method, on the node's main thread. */
     private void runMain() {
         NodeConsole.connectLog(streams::log);
         ThreadedProgram.Command command = program.command();

@@ -75,7 +75,7 @@ public final class ThreadedProgram implements NodeFactory {
      * @param stalls decides where the threads of each node stall
      */
     public ThreadedProgram(Command command, Set<Rule> rules, StallStrategy.Factory stalls) {
-        this(command, rules, stalls, ClassOrigin.PROGRAM, !hasStaticState(command.classpath()));
+        this(command, rules, stalls, ClassOrigin.PROGRAM, /* sharesLoader= */ !hasStaticState(command.classpath()));
     }
 
     private ThreadedProgram(
@@ -165,7 +165,8 @@ public final class ThreadedProgram implements NodeFactory {
 
     @Override
     public ThreadedProgram reportingLines() {
-        return new ThreadedProgram(command, rules, stalls, ClassOrigin.PROBED_PROGRAM, commonLoader.isPresent());
+        boolean sharesLoader = commonLoader.isPresent();
+        return new ThreadedProgram(command, rules, stalls, ClassOrigin.PROBED_PROGRAM, sharesLoader);
     }
 
     @Override
@@ -177,7 +178,7 @@ public final class ThreadedProgram implements NodeFactory {
         return command;
     }
 
-    /** Returns how many classes each node loads for itself, as far as the runs until now show. */
+    /** Returns how many classes each node loads for itself. The number counts only what runs have needed so far. */
     public int classesPerNode() {
         return commonLoader.isPresent() ? 0 : classes.size();
     }
@@ -205,7 +206,9 @@ public final class ThreadedProgram implements NodeFactory {
 
         private Loader() {
             super(new URL[0], libraries);
-            setPackageAssertionStatus(/* packageName= */ null, command.options().checkScript()); // the unnamed package
+
+            // Enable assertions as the JVM's options ask. Null stands for the unnamed package, which has the script.
+            setPackageAssertionStatus(/* packageName= */ null, command.options().checkScript());
             setDefaultAssertionStatus(command.options().checkLibraries());
         }
 

@@ -13,7 +13,7 @@ import bench.node.threads.Fiber.WaitReason;
  * is made from these reports. A node has a reporter only in the replay of a failure, because reading stacks is slow.
  */
 final class WaitReporter {
-    /** Reported in place of the number of a lock's holder. */
+    /** Stands for a lock's holder in a report if the holder is not known for certain. */
     private static final long UNKNOWN_HOLDER = -1;
 
     private final ThreadedNode node;
@@ -118,9 +118,9 @@ final class WaitReporter {
     }
 
     /**
-     * Whether the reported waits are still true along the chain that leads from this thread to the holder of its lock,
-     * from there to the holder of the next lock, and so on. If one of the locks has changed hands since the wait for it
-     * was reported, the reports could form a cycle that is no deadlock.
+     * Whether all reported waits are still true in the chain that begins at this thread: the thread waits for a lock,
+     * whose holder waits for another lock, and so on. If one of those locks has changed hands since the wait for it was
+     * reported, the reports could form a cycle although there is no deadlock.
      */
     private boolean isChainCurrent(Fiber first) {
         Set<Fiber> visited = new HashSet<>();

@@ -16,9 +16,10 @@ import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
  * <p>Each hook leaves the operand stack as it was, so the method's stack map frames stay valid.
  */
 final class HookInserter implements CodeTransform {
-    /** The local variables that hold an instance method's receiver and its first argument. */
+    /** The local variable that holds the receiver of an instance method. */
     private static final int THIS_SLOT = 0;
 
+    /** The local variable that holds the first argument of an instance method. */
     private static final int FIRST_ARGUMENT_SLOT = 1;
 
     /** The functional interfaces that {@link StallingCallbacks} can wrap. */
@@ -81,7 +82,7 @@ final class HookInserter implements CodeTransform {
             Hook.BEGIN_INITIALIZER.call(loadIsShared(code));
         } else if (isSynchronized()) {
             // A thread may wait here, so its stack trace needs the method's first line number.
-            original.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code);
+            original.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code::with);
             insertStallSite(code);
             Hook.ENTER_MONITOR.call(loadMonitor(code));
         } else if (origin == ClassOrigin.JDK) {
@@ -105,6 +106,7 @@ final class HookInserter implements CodeTransform {
         }
     }
 
+    /** Emits a return, after hooks that report a task taken from a queue, a new object, or the method's exit. */
     private void rewriteReturn(CodeBuilder code, ReturnInstruction instruction) {
         if (instruction.typeKind() == TypeKind.REFERENCE && RedirectTable.TAKES_OVER.has(methodName)) {
             Hook.TAKE_OVER.call(code.dup());
@@ -253,17 +255,22 @@ final class HookInserter implements CodeTransform {
         return constant.constantValue() instanceof String text && RedirectTable.UNSUPPORTED_FILES.has(text);
     }
 
-    /** Ends the simulation at the place where a reference to an unsupported method is created. */
+    /** Emits code that ends the simulation if this instruction creates a reference to an unsupported method. */
     private void refuseUnsupportedReferences(CodeBuilder code, InvokeDynamicInstruction call) {
         for (ConstantDesc argument : call.bootstrapArgs()) {
-            // The handle of a field has a descriptor without parentheses.
-            if (argument instanceof DirectMethodHandleDesc target && target.lookupDescriptor().startsWith("(")) {
+            if (argument instanceof DirectMethodHandleDesc target && !isHandleOfField(target)) {
                 MethodTypeDesc type = MethodTypeDesc.ofDescriptor(target.lookupDescriptor());
                 refuseIfUnsupported(code, target.owner(), target.methodName(), type);
             }
         }
     }
 
+    /** Whether a handle accesses a field. Unlike a method, a field has a descriptor without parentheses. */
+    private static boolean isHandleOfField(DirectMethodHandleDesc handle) {
+        return !handle.lookupDescriptor().startsWith("(");
+    }
+
+    /** Emits code that ends the simulation, if this member cannot be simulated in-process. */
     private void refuseIfUnsupported(CodeBuilder code, ClassDesc owner, String member, MethodTypeDesc type) {
         redirector.refusal(owner, member, type).ifPresent(refusal -> refusal.accept(code));
     }

@@ -37,12 +37,13 @@ record JdkCopyRenamer(String className, Set<Rule> rules) {
         if (!mayMatch) {
             return text;
         }
-        return INTERNAL_NAME
-                .matcher(text)
-                .replaceAll(match -> {
-                    String type = match.group().replace('/', '.');
-                    return Matcher.quoteReplacement(newName(type).replace('.', '/'));
-                });
+        return INTERNAL_NAME.matcher(text).replaceAll(match -> replacementFor(match.group()));
+    }
+
+    /** Returns the new internal name of a class, quoted because the "$" of a nested class is special to a matcher. */
+    private String replacementFor(String internalName) {
+        String type = internalName.replace('/', '.');
+        return Matcher.quoteReplacement(newName(type).replace('.', '/'));
     }
 
     private String newName(String type) {

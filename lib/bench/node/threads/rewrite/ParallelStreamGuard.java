@@ -30,8 +30,7 @@ final class ParallelStreamGuard {
             return Optional.empty();
         }
         if (name.equals("concat")) {
-            // This static method returns a stream, but evaluates each argument, in parallel if the argument is
-            // parallel.
+            // Although concat returns a stream, it evaluates its arguments, each in parallel if that one is parallel.
             return Optional.of(code -> reportStreams(code, type.parameterList()));
         }
         boolean isIntermediate = STREAM_TYPES.contains(type.returnType());

@@ -10,8 +10,10 @@ import bench.rules.Rule;
  *
  * <p>A <em>stall site</em> is a place where the simulator may hold a thread up, as an operating system may, so that
  * another thread overtakes it. That can only matter before an instruction that may touch shared state: one that takes a
- * monitor, accesses a field or an array, or calls the JDK or a library. Only the program's own code gets sites. Without
- * {@link Rule#STALL_ANYWHERE}, which is the case in older versions, it gets fewer.
+ * monitor, accesses a field or an array, or calls the JDK or a library. Only the program's own code gets sites.
+ *
+ * <p>Older versions of the simulator lack {@link Rule#STALL_ANYWHERE}, and insert fewer sites. They skip constructors,
+ * reads of arrays, writes to arrays of objects, and all calls that {@code redirects.txt} does not list.
  *
  * @param origin where the class comes from
  */

@@ -28,7 +28,10 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ClassOrigin orig
     private static final MethodTypeDesc DESERIALIZE_LAMBDA_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_Object, Descriptors.describe(SerializedLambda.class));
 
-    /** Redirected methods of Object and Thread. A call of one may name a subclass as its owner: {@code Worker.join}. */
+    /**
+     * The redirected methods of Object and Thread. A call of such a method may name a subclass as the owner, as in
+     * {@code Worker.join}, so the class that declares the method has to be looked up.
+     */
     private static final Set<String> INHERITABLE_METHODS =
             Set.of(
                     "wait",
@@ -92,7 +95,8 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ClassOrigin orig
         if (ownerName.equals(NodeLocalRandom.class.getName())) {
             return ThreadLocalRandom.class.getName(); // ClassRewriter has already renamed the class
         }
-        if (name.equals("parallelStream")) { // unless a class declares it, it is the default method of Collection
+        if (name.equals("parallelStream")) {
+            // If no class declares this method, the call goes to the default method of Collection.
             return rewriter.hierarchy().declaringClass(ownerName, name, type).orElse(Collection.class.getName());
         }
         if (INHERITABLE_METHODS.contains(name)) {
@@ -113,7 +117,8 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ClassOrigin orig
     /** Emits instructions that drop the operands of a call, and push false or null as its result, if it has one. */
     private static void skipCall(CodeBuilder code, MethodTypeDesc operands) {
         for (ClassDesc operand : operands.parameterList().reversed()) {
-            if (TypeKind.from(operand).slotSize() == 2) {
+            boolean isLongOrDouble = TypeKind.from(operand).slotSize() == 2;
+            if (isLongOrDouble) {
                 code.pop2();
             } else {
                 code.pop();

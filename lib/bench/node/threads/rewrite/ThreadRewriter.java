@@ -26,11 +26,11 @@ public record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicat
     /** Returns the rewritten class file. If that is impossible, ends the simulation: the node needs a process. */
     public byte[] rewrite(String className, byte[] classFile, ClassOrigin origin) {
         ThreadRedirector redirector = new ThreadRedirector(this, className, origin, new StallSites(this, origin));
-        boolean addsProbes = origin == ClassOrigin.PROBED_PROGRAM;
+        boolean reportsLines = origin == ClassOrigin.PROBED_PROGRAM;
         try {
             byte[] renamed = new JdkCopyRenamer(className, rules).rename(classFile);
             byte[] hooked = insertHooks(renamed, redirector);
-            byte[] redirected = ClassRewriter.with(redirector, hooked, addsProbes);
+            byte[] redirected = ClassRewriter.with(redirector, hooked, reportsLines);
             return origin == ClassOrigin.JDK ? redirected : InterfaceCalls.redirectAll(redirected, redirector);
         } catch (IllegalArgumentException e) { // such as a method that has grown too long
             String reason = "has the class %s, which cannot be rewritten (%s)".formatted(className, e.getMessage());

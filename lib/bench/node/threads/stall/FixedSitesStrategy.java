@@ -14,18 +14,21 @@ import bench.node.threads.ThreadedNode;
  */
 final class FixedSitesStrategy implements StallStrategy {
     /**
-     * The choices for n, where one site in n is selected. Few sites hit a narrow race hard, and many sites combine two
-     * races.
+     * The seed picks one of these numbers as n, and one site in n is then selected. Few sites hit a narrow race hard,
+     * and many sites combine two races.
      */
     private static final List<Integer> SITE_ODDS = List.of(2, 3, 6);
 
     /** The choices for the length of the longest stall. The requests of a burst come about half a millisecond apart. */
     private static final List<Long> MAX_STALL_NANOS = List.of(1_000_000L, 3_000_000L, 8_000_000L);
 
-    /** How long threads may stall without a break. With the stall that exceeds it, that is 40 ms at most. */
+    /** How long threads may stall without a break. The last stall may overrun this limit, to 40 ms at most. */
     private static final long BURST_NANOS = 30_000_000;
 
-    /** Stalls on listed lines stand in for many others, so they and their bursts are this many times as long. */
+    /**
+     * If stalls are restricted to listed lines, as by {@code --stall-at}, each stall has to stand in for many others.
+     * So stalls and their bursts are then this many times as long.
+     */
     private static final int LISTED_LINES_FACTOR = 4;
 
     /** The thread that reads stdin stalls for one seed in this many. While it stalls, requests cannot overlap. */

@@ -48,23 +48,34 @@ final class PctStrategy implements StallStrategy {
      */
     private static final List<Integer> FIRST_USE_ODDS = List.of(2, 3, 16);
 
-    /** The choices for the limit of a usual stall. The requests of a burst come about half a millisecond apart. */
+    /**
+     * The choices for the maximum length of a short stall, which is the usual kind. The requests of a burst arrive
+     * about half a millisecond apart.
+     */
     private static final List<Long> SHORT_STALL_NANOS = List.of(1_000_000L, 2_000_000L, 3_000_000L);
 
-    /** The limit of a stall in which a timer waits for a request, or the reverse. The two rarely come together. */
+    /**
+     * The maximum length of a long stall. A timer and a request rarely come close together, so for a race between them,
+     * one has to be held up until the other comes.
+     */
     private static final long LONG_STALL_NANOS = 20_000_000;
 
     /** One in this many stalls for a message lasts until the node's next timer has run. */
     private static final int UNTIL_TIMER_ODDS = 3;
 
     /**
-     * The choices for the length of an epoch. Executions that begin in the same epoch get the same change points, and
-     * shrinking rarely moves a request as far as 4 ms. With an endless epoch, a node keeps its change points, because a
-     * race that only loses a reply must repeat before it fails a run.
+     * The choices for the length of an <em>epoch</em>, a period in which all executions that begin get the same change
+     * points. Shrinking rarely moves a request as far as 4 ms, so the request usually keeps its stalls.
+     *
+     * <p>With an endless epoch, a node has the same change points for the whole run. That finds races that only lose a
+     * reply, because such a race must repeat before it fails a run.
      */
     private static final List<Long> EPOCH_NANOS = List.of(4_000_000L, 4_000_000L, Long.MAX_VALUE);
 
-    /** Threads that come to a site this far apart stall for different times, so that either may continue first. */
+    /**
+     * The length of a stall at a site changes at this interval. So two threads that reach the site shortly after each
+     * other stall for different times, and either may continue first.
+     */
     private static final long LENGTH_INTERVAL_NANOS = 100_000;
 
     private final ThreadedNode node;

@@ -1,8 +1,8 @@
 package bench.node.threads.stall;
 
 /**
- * Limits the stalls of a node to a tenth of the time, as the simulator also does for Go. More would make a correct node
- * too slow.
+ * Limits the time in which a node's threads are stalled (held up by the simulator) to a tenth of all time. More would
+ * make a correct node too slow. Go nodes have the same limit.
  *
  * <p>This is a leaky bucket. Each nanosecond of a stall adds ten nanoseconds of debt, which is paid off as time passes.
  * A stall is allowed unless the debt would exceed that of one full burst. Time in which stalls overlap counts once.

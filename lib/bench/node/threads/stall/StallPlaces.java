@@ -7,8 +7,9 @@ import bench.node.threads.ThreadedNode;
 import bench.rules.Rule;
 
 /**
- * Selects the {@link StallStrategy} for a run: the seed may choose where threads stall, or the user or the shrinker may
- * name the places. Except for {@link #inThreads}, the strategies stall only in a run under stress.
+ * Selects the {@link StallStrategy} for a run, which decides where threads are held up so that others overtake them.
+ * The seed may choose the places, or the user or the shrinker may name them. Except for {@link #inThreads}, the
+ * strategies stall only in a run under stress, as with {@code --stress}.
  */
 public final class StallPlaces {
     /** Lets the seed choose the stalls. This is the default. */
@@ -67,6 +68,7 @@ public final class StallPlaces {
         return node.follows(Rule.STALL_ANYWHERE) ? new PctStrategy(node) : new FixedSitesStrategy(node, List.of());
     }
 
+    /** Returns a strategy that lets the seed choose stalls, but only on these source lines. */
     private static StallStrategy onLines(ThreadedNode node, List<String> lines) {
         if (!node.follows(Rule.STALL_ANYWHERE)) {
             return new FixedSitesStrategy(node, lines);
@@ -75,6 +77,7 @@ public final class StallPlaces {
         return new SeededOnLines(node, lines::contains, noListener);
     }
 
+    /** Returns a strategy that stalls before exactly these steps, each for its given time. */
     private static StallStrategy atExactSteps(ThreadedNode node, Map<ExactStall.Step, Long> nanosByStep) {
         StepCounter steps = new StepCounter(node);
         return (fiber, site) -> steps.count(fiber, site).map(nanosByStep::get).orElse(0L);

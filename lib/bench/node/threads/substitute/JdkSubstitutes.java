@@ -102,7 +102,7 @@ public final class JdkSubstitutes {
         return ThreadedNode.current().process.nextSecondarySeed();
     }
 
-    // ---- MhUtil ----
+    // ---- MhUtil, the JDK's shorthand for looking up a VarHandle ----
 
     public static VarHandle findVarHandle(MethodHandles.Lookup lookup, String name, Class<?> type)
             throws ReflectiveOperationException {
@@ -114,7 +114,7 @@ public final class JdkSubstitutes {
         return lookup.findVarHandle(owner, name, type);
     }
 
-    // ---- ArraysSupport ----
+    // ---- ArraysSupport, the JDK's helpers for array-based collections ----
 
     public static int newLength(int length, int minGrowth, int preferredGrowth) {
         return Math.addExact(length, Math.max(minGrowth, preferredGrowth));

@@ -77,7 +77,10 @@ public final class StreamMonitors {
                 || stream instanceof StringBuffer;
     }
 
-    /** Whether arguments may be converted early for this stream. Not for a subclass, which may need the originals. */
+    /**
+     * Whether this is a plain PrintStream or PrintWriter whose monitor is simulated, so that its arguments may be
+     * converted to text early. A subclass does not count, because it may need the original arguments.
+     */
     private static boolean isSimulatedPrinter(Object stream) {
         if (simulatingNode() == null || stream == null) {
             return false;

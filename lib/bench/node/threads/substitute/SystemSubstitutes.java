@@ -174,8 +174,9 @@ public final class SystemSubstitutes {
     // ---- Cleaner ----
 
     /**
-     * Registers an action that runs only if the program calls {@code clean()}. The JDK would also run it on a real
-     * thread, at some time after the owner has become unreachable. It promises no such time, so never is correct, too.
+     * Registers an action that runs only if the program calls {@code clean()}. The JDK would also run the action on a
+     * real thread, at some time after the owner has become unreachable. But it does not promise when, so leaving that
+     * out is legal.
      */
     public static Cleaner.Cleanable register(Cleaner cleaner, Object owner, Runnable action) {
         AtomicBoolean isDone = new AtomicBoolean();
