@@ -6,44 +6,59 @@ import bench.history.FaultType.Property;
 import bench.history.Journal;
 
 /**
- * Decides what became of each message of a run. No single event tells: one copy of a message may be lost while another
- * arrives, and a kill is recorded after the messages that it drops. Events are known by their positions in the journal.
+ * Decides what became of each message of a run: whether it arrived, came late, or was lost to a fault.
+ *
+ * <p>No single event of the journal says that. The network may duplicate a message, and lose one copy while the other
+ * arrives. And a kill is recorded only after the messages that it drops. So this class reads the whole journal first,
+ * and then answers questions about an event by its <em>position</em>: its index in the journal, from 0.
  */
 public final class MessageFates {
-    /** A scenario also fixes the time of a message that comes early. */
+
+    /**
+     * The shortest delay that counts, 1 ms. A scenario also uses an {@link Event.Late} to fix the arrival time of a
+     * message that comes early, and that is no delay.
+     */
     private static final long MIN_DELAY_NANOS = 1_000_000;
 
+    // The positions of the events for which isOfCopy, isFaultless and isDelay hold.
     private final BitSet copies = new BitSet();
-    private final BitSet faultless = new BitSet();
+    private final BitSet faultlessLosses = new BitSet();
     private final BitSet delays = new BitSet();
 
     /** @param events replays all events of the run to a journal; it is called once */
     MessageFates(Consumer<Journal> events) {
-        Reader reader = new Reader();
-        events.accept(reader);
-        reader.finish();
+        Classifier classifier = new Classifier();
+        events.accept(classifier);
+        classifier.markFaultlessLosses();
     }
 
-    /** Whether an arrival or a loss is that of a copy. The message itself has the first arrival, or else first loss. */
+    /**
+     * Whether an arrival or a loss is that of a duplicate. The first arrival counts as that of the message itself. If
+     * no copy arrives, the first loss does.
+     */
     public boolean isOfCopy(long position) {
         return copies.get(Math.toIntExact(position));
     }
 
-    /** Whether a loss only means that the receiver had left, as all do at the end of a run. */
+    /** Whether a loss is due to no fault, and only means that the receiver had left, as all do at the end of a run. */
     public boolean isFaultless(long position) {
-        return faultless.get(Math.toIntExact(position));
+        return faultlessLosses.get(Math.toIntExact(position));
     }
 
-    /** Whether an {@link Event.Late} holds its message up, or an arrival follows a later message on its link. */
+    /** Whether an {@link Event.Late} really delays its message, or an arrival was overtaken on its link. */
     public boolean isDelay(long position) {
         return delays.get(Math.toIntExact(position));
     }
 
-    /** Filters one replay, so that each message arrives once, is lost once to a fault, or stays in flight. */
+    /**
+     * Returns a journal that passes events on to the listener, without duplicates and faultless losses. Each message
+     * then arrives once, is lost once to a fault, or stays in flight. The result counts positions, so it is good for
+     * only one replay.
+     */
     public Journal filter(Journal listener) {
-        AtomicLong next = new AtomicLong();
+        AtomicLong nextPosition = new AtomicLong();
         return (nanos, event) -> {
-            long position = next.getAndIncrement();
+            long position = nextPosition.getAndIncrement();
             if (!isOfCopy(position) && !isFaultless(position)) {
                 listener.record(nanos, event);
             }
@@ -52,52 +67,76 @@ public final class MessageFates {
 
     private record Loss(int position, Event.Lost event) {}
 
-    private final class Reader implements Journal {
-        /** For each message that has not arrived, where it was sent, and its first loss. */
-        private final Map<Long, Integer> sends = new HashMap<>();
+    /** Reads the journal, and fills in the three sets of positions. */
+    private final class Classifier implements Journal {
 
-        private final Map<Long, Loss> losses = new HashMap<>();
+        private static final int NEVER_KILLED = -1;
+        private static final int STILL_DOWN = Integer.MAX_VALUE;
+
+        /** For each message that has not arrived so far, by its id, the position at which it was sent. */
+        private final Map<Long, Integer> sendPositions = new HashMap<>();
+
+        /** For each message that has not arrived so far, by its id, its first loss. */
+        private final Map<Long, Loss> firstLosses = new HashMap<>();
+
+        /** By sender and receiver, the highest id that has arrived. Ids grow in the order of sending. */
         private final Map<List<String>, Long> newestArrivals = new HashMap<>();
 
-        /** By node, where it restarted after its last kill. */
-        private final Map<String, Integer> downUntil = new HashMap<>();
+        /** For each node that was killed, the position of its restart after the last kill, or {@link #STILL_DOWN}. */
+        private final Map<String, Integer> restartPositions = new HashMap<>();
 
+        /** The position of the current event. */
         private int position;
 
         @Override
         public void record(long nanos, Event event) {
             switch (event) {
-                case Event.Send send -> sends.put(send.id(), position);
-                case Event.Recv recv -> arrive(recv);
-                case Event.Lost lost when sends.containsKey(lost.id()) && !losses.containsKey(lost.id()) ->
-                        losses.put(lost.id(), new Loss(position, lost));
-                case Event.Lost _ -> copies.set(position);
+                case Event.Send send -> sendPositions.put(send.id(), position);
+                case Event.Recv recv -> noteArrival(recv);
+                case Event.Lost lost -> noteLoss(lost);
                 case Event.Late late -> delays.set(position, late.untilNanos() - nanos >= MIN_DELAY_NANOS);
                 case Event.Fault fault when fault.begins() && fault.type().has(Property.LOSES_MEMORY) ->
-                        fault.target().nodes().forEach(node -> downUntil.put(node, Integer.MAX_VALUE));
+                        fault.target().nodes().forEach(node -> restartPositions.put(node, STILL_DOWN));
                 case Event.NodeChange change when change.state() == Event.State.STARTED ->
-                        downUntil.replace(change.node(), Integer.MAX_VALUE, position);
+                        restartPositions.replace(change.node(), STILL_DOWN, position);
                 default -> {}
             }
             position++;
         }
 
-        private void arrive(Event.Recv recv) {
-            if (sends.remove(recv.id()) == null) {
+        private void noteArrival(Event.Recv recv) {
+            boolean isFirstArrival = sendPositions.remove(recv.id()) != null;
+            if (isFirstArrival) {
+                Loss earlierLoss = firstLosses.remove(recv.id());
+                if (earlierLoss != null) {
+                    copies.set(earlierLoss.position); // the message has arrived after all, so only a copy was lost
+                }
+            } else {
                 copies.set(position);
-            } else if (losses.remove(recv.id()) instanceof Loss ofCopy) {
-                copies.set(ofCopy.position);
             }
-            long newest = newestArrivals.merge(List.of(recv.src(), recv.dest()), recv.id(), Math::max);
-            delays.set(position, newest > recv.id());
+
+            long newestId = newestArrivals.merge(List.of(recv.src(), recv.dest()), recv.id(), Math::max);
+            boolean wasOvertaken = newestId > recv.id();
+            delays.set(position, wasOvertaken);
         }
 
-        private void finish() {
-            losses.forEach((id, loss) ->
-                    faultless.set(
-                            loss.position,
-                            loss.event.why() == Event.Loss.DEAD
-                                    && downUntil.getOrDefault(loss.event.dest(), -1) < sends.get(id)));
+        private void noteLoss(Event.Lost lost) {
+            boolean hasArrived = !sendPositions.containsKey(lost.id());
+            if (hasArrived || firstLosses.containsKey(lost.id())) {
+                copies.set(position);
+            } else {
+                firstLosses.put(lost.id(), new Loss(position, lost));
+            }
+        }
+
+        /** Marks the messages whose receiver was gone, although it has not been down from a kill since their send. */
+        private void markFaultlessLosses() {
+            firstLosses.forEach((id, loss) -> {
+                boolean wasReceiverGone = loss.event.why() == Event.Loss.DEAD;
+                int restartPosition = restartPositions.getOrDefault(loss.event.dest(), NEVER_KILLED);
+                boolean wasSentAfterAllKills = restartPosition < sendPositions.get(id);
+                faultlessLosses.set(loss.position, wasReceiverGone && wasSentAfterAllKills);
+            });
         }
     }
 }

@@ -11,105 +11,148 @@ import bench.net.CauseInferrer;
 import bench.net.Header;
 import bench.net.Message;
 
-/** The messages of a run, linked as its journal has recorded: what caused each, what it answers, and whom it serves. */
+/**
+ * The messages of a run, each linked to what caused it, to the request that it answers, and to the client's operation
+ * that it serves.
+ *
+ * <p>For example, a client sends {@code add} to n1, which sends {@code cas} to a store, which replies. All three serve
+ * the client's operation: a message inherits its operation from the earlier message whose work it continues.
+ */
 public final class MessageGraph {
+
+    /** Says which messages arrived, came late, or were lost. */
     public final MessageFates fates;
-    private final Map<Long, LinkedMessage> messages = new HashMap<>();
 
-    /** By request, the first reply. */
-    private final Map<Long, LinkedMessage> replies = new HashMap<>();
+    private final Map<Long, LinkedMessage> messagesById = new HashMap<>();
+    private final Map<Long, LinkedMessage> firstRepliesByRequestId = new HashMap<>();
 
-    private final Supplier<Set<Map.Entry<String, Long>>> sendsToServers =
-            new Lazy<>(() ->
-                    messages.values().stream()
-                            .filter(it -> !Message.isClient(it.dest()))
-                            .map(it -> Map.entry(it.src(), it.nanos()))
-                            .collect(Collectors.toSet()));
+    /** The sender and the time of each message to a node or a service. Few explanations need these. */
+    private final Supplier<Set<Map.Entry<String, Long>>> sendsToServers = new Lazy<>(this::collectSendsToServers);
 
     /** @param events replays all events of the run to a journal; it is called once */
     public MessageGraph(Consumer<Journal> events) {
-        Journal linker = new CauseInferrer(new Reader());
-        this.fates = new MessageFates(reader -> events.accept(Journal.all(List.of(linker, reader))));
+        // A single replay both links the messages and decides their fates.
+        Journal linker = new CauseInferrer(new Linker());
+        this.fates = new MessageFates(classifier -> events.accept(Journal.all(List.of(linker, classifier))));
     }
 
+    /** Returns the message with this id, which must exist. */
     public LinkedMessage get(long id) {
-        return Objects.requireNonNull(messages.get(id), "the run has no such message");
+        return Objects.requireNonNull(messagesById.get(id), "the run has no such message");
     }
 
-    /** The message that a cause names, if it names one. */
+    /** Returns the message whose arrival a cause is; empty for other causes, such as a timer. */
     public Optional<LinkedMessage> find(Cause cause) {
-        return cause instanceof Cause.Arrival(long id) ? Optional.ofNullable(messages.get(id)) : Optional.empty();
+        return cause instanceof Cause.Arrival(long id) ? Optional.ofNullable(messagesById.get(id)) : Optional.empty();
     }
 
-    /** The message that had woken its sender. */
+    /** Returns the message whose arrival had woken the sender of this message, if any. */
     public Optional<LinkedMessage> causeOf(LinkedMessage message) {
         return find(message.attribution().cause());
     }
 
-    public Optional<LinkedMessage> replyTo(long request) {
-        return Optional.ofNullable(replies.get(request));
+    /** Returns the first reply that was sent to a request, whether or not it arrived. */
+    public Optional<LinkedMessage> replyTo(long requestId) {
+        return Optional.ofNullable(firstRepliesByRequestId.get(requestId));
     }
 
+    /** Whether a node has sent a message to a node or a service at exactly this time. */
     public boolean hasSentToServer(String node, long nanos) {
         return sendsToServers.get().contains(Map.entry(node, nanos));
     }
 
-    private final class Reader implements Journal {
-        /** By client, the operation that it waits for, and its last request. */
-        private final Map<String, Op> operations = new HashMap<>();
+    private Set<Map.Entry<String, Long>> collectSendsToServers() {
+        return messagesById.values().stream()
+                .filter(message -> !Message.isClient(message.dest()))
+                .map(message -> Map.entry(message.src(), message.nanos()))
+                .collect(Collectors.toSet());
+    }
 
+    /** Reads the journal, and adds each message to the graph. */
+    private final class Linker implements Journal {
+
+        /** By client, the invocation of the operation that it waits for. */
+        private final Map<String, Op> openOperations = new HashMap<>();
+
+        /** By client, its last request since an operation began or ended. */
         private final Map<String, LinkedMessage> lastRequests = new HashMap<>();
+
         private final BodyMemo<Header> headers = new BodyMemo<>(send -> Header.of(send.body()));
 
         @Override
         public void record(long nanos, Event event) {
             if (event instanceof Event.Send send) {
-                add(nanos, send);
+                add(link(nanos, send));
             } else if (event instanceof Event.Operation(Op op, _, String client)) {
-                operations.compute(client, (_, _) -> op.isInvoke() ? op : null);
+                if (op.isInvoke()) {
+                    openOperations.put(client, op);
+                } else {
+                    openOperations.remove(client);
+                }
                 lastRequests.remove(client);
             }
         }
 
-        private void add(long nanos, Event.Send send) {
-            Header header = headers.get(send);
-            Optional<LinkedMessage> parent = parentOf(send, header);
-            OptionalLong origin = parent.map(LinkedMessage::origin).orElse(OptionalLong.empty());
-            Optional<Op> operation = parent.flatMap(LinkedMessage::operation);
-            if (parent.isEmpty() && Message.isClient(send.src())) {
-                origin = OptionalLong.of(send.id());
-                operation = Optional.ofNullable(operations.get(send.src()));
+        private void add(LinkedMessage message) {
+            messagesById.put(message.id(), message);
+            if (message.request().isPresent()) {
+                firstRepliesByRequestId.putIfAbsent(message.request().getAsLong(), message);
             }
-            LinkedMessage message =
-                    new LinkedMessage(
-                            send.id(),
-                            nanos,
-                            send.src(),
-                            send.dest(),
-                            header,
-                            send.attribution(),
-                            send.request(),
-                            origin,
-                            operation);
-            messages.put(send.id(), message);
-            send.request().ifPresent(request -> replies.putIfAbsent(request, message));
             if (message.isClientRequest()) {
-                lastRequests.put(send.src(), message);
+                lastRequests.put(message.src(), message);
             }
         }
 
-        /** The earlier message whose work this one continues. */
+        private LinkedMessage link(long nanos, Event.Send send) {
+            Header header = headers.get(send);
+            Optional<LinkedMessage> parent = parentOf(send, header);
+
+            OptionalLong origin = OptionalLong.empty();
+            Optional<Op> operation = Optional.empty();
+            if (parent.isPresent()) {
+                origin = parent.get().origin();
+                operation = parent.get().operation();
+            } else if (Message.isClient(send.src())) {
+                origin = OptionalLong.of(send.id());
+                operation = Optional.ofNullable(openOperations.get(send.src()));
+            }
+
+            return new LinkedMessage(
+                    send.id(),
+                    nanos,
+                    send.src(),
+                    send.dest(),
+                    header,
+                    send.attribution(),
+                    send.request(),
+                    origin,
+                    operation);
+        }
+
+        /**
+         * Returns the earlier message whose work this one continues: the request that it answers, the client's request
+         * that it forwards, or else the message that began its sender's handler.
+         */
         private Optional<LinkedMessage> parentOf(Event.Send send, Header header) {
             if (send.request().isPresent()) {
-                return Optional.ofNullable(messages.get(send.request().getAsLong()));
+                return Optional.ofNullable(messagesById.get(send.request().getAsLong()));
             }
-            if (lastRequests.get(send.src()) instanceof LinkedMessage last
-                    && !replies.containsKey(last.id())
-                    && last.operation().isPresent()
-                    && last.header().msgId().equals(header.msgId())) {
-                return Optional.of(last); // a node forwards it in the client's name
+            LinkedMessage clientRequest = lastRequests.get(send.src());
+            if (clientRequest != null && isForwardOf(clientRequest, header)) {
+                return Optional.of(clientRequest);
             }
             return find(send.attribution().owner());
+        }
+
+        /**
+         * Whether a message in a client's name repeats the {@code msg_id} of that client's open request. It then comes
+         * from a node that forwards the request.
+         */
+        private boolean isForwardOf(LinkedMessage clientRequest, Header header) {
+            boolean isAnswered = firstRepliesByRequestId.containsKey(clientRequest.id());
+            return !isAnswered
+                    && clientRequest.operation().isPresent()
+                    && clientRequest.header().msgId().equals(header.msgId());
         }
     }
 }
