@@ -6,53 +6,77 @@ import bench.report.cost.Profile.Latency;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Measures how far the polls of a log lag behind. For each key, the next message after those that a poll returns may
- * have been acknowledged before the poll was sent. The lag is the longest such time, or 0.
+ * Measures how far the polls of the Kafka workload lag behind the acknowledged messages.
+ *
+ * <p>For example, offset 5 of a key is acknowledged at 1.0 s. A poll is sent at 1.3 s, and returns that key only up to
+ * offset 4. Its lag is then 0.3 s. A poll of several keys has the largest lag among them, and a poll that misses
+ * nothing has a lag of 0.
  */
 final class PollLag {
-    private final Map<Sent, String> open = new HashMap<>();
 
-    /** By key and offset, when the message was acknowledged. */
-    private final Map<String, NavigableMap<Long, Long>> acknowledged = new HashMap<>();
+    /** The bodies of the sends and polls that have no reply yet. */
+    private final Map<ProfiledMessage, String> openRequests = new HashMap<>();
 
-    private final LongStream.Builder lags = LongStream.builder();
+    /** By key and offset, when the message was first acknowledged. */
+    private final Map<String, NavigableMap<Long, Long>> ackNanosByKey = new HashMap<>();
 
-    void request(Sent request, String body) {
+    private final LongStream.Builder lagsNanos = LongStream.builder();
+
+    /** Notes a client's request of any type. */
+    void noteRequest(ProfiledMessage request, String body) {
         if (request.header.type().equals("send") || request.header.type().equals("poll")) {
-            open.put(request, body);
+            openRequests.put(request, body);
         }
     }
 
-    void reply(Sent reply, String body) {
-        if (!(open.remove(reply.request) instanceof String request)) {
+    /** Notes the first reply to a request of any type. */
+    void noteReply(ProfiledMessage reply, String body) {
+        ProfiledMessage request = reply.request;
+        String requestBody = openRequests.remove(request);
+        if (requestBody == null) {
             return;
         }
         if (reply.header.type().equals("send_ok")) {
-            log(reply.request.header.key()).putIfAbsent(Json.tree(body).path("offset").asLong(-1), reply.nanos);
+            long offset = Json.tree(body).path("offset").asLong(-1);
+            ackNanosByOffset(request.header.key()).putIfAbsent(offset, reply.sentNanos);
         } else if (reply.header.type().equals("poll_ok")) {
-            lags.add(lag(reply.request.nanos, Json.tree(request).path("offsets"), Json.tree(body).path("msgs")));
+            JsonNode requestedOffsets = Json.tree(requestBody).path("offsets");
+            JsonNode returnedMessages = Json.tree(body).path("msgs");
+            lagsNanos.add(lagNanos(request.sentNanos, requestedOffsets, returnedMessages));
         }
     }
 
-    private long lag(long nanos, JsonNode offsets, JsonNode polled) {
-        long lag = 0;
-        for (Map.Entry<String, JsonNode> asked : offsets.properties()) {
-            JsonNode pairs = polled.path(asked.getKey());
-            long next =
-                    pairs.isEmpty() ? asked.getValue().asLong(0) : pairs.path(pairs.size() - 1).path(0).asLong(0) + 1;
-            if (log(asked.getKey()).ceilingEntry(next) instanceof Map.Entry<Long, Long> missing) {
-                lag = Math.max(lag, nanos - missing.getValue());
+    /** Returns the lag of one poll. Both JSON objects have an entry for each key. */
+    private long lagNanos(long pollNanos, JsonNode requestedOffsets, JsonNode returnedMessages) {
+        long lagNanos = 0;
+        for (Map.Entry<String, JsonNode> requested : requestedOffsets.properties()) {
+            String key = requested.getKey();
+            long nextOffset = nextOffset(requested.getValue(), returnedMessages.path(key));
+            Map.Entry<Long, Long> firstMissing = ackNanosByOffset(key).ceilingEntry(nextOffset);
+            if (firstMissing != null) {
+                lagNanos = Math.max(lagNanos, pollNanos - firstMissing.getValue());
             }
         }
-        return lag;
+        return lagNanos;
     }
 
-    private NavigableMap<Long, Long> log(String key) {
-        return acknowledged.computeIfAbsent(key, _ -> new TreeMap<>());
+    /** Returns the offset that follows what a poll has returned for one key, as pairs of offset and message. */
+    private static long nextOffset(JsonNode requestedOffset, JsonNode pairs) {
+        if (pairs.isEmpty()) {
+            return requestedOffset.asLong(0);
+        }
+        JsonNode lastPair = pairs.path(pairs.size() - 1);
+        return lastPair.path(0).asLong(0) + 1;
     }
 
-    /** Call this once. Empty if no poll was answered. */
+    private NavigableMap<Long, Long> ackNanosByOffset(String key) {
+        return ackNanosByKey.computeIfAbsent(key, _ -> new TreeMap<>());
+    }
+
+    /** Returns the median and the worst lag, or empty if no poll was answered. It can be called only once. */
     Optional<Latency> result() {
-        return Optional.of(Latency.of("poll", lags.build().toArray(), 0)).filter(lag -> lag.count() > 0);
+        int failed = 0; // a failed poll has no lag, and is not counted
+        Latency lag = Latency.of("poll", lagsNanos.build().toArray(), failed);
+        return lag.count() > 0 ? Optional.of(lag) : Optional.empty();
     }
 }

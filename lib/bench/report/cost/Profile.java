@@ -3,14 +3,19 @@ package bench.report.cost;
 import module java.base;
 
 /**
- * Where the messages and the time of a run went. As in Maelstrom, only messages between nodes and services count.
+ * Where the messages and the time of a run went. As in upstream Maelstrom, only server messages count: those among
+ * nodes and services.
  *
- * @param messages      the largest row first
- * @param requests      the latencies of clients' requests, by type
- * @param pollLag       of a log: how long a poll's first missing message had been acknowledged when the poll was sent
- * @param medianValue   of a set: a value that took the median time to reach all nodes, if its hops are known
- * @param slowestValues of a set: first those that some node lacks at the end
- * @param listing       the lines that it names, with their indentation, and those next to them
+ * <p>The names of all components, also of the nested records, are the fields of {@code profile.json}.
+ *
+ * @param operations    how many operations the clients began
+ * @param messages      the server messages in groups, the largest group first
+ * @param requests      the latencies of the clients' requests, one entry per type
+ * @param pollLag       for Kafka: how long a poll's first missing message had been acknowledged when the poll was sent
+ * @param medianValue   for a set workload, such as broadcast: a value that took the median time to reach all nodes, if
+ *                      its hops are known
+ * @param slowestValues for a set workload: the values that some node lacks at the end, and then the slowest
+ * @param listing       the source lines that the profile names, with their indentation, and the lines next to them
  */
 public record Profile(
         long operations,
@@ -26,16 +31,19 @@ public record Profile(
     }
 
     /**
-     * The messages of one type that the same lines have sent.
+     * The server messages of one type that the same source lines have sent.
      *
-     * @param service    the one that has got or sent them; empty between nodes
-     * @param sentAt     the lines that have sent such messages in the sample; mostly one
-     * @param repeated   how many equal an earlier one between the same two, but for their ids. Replies do not count
-     * @param refused    how many got an error, by its code
-     * @param afterRetry how many of these replies came after a timer had sent their request again
-     * @param perRequest if each followed at once from one type of client request: that type, and how many from each
-     * @param useless    of a script: those that changed no field of their receiver, and asked it for nothing
-     * @param timedOut   of a script: the replies for which nothing waited any more. Many of these, or of
+     * @param service    the service that has got or sent them; empty between nodes
+     * @param sentAt     the lines that have sent such messages in the {@link Sample}; usually one, and none without it
+     * @param lost       how many were lost to a fault
+     * @param repeated   how many repeat an earlier message between the same sender and receiver, apart from its
+     *                   {@code msg_id}. Replies do not count
+     * @param refused    how many got an error reply, by error code
+     * @param afterRetry how many of these replies arrived after a timer had sent their request again
+     * @param perRequest if one type of client request set off all of them, without a timer between: that type, and the
+     *                   messages per such request. Otherwise empty
+     * @param useless    for a script: the messages that changed no field of their receiver, and asked it for nothing
+     * @param timedOut   for a script: the replies for which nothing waited any more. Many of these, or of
      *                   {@code afterRetry}, suggest that the sender's timeout is shorter than a round trip
      */
     public record Row(
@@ -54,24 +62,32 @@ public record Profile(
             Share useless,
             Share timedOut) {}
 
+    /** A line of the user's program, with its number and its code. */
     public record SourceLine(String file, int line, String text) {}
 
-    /** How many messages of a sample have a property. */
+    /** Says that {@code count} of {@code sampled} examined messages have some property. */
     public record Share(int count, int sampled) {}
 
-    /** @param failed the requests that got an error, or no reply. The times leave them out */
+    /**
+     * How long the requests of one type took.
+     *
+     * @param count  how many there were, including the failed ones
+     * @param failed how many got an error, or no reply. The times leave them out, and are 0 if all have failed
+     */
     public record Latency(String type, int count, int failed, double medianMillis, double worstMillis) {
 
+        private static final double NANOS_PER_MILLI = 1e6;
+
+        /** @param nanos the time that each successful request took */
         static Latency of(String type, long[] nanos, int failed) {
+            int count = nanos.length + failed;
+            if (nanos.length == 0) {
+                return new Latency(type, count, failed, 0, 0);
+            }
             long[] sorted = LongStream.of(nanos).sorted().toArray();
-            return sorted.length == 0
-                    ? new Latency(type, failed, failed, 0, 0)
-                    : new Latency(
-                            type,
-                            sorted.length + failed,
-                            failed,
-                            sorted[sorted.length / 2] / 1e6,
-                            sorted[sorted.length - 1] / 1e6);
+            double medianMillis = sorted[sorted.length / 2] / NANOS_PER_MILLI;
+            double worstMillis = sorted[sorted.length - 1] / NANOS_PER_MILLI;
+            return new Latency(type, count, failed, medianMillis, worstMillis);
         }
     }
 

@@ -8,9 +8,14 @@ import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The format of a profile in a run's folder, in the report and in {@code --json}. */
+/**
+ * Writes a run's profile into its folder as {@code profile.json}, and reads it back. The web page and {@code --json}
+ * use the same format.
+ */
 public final class ProfileFile {
+
     private static final String NAME = "profile.json";
+    private static final String LEVEL_FIELD = "level";
     private static final JsonMapper JSON =
             JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE).build();
 
@@ -20,36 +25,47 @@ public final class ProfileFile {
         return JSON.valueToTree(profile);
     }
 
-    /** @param level that of which this is an official run */
+    /**
+     * Writes a profile, together with the version of the file format.
+     *
+     * @param level the level whose official run this is; empty for any other run
+     */
     public static void write(Path folder, Profile profile, Optional<String> level) throws IOException {
-        Files.write(
-                folder.resolve(NAME),
-                JSON.writeValueAsBytes(
-                        JSON.createObjectNode()
-                                .put(Version.FIELD, Version.FILES)
-                                .put("level", level.orElse(null))
-                                .setAll(toJson(profile))));
+        ObjectNode json = JSON.createObjectNode();
+        json.put(Version.FIELD, Version.FILES);
+        json.put(LEVEL_FIELD, level.orElse(null));
+        json.setAll(toJson(profile));
+        Files.write(folder.resolve(NAME), JSON.writeValueAsBytes(json));
     }
 
-    /** Empty if the run has no such file, or a full disk has damaged it. Its journal still gives one without lines. */
+    /**
+     * Returns the content of a run's file, or empty if the file is missing or damaged, as after a full disk. The caller
+     * can then still make a profile from the journal, but without source lines.
+     */
     public static Optional<JsonNode> readJson(Path folder) {
+        Path file = folder.resolve(NAME);
         try {
-            JsonNode json = JSON.readTree(folder.resolve(NAME));
-            Version.check(folder.resolve(NAME), json.path(Version.FIELD).asLong(0));
-            return Optional.of(json).filter(JsonNode::isObject);
+            JsonNode json = JSON.readTree(file);
+            Version.check(file, json.path(Version.FIELD).asLong(0));
+            return json.isObject() ? Optional.of(json) : Optional.empty();
         } catch (JacksonException e) {
             return Optional.empty();
         }
     }
 
+    /** Returns the profile in a run's folder, or empty if the file is missing or damaged. */
     public static Optional<Profile> read(Path folder) {
-        return readJson(folder).map(json -> JSON.treeToValue(json, Profile.class));
+        return readJson(folder).map(ProfileFile::toProfile);
     }
 
-    /** Empty unless the folder has the official run of this level. */
+    /** Returns the profile in a run's folder, but only if the run is an official run of this level. */
     public static Optional<Profile> ofLevel(Path folder, String level) {
         return readJson(folder)
-                .filter(json -> json.path("level").asString("").equals(level))
-                .map(json -> JSON.treeToValue(json, Profile.class));
+                .filter(json -> json.path(LEVEL_FIELD).asString("").equals(level))
+                .map(ProfileFile::toProfile);
+    }
+
+    private static Profile toProfile(JsonNode json) {
+        return JSON.treeToValue(json, Profile.class);
     }
 }

@@ -1,77 +1,91 @@
 package bench.report.cost;
 
 import module java.base;
-import bench.history.Cause;
 import bench.history.Journal;
-import bench.net.Message;
 import bench.report.cost.Profile.Latency;
 import bench.report.cost.Profile.Row;
-import bench.report.cost.Profile.Share;
 import bench.report.cost.Profile.SourceLine;
-import bench.report.cost.Sent.Flow;
-import bench.report.graph.LinkedMessage;
+import bench.report.cost.ProfiledMessage.Flow;
 import bench.report.graph.MessageGraph;
 
 /**
- * Makes the {@link Profile} of a journal. All counts are exact. A line is known only for the messages of a
- * {@link Sample}, and stands for the others of their {@link Flow}, except in a storm.
+ * Makes the {@link Profile} of a run, which says where its messages and its time went.
+ *
+ * <p>All counts come from the journal, and are exact. Source lines take a replay that records stacks, which would be
+ * too slow for a whole run. So the messages are sorted into <em>flows</em>, groups that are sent for the same reason,
+ * and {@link #examples} chooses a message of each flow. The caller replays the run that far, and passes what it has
+ * recorded to {@link #profile} as a {@link Sample}. The line of a sampled message then stands for its whole flow.
  */
 public final class Profiler {
-    /** A replay of this many senders shows a leader and its followers, or three levels of a tree. */
+
+    /** How many nodes a replay covers. Three show a leader and its followers, or three levels of a tree. */
     private static final int MAX_SAMPLED_NODES = 3;
 
-    /** A replay ends before a node has sent this many messages. */
+    /** An example must be among this many first messages of its sender, which keeps the replay short. */
     private static final int MAX_SAMPLED_MESSAGES = 500;
 
     private static final Comparator<Row> LARGEST_FIRST =
             Comparator.comparingLong(Row::count).reversed().thenComparing(Row::isReply).thenComparing(Row::type);
 
     private final MessageGraph graph;
-    private final FlowClassifier linked;
-    private final Map<Flow, List<Sent>> flows;
+    private final FlowClassifier classifier;
     private final Optional<Latency> pollLag;
     private final ValuePropagation propagation;
+
+    /** What the flows that share a row of the profile have in common. */
+    private record RowKey(String type, String service, boolean isReply, List<SourceLine> sentAt) {}
 
     /** @param events replays the journal from its beginning, as far as its messages count */
     public Profiler(Consumer<Journal> events, MessageGraph graph, ValuePropagation propagation) {
         this.graph = graph;
-        this.linked = new FlowClassifier(graph);
-        this.flows = linked.flows;
-        events.accept(graph.fates.filter(linked));
-        this.pollLag = linked.pollLag.result();
         this.propagation = propagation;
+        this.classifier = new FlowClassifier(graph);
+        events.accept(graph.fates.filter(classifier));
+        this.pollLag = classifier.pollLag.result();
     }
 
-    /** The messages that a replay should reach: an early one of each flow, from few nodes. The largest flow leads. */
+    /**
+     * Returns the ids of the messages that a replay should reach: an early one of each flow, from only a few nodes.
+     * The example of the largest flow comes first.
+     */
     public List<Long> examples() {
-        Map<Flow, SequencedMap<String, Long>> firsts = new LinkedHashMap<>();
-        Map<String, Integer> counts = new HashMap<>();
-        for (Sent message : linked.messages.values()) {
-            if (counts.merge(message.src, 1, Integer::sum) <= MAX_SAMPLED_MESSAGES
-                    && message.flow != null
-                    && !message.src.equals(message.flow.service())) {
-                firsts.computeIfAbsent(message.flow, _ -> new LinkedHashMap<>()).putIfAbsent(message.src, message.id);
-            }
-        }
-        Set<String> nodes = new LinkedHashSet<>();
+        Map<Flow, SequencedMap<String, Long>> candidates = firstMessagesByFlowAndSender();
+        List<Flow> largestFirst = new ArrayList<>(candidates.keySet());
+        largestFirst.sort(Comparator.comparingInt((Flow flow) -> messagesOf(flow).size()).reversed());
+
+        Set<String> sampledNodes = new LinkedHashSet<>();
         List<Long> examples = new ArrayList<>();
-        firsts.keySet().stream()
-                .sorted(Comparator.comparingInt(flow -> -flows.get(flow).size()))
-                .map(firsts::get)
-                .forEach(bySender -> {
-                    if (Collections.disjoint(nodes, bySender.keySet()) && nodes.size() < MAX_SAMPLED_NODES) {
-                        nodes.add(bySender.firstEntry().getKey());
-                    }
-                    nodes.stream()
-                            .filter(bySender::containsKey)
-                            .map(bySender::get)
-                            .min(Long::compare)
-                            .ifPresent(examples::add);
-                });
+        for (Flow flow : largestFirst) {
+            SequencedMap<String, Long> firstIdBySender = candidates.get(flow);
+            boolean needsAnotherNode = Collections.disjoint(sampledNodes, firstIdBySender.keySet());
+            if (needsAnotherNode && sampledNodes.size() < MAX_SAMPLED_NODES) {
+                sampledNodes.add(firstIdBySender.firstEntry().getKey());
+            }
+            Optional<Long> earliest =
+                    sampledNodes.stream().map(firstIdBySender::get).filter(Objects::nonNull).min(Long::compare);
+            earliest.ifPresent(examples::add);
+        }
         return examples;
     }
 
-    /** The messages that have carried a typical and a slow value, those that waited longest first. */
+    /** Returns for each flow and node the id of the node's first such message, if it is early enough to be sampled. */
+    private Map<Flow, SequencedMap<String, Long>> firstMessagesByFlowAndSender() {
+        Map<Flow, SequencedMap<String, Long>> firstIds = new LinkedHashMap<>();
+        Map<String, Integer> countsBySender = new HashMap<>();
+        for (ProfiledMessage message : classifier.messages.values()) {
+            int sentSoFar = countsBySender.merge(message.src, 1, Integer::sum);
+            boolean isServerMessageOfNode = message.flow != null && !message.src.equals(message.flow.service());
+            if (isServerMessageOfNode && sentSoFar <= MAX_SAMPLED_MESSAGES) {
+                firstIds.computeIfAbsent(message.flow, _ -> new LinkedHashMap<>()).putIfAbsent(message.src, message.id);
+            }
+        }
+        return firstIds;
+    }
+
+    /**
+     * Returns the ids of the messages that carried a typical and a slow value, where the value had to wait at their
+     * sender. The longest wait comes first.
+     */
     public List<Long> slowHops() {
         return Stream.concat(propagation.median().stream(), propagation.slowestKnown().stream())
                 .flatMap(route -> route.hops().stream())
@@ -81,157 +95,115 @@ public final class Profiler {
                 .toList();
     }
 
+    /** Returns the profile of the run. With {@link Sample#NONE}, it has all counts, but no source lines. */
     public Profile profile(Sample sample) {
         return profile(sample, _ -> true);
     }
 
     /**
-     * The profile of a run that was stopped for its traffic. A sample is from the start of a run, when the nodes may
-     * still have behaved well, so a flow has lines only if the sample has all of its messages.
+     * Returns the profile of a run that was stopped for its traffic. A sample is from the start of a run, when the
+     * nodes may still have behaved well. So here a flow gets source lines only if the sample has all of its messages.
      */
     public Profile profileOfStorm(Sample sample) {
-        return profile(sample, flow -> flows.get(flow).stream().allMatch(sent -> sample.sentAt().containsKey(sent.id)));
+        return profile(sample, flow -> isFullySampled(flow, sample));
     }
 
-    private Profile profile(Sample sample, Predicate<Flow> hasLines) {
-        Map<Flow, SortedSet<SourceLine>> lines = new HashMap<>();
-        Comparator<SourceLine> inOrder = Comparator.comparing(SourceLine::file).thenComparingInt(SourceLine::line);
-        sample.sentAt()
-                .forEach((id, line) ->
-                        flowOf(id).stream()
-                                .flatMap(flow -> Stream.of(flow, flow.withAnyCause()))
-                                .forEach(flow -> lines.computeIfAbsent(flow, _ -> new TreeSet<>(inOrder)).add(line)));
-        Function<Flow, List<SourceLine>> linesOf =
-                flow ->
-                        !hasLines.test(flow)
-                                ? List.of()
-                                : List.copyOf(
-                                        lines.getOrDefault(
-                                                flow, lines.getOrDefault(flow.withAnyCause(), new TreeSet<>())));
-        Map<List<Object>, List<Flow>> rows = new LinkedHashMap<>();
-        flows.keySet()
-                .forEach(flow ->
-                        rows.computeIfAbsent(
-                                        List.of(flow.type(), flow.service(), flow.isReply(), linesOf.apply(flow)),
-                                        _ -> new ArrayList<>())
-                                .add(flow));
-        UnaryOperator<Route> located =
-                route ->
-                        route.withHops(hop ->
-                                hop.with(
-                                        sample.sentAt().get(hop.message()) instanceof SourceLine own
-                                                ? List.of(own)
-                                                : flowOf(hop.message()).map(linesOf).orElse(List.of()),
-                                        wakerOf(hop, sample)));
+    private boolean isFullySampled(Flow flow, Sample sample) {
+        return messagesOf(flow).stream().allMatch(message -> sample.sentAt().containsKey(message.id));
+    }
+
+    private Profile profile(Sample sample, Predicate<Flow> getsLines) {
+        SampleExtrapolator sampled = new SampleExtrapolator(sample, classifier, graph, getsLines);
+        List<Row> rows = rows(sampled);
+        Optional<Route> medianValue = propagation.median().map(sampled::withSourceLines);
+        List<Route> slowestValues = propagation.slowest().stream().map(sampled::withSourceLines).toList();
         return new Profile(
-                linked.operations,
-                rows.values().stream()
-                        .map(row -> row(row, linesOf.apply(row.getFirst()), sample))
-                        .sorted(LARGEST_FIRST)
-                        .toList(),
-                latencies(),
-                pollLag,
-                propagation.median().map(located),
-                propagation.slowest().stream().map(located).toList(),
-                sample.listing().stream().sorted(inOrder).toList());
+                classifier.operationCount, rows, latencies(), pollLag, medianValue, slowestValues, sampled.listing());
     }
 
-    /** If the replay has not reached a hop, the sample of its flow stands for it, provided that this has one waker. */
-    private Optional<Route.Waker> wakerOf(Route.Hop hop, Sample sample) {
-        if (Route.millis(hop.waitedNanos()) == 0) {
-            return Optional.empty();
-        } else if (sample.wakers().containsKey(hop.message())) {
-            return Optional.of(sample.wakers().get(hop.message()));
+    /** Merges the flows that look the same to the reader into rows. */
+    private List<Row> rows(SampleExtrapolator sampled) {
+        Map<RowKey, List<Flow>> flowsByRow = new LinkedHashMap<>();
+        for (Flow flow : classifier.flows.keySet()) {
+            RowKey key = new RowKey(flow.type(), flow.service(), flow.isReply(), sampled.linesOf(flow));
+            flowsByRow.computeIfAbsent(key, _ -> new ArrayList<>()).add(flow);
         }
-        List<Route.Waker> ofFlow =
-                sample.wakers().keySet().stream()
-                        .filter(id -> flowOf(id).equals(flowOf(hop.message())))
-                        .map(sample.wakers()::get)
-                        .distinct()
-                        .toList();
-        LinkedMessage message = graph.get(hop.message());
-        if (ofFlow.size() == 1) {
-            return Optional.of(ofFlow.getFirst());
-        } else if (message.attribution().cause() == Cause.TIMER) {
-            return Optional.of(new Route.Waker(Route.Waker.TIMER, Optional.empty()));
-        }
-        return graph.causeOf(message)
-                .map(cause ->
-                        new Route.Waker(
-                                cause.type() + " from " + (Message.isClient(cause.src()) ? "a client" : cause.src()),
-                                Optional.empty()));
+        return flowsByRow.entrySet().stream()
+                .map(entry -> row(entry.getKey(), entry.getValue(), sampled))
+                .sorted(LARGEST_FIRST)
+                .toList();
     }
 
-    private Optional<Flow> flowOf(long id) {
-        return Optional.ofNullable(linked.messages.get(id)).map(message -> message.flow);
-    }
-
-    private Row row(List<Flow> parts, List<SourceLine> lines, Sample sample) {
+    private Row row(RowKey key, List<Flow> flows, SampleExtrapolator sampled) {
         long count = 0;
         long bytes = 0;
         long lost = 0;
         long repeated = 0;
         long afterRetry = 0;
-        Map<String, Long> refused = new TreeMap<>();
-        for (Flow flow : parts) {
-            for (Sent message : flows.get(flow)) {
+        Map<String, Long> refusedByCode = new TreeMap<>();
+        for (Flow flow : flows) {
+            for (ProfiledMessage message : messagesOf(flow)) {
                 count++;
                 bytes += message.bytes;
                 lost += message.isLost ? 1 : 0;
                 repeated += message.isRepetition ? 1 : 0;
                 afterRetry += message.isAfterRetry ? 1 : 0;
                 if (message.reply != null && message.reply.header.isError()) {
-                    refused.merge(message.reply.header.code(), 1L, Long::sum);
+                    refusedByCode.merge(message.reply.header.code(), 1L, Long::sum);
                 }
             }
         }
-        Flow first = parts.getFirst();
-        boolean hasOneOrigin =
-                !first.origin().isEmpty() && parts.stream().allMatch(flow -> flow.origin().equals(first.origin()));
-        double operations = Math.max(1, linked.operations);
+
+        double operations = Math.max(1, classifier.operationCount);
         return new Row(
-                first.type(),
-                first.service(),
-                first.isReply(),
-                lines,
+                key.type(),
+                key.service(),
+                key.isReply(),
+                key.sentAt(),
                 count,
                 count / operations,
                 bytes / operations,
                 lost,
                 repeated,
-                refused,
+                refusedByCode,
                 afterRetry,
-                hasOneOrigin
-                        ? Map.of(first.origin(), (double) count / linked.requestCounts.get(first.origin()))
-                        : Map.of(),
-                share(sample.isUseless(), parts),
-                share(sample.isTimedOut(), parts));
+                messagesPerRequest(flows, count),
+                sampled.uselessShare(flows),
+                sampled.timedOutShare(flows));
     }
 
-    private Share share(Map<Long, Boolean> sample, List<Flow> parts) {
-        List<Boolean> own =
-                sample.keySet().stream()
-                        .filter(id -> flowOf(id).filter(parts::contains).isPresent())
-                        .map(sample::get)
-                        .toList();
-        return new Share(Collections.frequency(own, true), own.size());
+    /** If one type of client request set off all these flows, returns that type with the messages per request. */
+    private Map<String, Double> messagesPerRequest(List<Flow> flows, long messageCount) {
+        String requestType = flows.getFirst().originType();
+        boolean hasOneOrigin = flows.stream().allMatch(flow -> flow.originType().equals(requestType));
+        if (requestType.isEmpty() || !hasOneOrigin) {
+            return Map.of();
+        }
+        return Map.of(requestType, (double) messageCount / classifier.requestCounts.get(requestType));
     }
 
+    private List<ProfiledMessage> messagesOf(Flow flow) {
+        return classifier.flows.get(flow);
+    }
+
+    /** Returns the latency of each type of client request, in alphabetical order. */
     private List<Latency> latencies() {
-        Map<String, List<Sent>> byType =
-                linked.requests.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        request -> request.header.type(), TreeMap::new, Collectors.toList()));
+        Map<String, List<ProfiledMessage>> requestsByType = new TreeMap<>();
+        for (ProfiledMessage request : classifier.measuredRequests) {
+            requestsByType.computeIfAbsent(request.header.type(), _ -> new ArrayList<>()).add(request);
+        }
         List<Latency> latencies = new ArrayList<>();
-        byType.forEach((type, requests) -> {
-            long[] nanos =
-                    requests.stream()
-                            .filter(request -> request.reply != null && !request.reply.header.isError())
-                            .mapToLong(request -> request.reply.nanos - request.nanos)
-                            .toArray();
-            latencies.add(Latency.of(type, nanos, requests.size() - nanos.length));
-        });
+        requestsByType.forEach((type, requests) -> latencies.add(latencyOf(type, requests)));
         return latencies;
+    }
+
+    private static Latency latencyOf(String type, List<ProfiledMessage> requests) {
+        long[] successNanos =
+                requests.stream()
+                        .filter(request -> request.reply != null && !request.reply.header.isError())
+                        .mapToLong(request -> request.reply.sentNanos - request.sentNanos)
+                        .toArray();
+        int failed = requests.size() - successNanos.length;
+        return Latency.of(type, successNanos, failed);
     }
 }

@@ -4,15 +4,18 @@ import module java.base;
 import bench.report.cost.Profile.SourceLine;
 
 /**
- * How a value of a set came to the last node that got it.
+ * The way that one value of a set workload, such as broadcast, took to the last node that got it.
  *
- * @param value      as JSON
- * @param addedNanos when a client gave it to the origin
- * @param target     the last node to get it, or else the first that lacks it
- * @param tookNanos  until the target had it. The stable latency is shorter: it ends with the last read that missed it
- * @param hops       from the origin to the target; none if the messages do not show all of them
- * @param missingAt  the nodes that lack it at the end
- * @param lost       the first and the last message with it that were lost on their way to a target that lacks it
+ * @param value      the value as JSON
+ * @param origin     the node to which a client gave the value
+ * @param addedNanos when the origin got it
+ * @param target     the last node to get the value, or the first of {@code missingAt} if there are any
+ * @param tookNanos  how long the value took to the target, or 0 if it is missing there. The checker's stable latency is
+ *                   shorter, because that ends with the last read that missed the value
+ * @param hops       the messages from the origin to the target; empty if the journal does not show all of them
+ * @param missingAt  the nodes that lack the value at the end
+ * @param lost       if the target lacks the value: the ids of the first and the last message with it that were lost on
+ *                   their way there
  */
 public record Route(
         String value,
@@ -24,9 +27,16 @@ public record Route(
         List<String> missingAt,
         List<Long> lost) {
 
+    private static final double NANOS_PER_MILLI = 1e6;
+
     /**
-     * @param waitedNanos how long the sender had had the value
-     * @param endedBy     what ended that wait, if there was one, and if that is known
+     * One message on a route.
+     *
+     * @param message        the message's id
+     * @param waitedNanos    how long the sender had had the value before it sent the message
+     * @param travelledNanos how long the message was in flight
+     * @param sentAt         the source lines that may have sent it; empty if none is known
+     * @param endedBy        what ended the wait; empty if there was no wait, or that is not known
      */
     public record Hop(
             long message,
@@ -45,26 +55,31 @@ public record Route(
     }
 
     /**
-     * What has ended a wait.
+     * What has made a node send a value that it had been holding.
      *
-     * @param text  such as {@code a timer} or {@code node.sleep}
-     * @param setAt the line that set the timer, or made the call
+     * @param text  a description, such as {@code a timer} or {@code node.sleep}
+     * @param setAt the line that set the timer or made the call, if it is known
      */
     public record Waker(String text, Optional<SourceLine> setAt) {
         public static final String TIMER = "a timer";
     }
 
+    /** Rounds a time to whole milliseconds, as it is shown. */
     public static long millis(long nanos) {
-        return Math.round(nanos / 1e6);
+        return Math.round(nanos / NANOS_PER_MILLI);
     }
 
-    /** The sum of a time of the hops, each rounded as it is shown. */
-    public long totalMillis(ToLongFunction<Hop> nanos) {
-        return hops.stream().mapToLong(nanos).map(Route::millis).sum();
+    /** Sums one of the hops' times. Each is rounded first, so that the numbers on the screen add up to the total. */
+    public long totalMillis(ToLongFunction<Hop> nanosOfHop) {
+        return hops.stream().mapToLong(nanosOfHop).map(Route::millis).sum();
     }
 
-    Route withHops(UnaryOperator<Hop> change) {
-        return new Route(
-                value, origin, addedNanos, target, tookNanos, hops.stream().map(change).toList(), missingAt, lost);
+    /** Whether every node that is up at the end has the value. */
+    boolean hasReachedAllNodes() {
+        return missingAt.isEmpty();
+    }
+
+    Route withHops(List<Hop> newHops) {
+        return new Route(value, origin, addedNanos, target, tookNanos, newHops, missingAt, lost);
     }
 }

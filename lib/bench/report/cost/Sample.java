@@ -4,12 +4,14 @@ import module java.base;
 import bench.report.cost.Profile.SourceLine;
 
 /**
- * What a replay of a part of a run has recorded, by the numbers of messages.
+ * What a replay of a part of a run has recorded about its messages, beyond what the journal has. Each map is keyed by
+ * message id, and lacks the messages for which nothing was recorded.
  *
- * @param wakers     the timer or the call whose end let a message be sent
+ * @param sentAt     the source line that sent a message
+ * @param wakers     the timer, or the call such as a sleep, whose end let a message be sent
  * @param isUseless  whether a message changed no field of its receiver, and asked it for nothing
- * @param isTimedOut whether nothing waited for a reply any more
- * @param listing    the lines that are named here, with their indentation, and those next to them
+ * @param isTimedOut whether nothing waited for a reply any more when it arrived
+ * @param listing    the source lines that the maps name, with their indentation, and the lines next to them
  */
 public record Sample(
         Map<Long, SourceLine> sentAt,
@@ -17,5 +19,7 @@ public record Sample(
         Map<Long, Boolean> isUseless,
         Map<Long, Boolean> isTimedOut,
         Set<SourceLine> listing) {
+
+    /** The sample of a run that was not replayed. */
     public static final Sample NONE = new Sample(Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
 }

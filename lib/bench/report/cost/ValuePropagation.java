@@ -4,259 +4,212 @@ import module java.base;
 import bench.history.Journal;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
+import bench.report.cost.Incarnation.Arrival;
 import bench.report.cost.Route.Hop;
+import bench.report.cost.TrackedValue.Carrier;
 
-/** When each node first had each value of a set, and which message brought it. It is empty for other workloads. */
+/**
+ * Says how the values of a set workload, such as broadcast, have spread: when each node first had each value, and which
+ * message brought it. For other workloads, it has no values.
+ */
 public final class ValuePropagation {
+
+    /** How many of the slowest values a profile lists. */
     private static final int MAX_SLOWEST = 8;
 
-    private final ValueFollower followed;
+    private static final long NANOS_PER_MICRO = 1_000;
 
-    /** Without hops. First those that some node lacks, and then the slowest. */
-    private final List<Map.Entry<Value, Route>> ranked;
+    /** The last pass over the journal, which knows all arrivals. */
+    private final ValueFollower follower;
 
-    /** A value, and its place among those of its origin. */
-    static final class Value {
-        private final Object json;
-        private final int index;
-        private final String origin;
-        private final long addedNanos;
-        private final int originIndex;
-        private final int number;
+    /** The values that some node lacks at the end, and then the others, the slowest first. */
+    private final List<RankedValue> ranking;
 
-        /** By node, the first and the last message with it that were lost. */
-        private final Map<String, List<Carrier>> lost = new HashMap<>();
+    /** A value, and its route to the last node. The route has no hops yet, because few values need them. */
+    private record RankedValue(TrackedValue value, Route route) {
 
-        Value(Object json, int index, String origin, long addedNanos, int originIndex, int number) {
-            this.json = json;
-            this.index = index;
-            this.origin = origin;
-            this.addedNanos = addedNanos;
-            this.originIndex = originIndex;
-            this.number = number;
-        }
-
-        boolean isKnownAt(int[] vectorClock) {
-            return originIndex < vectorClock.length && vectorClock[originIndex] >= number;
-        }
-
-        void lose(String node, Carrier message) {
-            lost.merge(node, List.of(message), (earlier, _) -> List.of(earlier.getFirst(), message));
-        }
-    }
-
-    record Carrier(long id, String type, String src, long sentNanos) {}
-
-    /** The message and its field are empty if a client has brought the value, or only a read shows it. */
-    record Arrival(long nanos, Optional<Carrier> message, Optional<ValueFollower.Field> field) {
-
-        Arrival(long nanos) {
-            this(nanos, Optional.empty(), Optional.empty());
-        }
-    }
-
-    /** What a node has got between a start and the next one. */
-    static final class Life {
-        /** The values that the last read lacked, although a message had brought them. */
-        final Set<Value> doubted = new HashSet<>();
-
-        private final long beginNanos;
-        private Arrival[] arrivals = new Arrival[0];
-        private int valueCount;
-
-        Life(long beginNanos) {
-            this.beginNanos = beginNanos;
-        }
-
-        void gain(Value value, Arrival arrival) {
-            if (value.index >= arrivals.length) {
-                arrivals = Arrays.copyOf(arrivals, 2 * value.index + 1);
-            }
-            if (arrivals[value.index] == null) {
-                arrivals[value.index] = arrival;
-                valueCount++;
-            }
-        }
-
-        Optional<Arrival> arrivalOf(Value value) {
-            return Optional.ofNullable(value.index < arrivals.length ? arrivals[value.index] : null);
-        }
-
-        /** Is asked for each value in each message, so it allocates nothing, and rarely hashes. */
-        boolean mayLack(Value value) {
-            return value.index >= arrivals.length
-                    || arrivals[value.index] == null
-                    || !doubted.isEmpty() && doubted.contains(value);
-        }
-
-        int valueCount() {
-            return valueCount;
+        /** Returns how long the value took to reach all nodes, or the maximum if it never did. */
+        long delayNanos() {
+            return route.hasReachedAllNodes() ? route.tookNanos() : Long.MAX_VALUE;
         }
     }
 
     /** @param events replays a run any number of times, with at most one arrival or loss for each message */
     public ValuePropagation(Consumer<Journal> events) {
-        ValueFollower.Field types = new ValueFollower.Field();
-        ValueFollower pass;
-        do {
-            pass = new ValueFollower(types);
-            events.accept(pass);
-        } while (pass.isMisled);
-        followed = pass;
-        ranked =
-                pass.values.values().stream()
-                        .map(value -> Map.entry(value, toLastNode(value)))
-                        .filter(each -> each.getValue().tookNanos() > 0 || !each.getValue().missingAt().isEmpty())
-                        .sorted(
-                                Map.Entry.comparingByValue(
-                                        Comparator.<Route>comparingLong(route ->
-                                                        route.missingAt().isEmpty()
-                                                                ? route.tookNanos()
-                                                                : Long.MAX_VALUE)
-                                                .reversed()))
+        this.follower = followValues(events);
+        this.ranking =
+                follower.values.values().stream()
+                        .map(value -> new RankedValue(value, routeToLastNode(value)))
+                        .filter(ranked -> ranked.delayNanos() > 0)
+                        .sorted(Comparator.comparingLong(RankedValue::delayNanos).reversed())
                         .toList();
     }
 
-    private Route toLastNode(Value value) {
-        String last = value.origin;
-        long lastNanos = value.addedNanos;
-        List<String> missingAt = new ArrayList<>();
-        for (String node : followed.nodes) {
-            if (followed.downAtEnd.contains(node)) {
-                continue;
-            } else if (followed.lives.get(node).getLast().arrivalOf(value).isEmpty()) {
-                missingAt.add(node);
-            } else if (firstArrival(value, node).orElseThrow().nanos > lastNanos) {
-                last = node;
-                lastNanos = firstArrival(value, node).orElseThrow().nanos;
-            }
-        }
-        String target = missingAt.isEmpty() ? last : missingAt.getFirst();
-        List<Carrier> lost = missingAt.isEmpty() ? List.of() : value.lost.getOrDefault(target, List.of());
-        return new Route(
-                Json.write(value.json),
-                value.origin,
-                value.addedNanos,
-                target,
-                missingAt.isEmpty() ? lastNanos - value.addedNanos : 0,
-                List.of(),
-                missingAt,
-                lost.stream().map(Carrier::id).toList());
+    /**
+     * Repeats the pass over the journal until it has not mistaken any other number for a value. Each misled pass rules
+     * out a field of the messages for all later passes, so this ends.
+     */
+    private static ValueFollower followValues(Consumer<Journal> events) {
+        ValueFollower.Field fields = new ValueFollower.Field();
+        ValueFollower pass;
+        do {
+            pass = new ValueFollower(fields);
+            events.accept(pass);
+        } while (pass.isMisled);
+        return pass;
     }
 
-    private Optional<Arrival> firstArrival(Value value, String node) {
-        for (Life life : followed.lives.getOrDefault(node, List.of())) {
-            if (life.arrivalOf(value).isPresent()) {
-                return life.arrivalOf(value);
+    /** Returns the route of a value, without hops. Nodes that are down at the end are not expected to have it. */
+    private Route routeToLastNode(TrackedValue value) {
+        String lastNode = value.origin;
+        long lastNanos = value.addedNanos;
+        List<String> missingAt = new ArrayList<>();
+        for (String node : follower.nodes) {
+            if (follower.downAtEnd.contains(node)) {
+                continue;
+            }
+            if (follower.incarnations.get(node).getLast().arrivalOf(value).isEmpty()) {
+                missingAt.add(node);
+                continue;
+            }
+            long arrivalNanos = firstArrival(value, node).orElseThrow().nanos();
+            if (arrivalNanos > lastNanos) {
+                lastNode = node;
+                lastNanos = arrivalNanos;
+            }
+        }
+
+        boolean hasReachedAll = missingAt.isEmpty();
+        String target = hasReachedAll ? lastNode : missingAt.getFirst();
+        long tookNanos = hasReachedAll ? lastNanos - value.addedNanos : 0;
+        List<Long> lost = hasReachedAll ? List.of() : value.lossesTo(target).stream().map(Carrier::id).toList();
+        List<Hop> hops = List.of();
+        return new Route(
+                Json.write(value.json), value.origin, value.addedNanos, target, tookNanos, hops, missingAt, lost);
+    }
+
+    /** Returns how a node got a value for the first time, even if it was restarted later. */
+    private Optional<Arrival> firstArrival(TrackedValue value, String node) {
+        for (Incarnation incarnation : follower.incarnations.getOrDefault(node, List.of())) {
+            Optional<Arrival> arrival = incarnation.arrivalOf(value);
+            if (arrival.isPresent()) {
+                return arrival;
             }
         }
         return Optional.empty();
     }
 
-    private Route withHops(Map.Entry<Value, Route> entry) {
-        Route route = entry.getValue();
-        return new Route(
-                route.value(),
-                route.origin(),
-                route.addedNanos(),
-                route.target(),
-                route.tookNanos(),
-                hops(entry.getKey(), route.target()),
-                route.missingAt(),
-                route.lost());
+    private Route routeWithHops(RankedValue ranked) {
+        return ranked.route.withHops(hops(ranked.value, ranked.route.target()));
     }
 
-    /** Goes back from the target along the first arrivals. None if one of them is not known. */
-    private List<Hop> hops(Value value, String target) {
+    /**
+     * Returns the hops from a value's origin to a node, or none if one of them is not known. It walks backwards, from
+     * each node to the sender of the message that first brought it the value.
+     */
+    private List<Hop> hops(TrackedValue value, String target) {
         List<Hop> hops = new ArrayList<>();
         String node = target;
         Optional<Arrival> arrival = firstArrival(value, node);
-        while (arrival.flatMap(Arrival::message).orElse(null) instanceof Carrier message) {
-            Optional<Arrival> before = firstArrival(value, message.src);
-            if (before.isEmpty() || before.get().nanos > message.sentNanos || hops.size() == followed.lives.size()) {
+        while (arrival.isPresent() && arrival.get().message().isPresent()) {
+            Carrier message = arrival.get().message().get();
+            Optional<Arrival> atSender = firstArrival(value, message.src());
+
+            boolean hadSenderValue = atSender.isPresent() && atSender.get().nanos() <= message.sentNanos();
+            boolean isCycle = hops.size() == follower.incarnations.size(); // a route visits each server at most once
+            if (!hadSenderValue || isCycle) {
                 return List.of();
             }
-            hops.addFirst(
-                    new Hop(
-                            message.id,
-                            message.type,
-                            message.src,
-                            node,
-                            message.sentNanos,
-                            message.sentNanos - before.get().nanos,
-                            arrival.get().nanos - message.sentNanos,
-                            List.of(),
-                            Optional.empty()));
-            node = message.src;
-            arrival = before;
+
+            hops.addFirst(hop(message, node, atSender.get().nanos(), arrival.get().nanos()));
+            node = message.src();
+            arrival = atSender;
         }
         return node.equals(value.origin) ? hops : List.of();
     }
 
-    /** First those that some node lacks at the end. */
+    /** Returns a hop without its source lines and its waker, which only a replay can tell. */
+    private static Hop hop(Carrier message, String dest, long atSenderNanos, long atDestNanos) {
+        long waitedNanos = message.sentNanos() - atSenderNanos;
+        long travelledNanos = atDestNanos - message.sentNanos();
+        return new Hop(
+                message.id(),
+                message.type(),
+                message.src(),
+                dest,
+                message.sentNanos(),
+                waitedNanos,
+                travelledNanos,
+                List.of(),
+                Optional.empty());
+    }
+
+    /** Returns the routes of the worst few values, missing ones first, and in any case {@link #slowestKnown}. */
     List<Route> slowest() {
-        return Stream.concat(ranked.stream().limit(MAX_SLOWEST).map(this::withHops), slowestKnown().stream())
-                .distinct()
-                .toList();
+        Stream<Route> worst = ranking.stream().limit(MAX_SLOWEST).map(this::routeWithHops);
+        return Stream.concat(worst, slowestKnown().stream()).distinct().toList();
     }
 
-    /** The slowest value that has reached all nodes, and whose hops are known. */
+    /** Returns the route of the slowest value that has reached all nodes, and whose hops are known. */
     public Optional<Route> slowestKnown() {
-        return firstKnown(ranked.stream());
+        return firstCompleteRoute(ranking);
     }
 
-    /** Of the values whose hops are known, the first that took at least the median time. */
+    /** Returns the route of a typical value: the fastest that took at least the median time, and has known hops. */
     public Optional<Route> median() {
-        return firstKnown(ranked.subList(0, Math.ceilDiv(ranked.size(), 2)).reversed().stream());
+        List<RankedValue> slowerHalf = ranking.subList(0, Math.ceilDiv(ranking.size(), 2));
+        return firstCompleteRoute(slowerHalf.reversed());
     }
 
-    private Optional<Route> firstKnown(Stream<Map.Entry<Value, Route>> routes) {
-        return routes.filter(each -> each.getValue().missingAt().isEmpty())
-                .map(this::withHops)
+    private Optional<Route> firstCompleteRoute(List<RankedValue> candidates) {
+        return candidates.stream()
+                .filter(ranked -> ranked.route.hasReachedAllNodes())
+                .map(this::routeWithHops)
                 .filter(route -> !route.hops().isEmpty())
                 .findFirst();
     }
 
-    /** The first attempt to bring a value to a node before some time, and the one that succeeded, or else the last. */
+    /**
+     * Returns the ids of up to two messages that tried to bring a value to a node before some time, in the order of
+     * sending: the first that was lost, and the one that arrived or else the last that was lost.
+     */
     public List<Long> attempts(Object json, String node, long beforeNanos) {
-        if (!(followed.values.get(json) instanceof Value value)) {
+        TrackedValue value = follower.values.get(json);
+        if (value == null) {
             return List.of();
         }
         List<Carrier> lost =
-                value.lost.getOrDefault(node, List.of()).stream()
-                        .filter(message -> message.sentNanos < beforeNanos)
-                        .toList();
-        Stream<Carrier> arrived =
-                firstArrival(value, node)
-                        .filter(arrival -> arrival.nanos < beforeNanos)
-                        .flatMap(Arrival::message)
-                        .stream();
-        return Stream.concat(lost.stream().limit(1), Stream.concat(arrived, lost.reversed().stream()).limit(1))
-                .sorted(Comparator.comparingLong(Carrier::sentNanos))
-                .map(Carrier::id)
-                .distinct()
-                .toList();
+                value.lossesTo(node).stream().filter(message -> message.sentNanos() < beforeNanos).toList();
+        Optional<Carrier> arrived =
+                firstArrival(value, node).filter(arrival -> arrival.nanos() < beforeNanos).flatMap(Arrival::message);
+
+        List<Carrier> attempts = new ArrayList<>();
+        if (lost.isEmpty()) {
+            arrived.ifPresent(attempts::add);
+        } else {
+            attempts.add(lost.getFirst());
+            attempts.add(arrived.orElse(lost.getLast()));
+        }
+        attempts.sort(Comparator.comparingLong(Carrier::sentNanos));
+        return attempts.stream().map(Carrier::id).distinct().toList();
     }
 
-    /** For the report: the values, and for each start of a node the microsecond at which it got each, or null. */
+    /** Returns the data for the web page: the values, and for each start of each node when it got each of them. */
     public Map<Keyword, Object> toMap() {
-        Map<String, Object> lives = new LinkedHashMap<>();
-        followed.nodes.forEach(node ->
-                lives.put(
-                        node,
-                        followed.lives.get(node).stream()
-                                .map(life ->
-                                        Keyword.map(
-                                                "begun",
-                                                life.beginNanos,
-                                                "micros",
-                                                followed.values.values().stream()
-                                                        .map(value ->
-                                                                life.arrivalOf(value)
-                                                                        .map(arrival -> arrival.nanos / 1_000)
-                                                                        .orElse(null))
-                                                        .toList()))
-                                .toList()));
-        return Keyword.map("values", followed.values.keySet(), "lives", lives);
+        Map<String, Object> startsByNode = new LinkedHashMap<>();
+        for (String node : follower.nodes) {
+            startsByNode.put(node, follower.incarnations.get(node).stream().map(this::describeStart).toList());
+        }
+        return Keyword.map("values", follower.values.keySet(), "lives", startsByNode);
+    }
+
+    /** Returns when an incarnation began, and for each value the microsecond of its arrival, or null. */
+    private Map<Keyword, Object> describeStart(Incarnation incarnation) {
+        List<Long> arrivalMicros = new ArrayList<>();
+        for (TrackedValue value : follower.values.values()) {
+            Optional<Long> micros = incarnation.arrivalOf(value).map(arrival -> arrival.nanos() / NANOS_PER_MICRO);
+            arrivalMicros.add(micros.orElse(null));
+        }
+        return Keyword.map("begun", incarnation.beginNanos, "micros", arrivalMicros);
     }
 }

@@ -1,0 +1,71 @@
+package bench.report.cost;
+
+import module java.base;
+import bench.report.cost.TrackedValue.Carrier;
+
+/**
+ * The values of a set that a node has got between one start and the next, and how each arrived. A node that is killed
+ * and restarted has lost its memory, so it begins a new incarnation.
+ */
+final class Incarnation {
+
+    /**
+     * How a node first got a value.
+     *
+     * @param message the message that brought it; empty if a client did, or if only a read shows that the node has it
+     * @param field   the place in that message's body where the value was
+     */
+    record Arrival(long nanos, Optional<Carrier> message, Optional<ValueFollower.Field> field) {
+
+        static Arrival withoutMessage(long nanos) {
+            return new Arrival(nanos, Optional.empty(), Optional.empty());
+        }
+    }
+
+    /** When the node started. */
+    final long beginNanos;
+
+    /** The values that seemed to have arrived, but that the node's last read lacked. */
+    final Set<TrackedValue> doubted = new HashSet<>();
+
+    /** The arrival of each value by its index, or null. It grows as needed. */
+    private Arrival[] arrivals = new Arrival[0];
+
+    private int valueCount;
+
+    Incarnation(long beginNanos) {
+        this.beginNanos = beginNanos;
+    }
+
+    /** Notes that a value has arrived, unless it has arrived before. */
+    void gain(TrackedValue value, Arrival arrival) {
+        if (value.index >= arrivals.length) {
+            arrivals = Arrays.copyOf(arrivals, 2 * value.index + 1);
+        }
+        if (arrivals[value.index] == null) {
+            arrivals[value.index] = arrival;
+            valueCount++;
+        }
+    }
+
+    Optional<Arrival> arrivalOf(TrackedValue value) {
+        return hasArrived(value) ? Optional.of(arrivals[value.index]) : Optional.empty();
+    }
+
+    /**
+     * Whether a value has not arrived, or is doubted. This is asked for each value in each message, so it allocates
+     * nothing, and rarely hashes.
+     */
+    boolean mayLack(TrackedValue value) {
+        return !hasArrived(value) || (!doubted.isEmpty() && doubted.contains(value));
+    }
+
+    private boolean hasArrived(TrackedValue value) {
+        return value.index < arrivals.length && arrivals[value.index] != null;
+    }
+
+    /** Returns how many different values have arrived. */
+    int valueCount() {
+        return valueCount;
+    }
+}

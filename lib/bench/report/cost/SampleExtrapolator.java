@@ -1,0 +1,133 @@
+package bench.report.cost;
+
+import module java.base;
+import bench.history.Cause;
+import bench.net.Message;
+import bench.report.cost.Profile.Share;
+import bench.report.cost.Profile.SourceLine;
+import bench.report.cost.ProfiledMessage.Flow;
+import bench.report.cost.Route.Hop;
+import bench.report.cost.Route.Waker;
+import bench.report.graph.LinkedMessage;
+import bench.report.graph.MessageGraph;
+
+/**
+ * Extends what a replay has recorded about a few messages, such as their source lines, to all messages of a run.
+ *
+ * <p>The messages of one <em>flow</em> are sent for the same reason, and so mostly from the same line. If the sample
+ * shows that a timer sent one gossip message at line 40, this line is given for all gossip that timers send.
+ */
+final class SampleExtrapolator {
+
+    private static final Comparator<SourceLine> SOURCE_ORDER =
+            Comparator.comparing(SourceLine::file).thenComparingInt(SourceLine::line);
+
+    private final Sample sample;
+    private final FlowClassifier classifier;
+    private final MessageGraph graph;
+    private final Predicate<Flow> getsLines;
+
+    /** The lines that have sent the sampled messages of each flow, and of each {@link Flow#withAnyCause}. */
+    private final Map<Flow, SortedSet<SourceLine>> linesByFlow = new HashMap<>();
+
+    /** @param getsLines whether the lines of a flow's sampled messages may stand for the whole flow */
+    SampleExtrapolator(Sample sample, FlowClassifier classifier, MessageGraph graph, Predicate<Flow> getsLines) {
+        this.sample = sample;
+        this.classifier = classifier;
+        this.graph = graph;
+        this.getsLines = getsLines;
+        sample.sentAt().forEach(this::noteLine);
+    }
+
+    private void noteLine(long messageId, SourceLine line) {
+        Optional<Flow> flow = classifier.flowOf(messageId);
+        if (flow.isPresent()) {
+            linesByFlow.computeIfAbsent(flow.get(), _ -> new TreeSet<>(SOURCE_ORDER)).add(line);
+            linesByFlow.computeIfAbsent(flow.get().withAnyCause(), _ -> new TreeSet<>(SOURCE_ORDER)).add(line);
+        }
+    }
+
+    /** Returns the lines that send a flow. One that was not sampled gets those of flows that differ only in cause. */
+    List<SourceLine> linesOf(Flow flow) {
+        if (!getsLines.test(flow)) {
+            return List.of();
+        }
+        Flow sampledFlow = linesByFlow.containsKey(flow) ? flow : flow.withAnyCause();
+        return List.copyOf(linesByFlow.getOrDefault(sampledFlow, Collections.emptySortedSet()));
+    }
+
+    /** Returns the source code around the sampled lines, by file and line. */
+    List<SourceLine> listing() {
+        return sample.listing().stream().sorted(SOURCE_ORDER).toList();
+    }
+
+    /** Returns a route whose hops say at which line they were sent, and what ended the wait before that. */
+    Route withSourceLines(Route route) {
+        return route.withHops(route.hops().stream().map(hop -> hop.with(linesOf(hop), wakerOf(hop))).toList());
+    }
+
+    private List<SourceLine> linesOf(Hop hop) {
+        SourceLine recorded = sample.sentAt().get(hop.message());
+        if (recorded != null) {
+            return List.of(recorded);
+        }
+        Optional<Flow> flow = classifier.flowOf(hop.message());
+        return flow.isPresent() ? linesOf(flow.get()) : List.of();
+    }
+
+    /**
+     * Returns what ended a value's wait before a hop; empty if the wait rounds to 0 ms. If the replay has not reached
+     * the hop, the sampled messages of its flow stand for it, provided that they agree.
+     */
+    private Optional<Waker> wakerOf(Hop hop) {
+        if (Route.millis(hop.waitedNanos()) == 0) {
+            return Optional.empty();
+        }
+        if (sample.wakers().containsKey(hop.message())) {
+            return Optional.of(sample.wakers().get(hop.message()));
+        }
+        Optional<Flow> flow = classifier.flowOf(hop.message());
+        List<Waker> wakersOfFlow =
+                sample.wakers().keySet().stream()
+                        .filter(id -> classifier.flowOf(id).equals(flow))
+                        .map(sample.wakers()::get)
+                        .distinct()
+                        .toList();
+        if (wakersOfFlow.size() == 1) {
+            return Optional.of(wakersOfFlow.getFirst());
+        }
+        return wakerInJournal(graph.get(hop.message()));
+    }
+
+    /** Returns the timer or the message that woke a sender. The journal has no source line for it. */
+    private Optional<Waker> wakerInJournal(LinkedMessage message) {
+        if (message.attribution().cause() == Cause.TIMER) {
+            return Optional.of(new Waker(Waker.TIMER, Optional.empty()));
+        }
+        return graph.causeOf(message).map(cause -> new Waker(describe(cause), Optional.empty()));
+    }
+
+    private static String describe(LinkedMessage message) {
+        String sender = Message.isClient(message.src()) ? "a client" : message.src();
+        return message.type() + " from " + sender;
+    }
+
+    /** Returns how many sampled messages of these flows changed nothing at their receiver, and asked for nothing. */
+    Share uselessShare(List<Flow> flows) {
+        return share(sample.isUseless(), flows);
+    }
+
+    /** Returns how many sampled replies of these flows arrived when nothing waited for them any more. */
+    Share timedOutShare(List<Flow> flows) {
+        return share(sample.isTimedOut(), flows);
+    }
+
+    private Share share(Map<Long, Boolean> propertyById, List<Flow> flows) {
+        List<Boolean> observations =
+                propertyById.keySet().stream()
+                        .filter(id -> classifier.flowOf(id).filter(flows::contains).isPresent())
+                        .map(propertyById::get)
+                        .toList();
+        return new Share(Collections.frequency(observations, true), observations.size());
+    }
+}

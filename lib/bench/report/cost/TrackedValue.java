@@ -1,0 +1,57 @@
+package bench.report.cost;
+
+import module java.base;
+
+/**
+ * A value that a client has added to a set, as with {@code broadcast}, and whose way from node to node is followed.
+ * There is one instance per value, so instances are compared by identity.
+ */
+final class TrackedValue {
+
+    /** A message that carries a value from one server to another. */
+    record Carrier(long id, String type, String src, long sentNanos) {}
+
+    /** The value itself, as it was read from JSON. */
+    final Object json;
+
+    /** The value's position among all values of the run, from 0. */
+    final int index;
+
+    /** The node to which a client gave the value. */
+    final String origin;
+
+    /** When the client's request arrived at the origin. */
+    final long addedNanos;
+
+    /** The origin's slot in a vector clock, which counts for each node how many of its values may be known. */
+    private final int clockSlot;
+
+    /** The count in that slot once this value was added: 1 for the origin's first value. */
+    private final int clockCount;
+
+    private final Map<String, List<Carrier>> lostByReceiver = new HashMap<>();
+
+    TrackedValue(Object json, int index, String origin, long addedNanos, int clockSlot, int clockCount) {
+        this.json = json;
+        this.index = index;
+        this.origin = origin;
+        this.addedNanos = addedNanos;
+        this.clockSlot = clockSlot;
+        this.clockCount = clockCount;
+    }
+
+    /** Whether a chain of messages could have brought this value to a node that has this vector clock. */
+    boolean mayBeKnownAt(int[] vectorClock) {
+        return clockSlot < vectorClock.length && vectorClock[clockSlot] >= clockCount;
+    }
+
+    /** Notes that a message with this value was lost on its way to a node. */
+    void noteLoss(String receiver, Carrier message) {
+        lostByReceiver.merge(receiver, List.of(message), (earlier, _) -> List.of(earlier.getFirst(), message));
+    }
+
+    /** Returns the first and the last message with this value that were lost on their way to a node, if any. */
+    List<Carrier> lossesTo(String receiver) {
+        return lostByReceiver.getOrDefault(receiver, List.of());
+    }
+}
