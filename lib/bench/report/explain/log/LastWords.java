@@ -4,45 +4,77 @@ import module java.base;
 import bench.finding.Frame;
 import bench.run.log.SourceLocation;
 
-/** Finds the lines in the log of a node that say why it ended, without the stack traces in which nobody looks. */
+/**
+ * Chooses the few lines of a node's log that say why the node ended.
+ *
+ * <p>The last lines are not enough. Most languages print the reason first, and then a stack trace that can be far
+ * longer than a screen. So this class recognizes the stack traces of many languages, leaves out frames of libraries,
+ * and begins at the reason.
+ */
 public final class LastWords {
 
+    /** How many lines are shown, so that the rest of the explanation stays on the screen. */
     private static final int MAX_LINES = 12;
 
-    /** Enough for the 1,024 frames that Java prints at most. */
+    /** How much of a log's end is read: 256 KiB, enough for the 1,024 frames that Java prints at most. */
     private static final int MAX_BYTES = 1 << 18;
 
+    /** Stands for lines that are left out. */
     private static final String GAP = "⋮";
 
+    /** The time that the bench puts before each line of a log, such as {@code 0.007 s} and two spaces. */
+    private static final String TIME = "\\S+ s {2}";
+
     /**
-     * Lines of stack traces in which nobody looks for a mistake: those in the libraries of Ruby and Node.js; and all of
-     * Java's, because the helper has said before which line of the script failed.
+     * Finds a stack frame that does not help the reader. Of Java's frames none does, because the helper has already
+     * logged which line of the script failed.
      */
-    private static final Pattern FRAME =
-            Pattern.compile("\tat |\tfrom (?:<internal:|\\S+/lib/ruby/)|    at (?:.*\\()?node:");
+    private static final Pattern UNHELPFUL_FRAME =
+            Pattern.compile(
+                    "\tat " // Java
+                            + "|\tfrom (?:<internal:|\\S+/lib/ruby/)" // Ruby's library
+                            + "|    at (?:.*\\()?node:"); // Node.js's library
 
-    /** A call inside Python's own library, and the source of such a call, which is indented deeper. */
-    private static final Pattern LIBRARY = Pattern.compile("\\S+ s {4}File \".*/python\\d[^\"]*\", line \\d+.*");
+    /** Matches a frame in Python's own library, such as {@code File "/usr/lib/python3/json.py", line 7}. */
+    private static final Pattern PYTHON_LIBRARY_FRAME =
+            Pattern.compile("\\S+ s {4}File \".*/python\\d[^\"]*\", line \\d+.*");
 
-    private static final Pattern SOURCE = Pattern.compile("\\S+ s {6}.*");
+    /** Matches the source code that Python prints below a frame, indented more deeply. */
+    private static final Pattern PYTHON_SOURCE = Pattern.compile("\\S+ s {6}.*");
 
-    /** What Go, Rust, Zig, C#, Lisp, Crystal, D and Lua print in front of a stack trace, which can be long. */
+    /** Matches the line with the reason that some languages print above a stack trace. */
     private static final Pattern PANIC =
-            Pattern.compile(
-                    "\\S+ s {2}(?:panic: |fatal error: "
-                            + "|thread '.*'(?: .*)? panicked at |thread \\d+ panic: |Unhandled |\\S{1,99}@\\S{1,99}\\(\\d+\\): "
-                            + "|\\S{0,99}lua[\\d.]*: \\S{1,999}:\\d+: ).*");
+            lineBeginningWith(
+                    "panic: ", // Go
+                    "fatal error: ", // Go's runtime
+                    "thread '.*'(?: .*)? panicked at ", // Rust
+                    "thread \\d+ panic: ", // Zig
+                    "Unhandled ", // C#, Lisp, Crystal
+                    "\\S{1,99}@\\S{1,99}\\(\\d+\\): ", // D: object.Exception@node.d(7):
+                    "\\S{0,99}lua[\\d.]*: \\S{1,999}:\\d+: "); // Lua: lua5.4: node.lua:7:
 
-    /** A line of a stack trace in any other language: it is indented, has a number, or says that one follows. */
-    private static final Pattern TRACE =
-            Pattern.compile(
-                    "\\S+ s {2}(?:\\s.*|#\\d.*|\\[\\d+].*|\\d+: .*|(?:Called"
-                            + "|Raised|Re-raised|in expression|CallStack|(?i:stack ?trace|(?:stack )?backtrace)|note: |Last message"
-                            + "|State: |Run with |Node\\.js v).*|Caused by:.*|Location:|)");
+    /** Matches a line that belongs to a stack trace, in any language. */
+    private static final Pattern TRACE_LINE =
+            lineOf(
+                    "\\s.*", // an indented line
+                    "#\\d.*|\\[\\d+].*|\\d+: .*", // a numbered frame: #1, [1] or 1:
+                    "(?:Called|Raised|Re-raised|in expression).*", // a frame in words
+                    "(?:CallStack|(?i:stack ?trace|(?:stack )?backtrace)|Caused by:).*|Location:", // a heading
+                    "(?:note: |Last message|State: |Run with |Node\\.js v).*", // a remark of the runtime
+                    ""); // an empty line
 
     private LastWords() {}
 
-    /** The end of a log, which may be too large to be read as a whole. */
+    /** Returns a pattern for a line of a log whose text, after the time, is one of these regular expressions. */
+    private static Pattern lineOf(String... alternatives) {
+        return Pattern.compile(TIME + "(?:" + String.join("|", alternatives) + ")");
+    }
+
+    private static Pattern lineBeginningWith(String... alternatives) {
+        return lineOf("(?:" + String.join("|", alternatives) + ").*");
+    }
+
+    /** Returns the end of a log file, which may be too large to be read as a whole. */
     public static String end(Path log) {
         try (SeekableByteChannel file = Files.newByteChannel(log)) {
             file.position(Math.max(0, file.size() - MAX_BYTES));
@@ -52,72 +84,116 @@ public final class LastWords {
         }
     }
 
-    /** The last lines of a log, or the first ones of its last stack trace, with the reason in front. */
+    /**
+     * Returns the lines to show. These are the last lines of the log, unless the reason for the node's end is further
+     * up. Then they begin at the reason.
+     */
     public static List<String> of(String log) {
+        List<String> lines = withoutUnhelpfulFrames(log);
+        int first = firstLineToShow(lines);
+        return lines.subList(first, Math.min(first + MAX_LINES, lines.size()));
+    }
+
+    private static List<String> withoutUnhelpfulFrames(String log) {
         List<String> kept = new ArrayList<>();
-        boolean inLibrary = false;
-        for (String line : log.lines().filter(line -> !FRAME.matcher(line).find()).toList()) {
-            inLibrary = LIBRARY.matcher(line).matches() || inLibrary && SOURCE.matcher(line).matches();
-            if (!inLibrary) {
+        boolean isInPythonLibrary = false;
+        for (String line : log.lines().toList()) {
+            if (UNHELPFUL_FRAME.matcher(line).find()) {
+                continue;
+            }
+            boolean continuesLibraryFrame = isInPythonLibrary && PYTHON_SOURCE.matcher(line).matches();
+            isInPythonLibrary = continuesLibraryFrame || PYTHON_LIBRARY_FRAME.matcher(line).matches();
+            if (!isInPythonLibrary) {
                 kept.add(line);
             }
         }
-        int last = Math.max(0, kept.size() - MAX_LINES);
-        int first =
-                IntStream.range(0, last)
-                        .filter(i -> PANIC.matcher(kept.get(i)).matches())
-                        .findFirst()
-                        .orElseGet(() -> Math.min(last, aboveTrace(kept).orElse(last)));
-        return kept.subList(first, Math.min(first + MAX_LINES, kept.size()));
+        return kept;
     }
 
-    /** All frames of the stack trace with which a log ends, innermost first, and then any that {@link #of} has. */
+    private static int firstLineToShow(List<String> lines) {
+        int tailStart = Math.max(0, lines.size() - MAX_LINES);
+        for (int i = 0; i < tailStart; i++) {
+            if (PANIC.matcher(lines.get(i)).matches()) {
+                return i;
+            }
+        }
+        return Math.min(tailStart, lineAboveTrace(lines).orElse(tailStart));
+    }
+
+    /**
+     * Returns all frames of the stack trace with which a log ends, innermost first. After them come the frames in the
+     * lines that {@link #of} shows.
+     */
     public static List<Frame> stack(String log) {
         List<String> lines = log.lines().toList();
-        int reason =
-                IntStream.range(0, lines.size())
-                        .filter(i -> PANIC.matcher(lines.get(i)).matches())
-                        .max()
-                        .orElseGet(() -> aboveTrace(lines).orElse(0));
-        int heading = aboveTrace(lines.subList(0, reason)).orElse(reason);
-        boolean isReasonLast = heading < reason && lines.get(heading).contains(SourceLocation.LAST_CALL_LAST);
-        return Stream.of(lines.subList(isReasonLast ? heading : reason, lines.size()), of(log))
-                .flatMap(trace -> SourceLocation.stackIn(String.join("\n", trace)).stream())
-                .toList();
+        List<String> lastTrace = lines.subList(startOfLastTrace(lines), lines.size());
+        return Stream.concat(framesIn(lastTrace).stream(), framesIn(of(log)).stream()).toList();
     }
 
-    /** The lines of {@link #of}, and those of this frame if they are not among them. */
+    /** Returns the index of the last reason. Python prints that below its trace, so there it is the trace's heading. */
+    private static int startOfLastTrace(List<String> lines) {
+        int reason = lastReason(lines);
+        int heading = lineAboveTrace(lines.subList(0, reason)).orElse(reason);
+        boolean isPythonTrace = heading < reason && lines.get(heading).contains(SourceLocation.LAST_CALL_LAST);
+        return isPythonTrace ? heading : reason;
+    }
+
+    /** Returns the index of the last panic, or else of the last line that does not belong to a stack trace. */
+    private static int lastReason(List<String> lines) {
+        for (int i = lines.size() - 1; i >= 0; i--) {
+            if (PANIC.matcher(lines.get(i)).matches()) {
+                return i;
+            }
+        }
+        return lineAboveTrace(lines).orElse(0);
+    }
+
+    private static List<Frame> framesIn(List<String> lines) {
+        return SourceLocation.stackIn(String.join("\n", lines));
+    }
+
+    /** Returns the lines of {@link #of}, followed by the line that names this frame if it is not among them. */
     public static List<String> withFrame(String log, Frame frame) {
         List<String> shown = new ArrayList<>(of(log));
-        if (shown.stream().anyMatch(line -> names(line, frame))) {
+        if (shown.stream().anyMatch(line -> namesFrame(line, frame))) {
             return shown;
         }
-        List<String> all = log.lines().toList();
-        IntStream.range(1, all.size())
-                .filter(i -> names(all.get(i), frame))
-                .findFirst()
-                .ifPresent(place -> {
-                    int first =
-                            frame.file().endsWith(".go") ? place - 1 : place; // Go names the function on a line above
-                    if (!shown.isEmpty() && !shown.getLast().equals(all.get(place - 1))) {
-                        shown.add(GAP);
-                        shown.addAll(all.subList(first, place));
-                    }
-                    shown.add(all.get(place));
-                });
+        List<String> lines = log.lines().toList();
+        OptionalInt found = IntStream.range(1, lines.size()).filter(i -> namesFrame(lines.get(i), frame)).findFirst();
+        if (found.isEmpty()) {
+            return shown;
+        }
+
+        int frameIndex = found.getAsInt();
+        String lineAbove = lines.get(frameIndex - 1);
+        boolean skipsLines = !shown.isEmpty() && !shown.getLast().equals(lineAbove);
+        if (skipsLines) {
+            shown.add(GAP);
+            if (frame.file().endsWith(".go")) {
+                shown.add(lineAbove); // Go names the function on a line of its own
+            }
+        }
+        shown.add(lines.get(frameIndex));
         return shown;
     }
 
-    /** A log has other paths than the frames that are shown, so only the file's name counts. */
-    private static boolean names(String line, Frame frame) {
-        SourceLocation place = new SourceLocation(Path.of(frame.file()).getFileName().toString(), frame.line());
-        return line.contains(place.file()) && SourceLocation.in(line).filter(place::equals).isPresent();
+    /** Whether a line points to a frame. Only the file's name is compared, because a log has other paths. */
+    private static boolean namesFrame(String line, Frame frame) {
+        String fileName = Path.of(frame.file()).getFileName().toString();
+        SourceLocation location = new SourceLocation(fileName, frame.line());
+        return line.contains(fileName) && SourceLocation.in(line).equals(Optional.of(location));
     }
 
-    /** The line above the stack trace with which a log ends: the reason. Without such a trace, the last line. */
-    private static OptionalInt aboveTrace(List<String> lines) {
-        return IntStream.iterate(lines.size() - 1, i -> i >= 0, i -> i - 1)
-                .filter(i -> !TRACE.matcher(lines.get(i)).matches())
-                .findFirst();
+    /**
+     * Returns the index of the line above the stack trace with which these lines end, which usually has the reason.
+     * Without such a trace, that is the last line. The result is empty if all lines belong to a trace.
+     */
+    private static OptionalInt lineAboveTrace(List<String> lines) {
+        for (int i = lines.size() - 1; i >= 0; i--) {
+            if (!TRACE_LINE.matcher(lines.get(i)).matches()) {
+                return OptionalInt.of(i);
+            }
+        }
+        return OptionalInt.empty();
     }
 }

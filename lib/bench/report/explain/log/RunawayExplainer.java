@@ -3,222 +3,106 @@ package bench.report.explain.log;
 import module java.base;
 import bench.base.text.Printable;
 import bench.base.text.Times;
-import bench.history.Cause;
 import bench.history.Event;
-import bench.history.Journal;
-import bench.history.format.Json;
-import bench.net.Header;
 import bench.net.Message;
-import bench.net.Service;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
-import bench.report.graph.LinkedMessage;
-import bench.report.graph.MessageGraph;
+import bench.report.explain.log.TrafficCounter.Forward;
+import bench.report.explain.log.TrafficCounter.RepeatedReply;
 
-/** Explains a run that has exhausted its work budget, by what the busiest node sent most. */
-final class RunawayExplainer implements Journal {
-
-    /** The example of a type is late enough to be typical, and early enough for the replay that records stacks. */
-    private static final int EXAMPLE_NUMBER = 20;
-
-    /** A correct node may forward a body again after a retry, but not this often to the same peer. */
-    private static final int MAX_FORWARDS = 10;
+/**
+ * Explains a run that was stopped because the nodes sent too many messages. It says what the busiest node sent most,
+ * and names the pattern behind that, such as a body that two nodes pass back and forth.
+ */
+final class RunawayExplainer {
 
     private final NodeFailure failure;
-    private final MessageGraph graph;
+    private final Run run;
+    private final TrafficCounter traffic;
 
-    /** By the number of a message to the node, the hash of its body without ids. Bodies may not fit into memory. */
-    private final Map<Long, Integer> incoming = new HashMap<>();
-
-    private final Map<String, Integer> countsByType = new TreeMap<>();
-    private final Map<Origin, Integer> countsByOrigin = new LinkedHashMap<>();
-    private final Map<Origin, Event.Send> examples = new HashMap<>();
-    private final Map<Forward, Integer> forwards = new LinkedHashMap<>();
-    private final Map<Answer, Integer> countsByAnswer = new LinkedHashMap<>();
-    private final Map<Answer, Event.Send> exampleReplies = new HashMap<>();
-
-    /** Whether the node has passed each body back to where it came from. */
-    private boolean onlyBounces = true;
-
-    /** The requests that the node sent to itself because of a message from itself. */
-    private int selfLoops;
-
-    /** The messages that it sent because of anything but a message from itself. */
-    private int causedByOthers;
-
-    private int repliesToReplies;
-    private int sent;
-    private long endNanos;
-
-    /** A body, without its ids, that the node passed on because it had received it. */
-    private record Forward(String dest, String body) {}
-
-    /** Timers and the handlers of different causes often send the same type of message, from different lines. */
-    private record Origin(String type, boolean isTimer, Optional<String> causeType) {}
-
-    /** Equal replies to one type of the node's requests. */
-    private record Answer(String requestType, int bodyHash) {}
-
-    private RunawayExplainer(NodeFailure failure, MessageGraph graph) {
-        this.graph = graph;
+    private RunawayExplainer(NodeFailure failure, Run run) {
         this.failure = failure;
+        this.run = run;
+        this.traffic = run.replay(new TrafficCounter(failure, run.graph));
     }
 
     static Explanation explain(NodeFailure failure, Run run) {
-        RunawayExplainer explainer = new RunawayExplainer(failure, run.graph);
-        run.replay(explainer);
-        return explainer.story(run);
+        return new RunawayExplainer(failure, run).explain();
     }
 
-    @Override
-    public void record(long nanos, Event event) {
-        endNanos = nanos;
-        if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
-            if (send.dest().equals(failure.node())) {
-                incoming.put(send.id(), Message.withoutIds(send.body()).hashCode());
-                graph.get(send.id()).request().ifPresent(request -> countReply(send, graph.get(request)));
-            }
-            if (send.src().equals(failure.node())) {
-                count(send, graph.get(send.id()));
-            }
-        }
-    }
+    private Explanation explain() {
+        List<String> text = new ArrayList<>();
+        text.add(failure.node() + " " + failure.reason());
+        text.add("The run was stopped at %s.".formatted(Times.seconds(traffic.endNanos())));
 
-    private void count(Event.Send send, LinkedMessage message) {
-        sent++;
-        if (failure.kind() == NodeFailure.Kind.STORM && Service.NAMES.contains(send.dest())) {
-            return; // only messages between nodes keep a storm going
-        }
-        Optional<LinkedMessage> cause = graph.causeOf(message).filter(each -> incoming.containsKey(each.id()));
-        String content = Message.withoutIds(send.body());
-        if (message.header().isReply()) {
-            if (cause.isEmpty() || !cause.get().header().isReply()) {
-                return; // an ordinary reply is a consequence, and not the cause
-            }
-            repliesToReplies++;
-        } else if (cause.isPresent() && incoming.get(cause.get().id()) == content.hashCode()) {
-            onlyBounces &= cause.get().src().equals(send.dest());
-            forwards.merge(new Forward(send.dest(), content), 1, Integer::sum);
-        }
-        if (cause.isEmpty() || !cause.get().src().equals(send.src())) {
-            causedByOthers++;
-        } else if (send.dest().equals(send.src()) && !message.header().isReply()) {
-            selfLoops++;
-        }
-        String type = Printable.brief(message.type());
-        countsByType.merge(type, 1, Integer::sum);
-        Origin origin = new Origin(type, send.attribution().owner() == Cause.TIMER, cause.map(LinkedMessage::type));
-        if (countsByOrigin.merge(origin, 1, Integer::sum) <= EXAMPLE_NUMBER) {
-            examples.put(origin, send);
-        }
-    }
+        Optional<String> type = traffic.mostFrequentType();
+        type.map(this::describeShare).ifPresent(text::add);
+        Optional<Long> exampleId = type.flatMap(traffic::exampleOf).map(Event.Send::id);
 
-    private void countReply(Event.Send reply, LinkedMessage request) {
-        Answer answer = new Answer(Printable.brief(request.type()), incoming.get(reply.id()));
-        if (countsByAnswer.merge(answer, 1, Integer::sum) == EXAMPLE_NUMBER
-                && !Header.NAMES.containsAll(Json.tree(reply.body()).propertyNames())) {
-            exampleReplies.put(answer, reply);
-        }
-    }
-
-    /** What most requests of this type got, unless it is a bare acknowledgement. */
-    private Optional<Answer> usualAnswerTo(String type) {
-        return countsByAnswer.keySet().stream()
-                .filter(exampleReplies::containsKey)
-                .filter(answer -> answer.requestType.equals(type))
-                .filter(answer -> countsByAnswer.get(answer) > countsByType.get(type) / 2)
-                .findFirst();
-    }
-
-    private Optional<Event.Send> exampleOf(String type) {
-        return countsByOrigin.keySet().stream()
-                .filter(origin -> origin.type.equals(type))
-                .max(Comparator.comparing(countsByOrigin::get))
-                .map(examples::get);
-    }
-
-    private Explanation story(Run run) {
-        Optional<String> type = mostFrequent(countsByType);
-        Optional<Forward> circulating = mostFrequent(forwards).filter(each -> forwards.get(each) > MAX_FORWARDS);
-        List<String> lines =
-                new ArrayList<>(
-                        List.of(
-                                failure.node() + " " + failure.reason(),
-                                "The run was stopped at %s.".formatted(Times.seconds(endNanos))));
-        type.ifPresent(most ->
-                lines.add(
-                        String.format(
-                                Locale.ROOT,
-                                "%,d of the %,d server messages of %s have the type %s.",
-                                countsByType.get(most),
-                                sent,
-                                failure.node(),
-                                most)));
-        List<Long> example = type.flatMap(this::exampleOf).map(Event.Send::id).stream().toList();
-        Optional<Answer> usual = type.flatMap(this::usualAnswerTo);
+        Optional<Forward> circulating = traffic.circulatingBody();
+        Optional<RepeatedReply> usualReply = type.flatMap(traffic::usualReplyTo);
         if (circulating.isPresent()) {
-            lines.add(describe(circulating.get()));
-        } else if (feedsItself()) {
-            lines.add(
-                    String.format(
-                            Locale.ROOT,
-                            "%s sent a message to itself %,d times, each time because of an "
-                                    + "earlier one from itself.",
-                            failure.node(),
-                            selfLoops));
-        } else if (usual.isPresent()) {
-            Event.Send reply = exampleReplies.get(usual.get());
-            lines.add(
-                    String.format(
-                            Locale.ROOT,
-                            "%,d of them got the same reply: %s",
-                            countsByAnswer.get(usual.get()),
-                            Printable.brief(Message.withoutIds(reply.body()))));
-            long request = graph.get(reply.id()).request().orElseThrow();
-            run.replay((_, event) -> {
-                if (event instanceof Event.Send send && send.id() == request) {
-                    lines.add("One of those requests: " + Printable.brief(Message.withoutIds(send.body())));
-                }
-            });
-            example = List.of(request);
+            text.add(describeCirculation(circulating.get()));
+        } else if (traffic.feedsItself()) {
+            text.add(describeSelfLoop());
+        } else if (usualReply.isPresent()) {
+            // The example must be a request that has got this very reply.
+            long requestId = run.graph.get(usualReply.get().example().id()).request().orElseThrow();
+            exampleId = Optional.of(requestId);
+            text.addAll(describeUsualReply(usualReply.get(), requestId));
         }
-        return new Explanation(failure.toFinding(), lines.getFirst(), lines, List.of(hint(circulating.isPresent())))
-                .withMessages(example);
+
+        return new Explanation(failure.toFinding(), text.getFirst(), text, List.of(hint()))
+                .withMessages(exampleId.stream().toList());
     }
 
-    private String describe(Forward forward) {
-        String format = "%s received the same body and passed it on to %s %,d times: %s";
-        if (forward.dest.equals(failure.node())) {
-            format = "%1$s forwarded the same request to itself %3$,d times: %4$s";
-        } else if (onlyBounces) {
-            format = "The same body went back and forth between %s and %s %,d times: %s";
+    private String describeShare(String type) {
+        String template = "%,d of the %,d server messages of %s have the type %s.";
+        return format(template, traffic.countOf(type), traffic.sentCount(), failure.node(), type);
+    }
+
+    private String describeCirculation(Forward forward) {
+        String node = failure.node();
+        String peer = forward.dest();
+        int count = traffic.countOf(forward);
+        String body = Printable.brief(forward.body());
+
+        if (peer.equals(node)) {
+            return format("%s forwarded the same request to itself %,d times: %s", node, count, body);
         }
-        return String.format(
-                Locale.ROOT,
-                format,
-                failure.node(),
-                forward.dest,
-                forwards.get(forward),
-                Printable.brief(forward.body));
+        if (traffic.forwardsOnlyToSender()) {
+            return format("The same body went back and forth between %s and %s %,d times: %s", node, peer, count, body);
+        }
+        return format("%s received the same body and passed it on to %s %,d times: %s", node, peer, count, body);
     }
 
-    /** Whether its own messages keep the node busy. In a flood to all nodes, they are only a part of the cause. */
-    private boolean feedsItself() {
-        return selfLoops > Math.max(MAX_FORWARDS, causedByOthers);
+    private String describeSelfLoop() {
+        String template = "%s sent a message to itself %,d times, each time because of an earlier one from itself.";
+        return format(template, failure.node(), traffic.selfLoopCount());
     }
 
-    private static <T> Optional<T> mostFrequent(Map<T, Integer> counts) {
-        return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+    /** Quotes the reply and its request. The request's body is not kept in memory, so it takes another replay. */
+    private List<String> describeUsualReply(RepeatedReply reply, long requestId) {
+        List<String> lines = new ArrayList<>();
+        lines.add(format("%,d of them got the same reply: %s", reply.count(), quote(reply.example())));
+        run.replay((_, event) -> {
+            if (event instanceof Event.Send send && send.id() == requestId) {
+                lines.add("One of those requests: " + quote(send));
+            }
+        });
+        return lines;
     }
 
-    private String hint(boolean circulates) {
-        if (feedsItself()) {
+    private String hint() {
+        if (traffic.feedsItself()) {
             return "A node receives what it sends to itself. Check how it compares the destination with its own id.";
-        } else if (circulates) {
+        }
+        if (traffic.circulatingBody().isPresent()) {
             return "Forward only new values and requests: if the node has seen one before, do not send it on. "
                     + "If one node is to handle it, all must agree on which.";
-        } else if (repliesToReplies > sent / 2) {
+        }
+        if (traffic.mostlyAnswersReplies()) {
             return "Do not answer a message that has in_reply_to: it is an answer itself.";
         }
         return switch (failure.kind()) {
@@ -226,5 +110,14 @@ final class RunawayExplainer implements Journal {
             case MESSAGE_GROWTH -> "A message needs each value only once. Check how the node merges what it receives.";
             default -> "Check what makes the node send these messages, and what makes it stop.";
         };
+    }
+
+    private static String quote(Event.Send message) {
+        return Printable.brief(Message.withoutIds(message.body()));
+    }
+
+    /** Formats a sentence with the same thousands separator in every locale. */
+    private static String format(String template, Object... values) {
+        return String.format(Locale.ROOT, template, values);
     }
 }

@@ -1,2 +1,5 @@
-/** Explains how a node broke a run, from its log and its last messages. */
+/**
+ * Explains why a node has aborted a run, from its log and its messages. {@link CrashExplainer} is the entry point, and
+ * {@link LastWords} chooses the lines of the log to show.
+ */
 package bench.report.explain.log;
