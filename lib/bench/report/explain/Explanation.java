@@ -3,19 +3,20 @@ package bench.report.explain;
 import module java.base;
 import bench.base.text.Printable;
 import bench.finding.Finding;
+import bench.finding.Frame;
 import bench.history.Op;
 import bench.report.explain.trace.Trace;
 
 /**
  * A finding in sentences, for somebody whose run has just failed.
  *
- * @param label  a few words that stand for it in a list, such as {@code a value lost}
- * @param text   what is wrong, and then how it happened
- * @param hint   the rule that it breaks
- * @param value  what all of it is about, as the report's filter takes it; mostly empty
- * @param log    what a node logged before it ended
- * @param source the lines of the program behind it
- * @param trace  the steps that led to it. Only the leading finding of a run has any
+ * @param label  a few words that stand for the finding in a list, such as {@code a value lost}
+ * @param text   the title, which says what is wrong, and then the lines that say how it happened
+ * @param hint   the rule that was broken, or advice on what to do
+ * @param value  the value that was lost or slow, as JSON for the filter of the web page; empty for other findings
+ * @param log    the last lines that a node logged before it aborted the run; empty for other findings
+ * @param source the lines of the user's program that the finding points to
+ * @param trace  the steps that led to the finding. Only the first finding of a run has any
  */
 public record Explanation(
         Finding finding,
@@ -27,80 +28,82 @@ public record Explanation(
         List<SourceExcerpt> source,
         Trace trace) {
 
+    /** Creates an explanation that has only sentences: no value, log, source or trace. */
     public Explanation(Finding finding, String label, List<String> text, List<String> hint) {
         this(finding, label, text, hint, "", List.of(), List.of(), Trace.NONE);
     }
 
+    /** Returns the first line of the text, which says what is wrong. */
     public String title() {
         return text.getFirst();
     }
 
-    /** What went wrong, in a line for a list of runs. */
-    public String brief() {
-        return finding.kind() == Finding.Kind.BREAKDOWN ? label : title();
-    }
-
-    /** The whole text, for a fallback. */
-    public String asNote() {
-        String label = finding.severity() == Finding.Severity.NOTE ? "Note: " : "Warning: ";
-        return Printable.lines(label + String.join("\n      ", text));
-    }
-
-    /** How it happened. */
+    /** Returns the lines below the title, which say how it happened. */
     public List<String> lines() {
         return text.subList(1, text.size());
     }
 
+    /**
+     * Returns one line for a list of runs. That is the title, except for a run that could not finish, whose title may
+     * say no more than "The test was aborted".
+     */
+    public String brief() {
+        return finding.kind() == Finding.Kind.BREAKDOWN ? label : title();
+    }
+
+    /** Returns the whole text as one note or warning, as it is printed when the bench falls back to a weaker test. */
+    public String asNote() {
+        String prefix = finding.severity() == Finding.Severity.NOTE ? "Note: " : "Warning: ";
+        return Printable.lines(prefix + String.join("\n      ", text));
+    }
+
+    /** Returns the excerpts to show by themselves. One that belongs to a message is shown in the trace, if any. */
+    public List<SourceExcerpt> sourceBesideTrace() {
+        return source.stream().filter(excerpt -> trace.steps().isEmpty() || excerpt.messages().isEmpty()).toList();
+    }
+
+    /** Returns this explanation with more lines at the end of its text. */
     public Explanation and(List<String> moreLines) {
         return withText(Stream.concat(text.stream(), moreLines.stream()).toList());
     }
 
-    public Explanation withText(List<String> better) {
-        return new Explanation(finding, label, better, hint, value, log, source, trace);
+    public Explanation withText(List<String> newText) {
+        return new Explanation(finding, label, newText, hint, value, log, source, trace);
     }
 
-    public Explanation withHint(List<String> better) {
-        return new Explanation(finding, label, text, better, value, log, source, trace);
+    public Explanation withHint(List<String> newHint) {
+        return new Explanation(finding, label, text, newHint, value, log, source, trace);
     }
 
-    public Explanation withLog(List<String> other) {
-        return new Explanation(finding, label, text, hint, value, other, source, trace);
+    public Explanation withLog(List<String> newLog) {
+        return new Explanation(finding, label, text, hint, value, newLog, source, trace);
     }
 
-    public Explanation withValue(String other) {
-        return new Explanation(finding, label, text, hint, other, log, source, trace);
+    public Explanation withValue(String newValue) {
+        return new Explanation(finding, label, text, hint, newValue, log, source, trace);
     }
 
-    public Explanation with(Finding other) {
-        return new Explanation(other, label, text, hint, value, log, source, trace);
+    public Explanation with(Finding newFinding) {
+        return new Explanation(newFinding, label, text, hint, value, log, source, trace);
     }
 
-    public Explanation withOperations(List<Op> proof) {
-        return with(finding.provenBy(proof.stream().map(Op::index).toList(), finding.messages()));
+    public Explanation with(Trace newTrace) {
+        return new Explanation(finding, label, text, hint, value, log, source, newTrace);
     }
 
-    public Explanation withMessages(List<Long> proof) {
-        return with(finding.provenBy(finding.operations(), proof));
+    /** Replaces the operations that prove the finding. */
+    public Explanation withOperations(List<Op> operations) {
+        return with(finding.provenBy(operations.stream().map(Op::index).toList(), finding.messages()));
     }
 
+    /** Replaces the messages that prove the finding. */
+    public Explanation withMessages(List<Long> messageIds) {
+        return with(finding.provenBy(finding.operations(), messageIds));
+    }
+
+    /** Replaces the excerpts, and makes their lines the finding's stack, so that both agree. */
     public Explanation withSource(List<SourceExcerpt> excerpts) {
-        return new Explanation(
-                finding.withStack(excerpts.stream().map(SourceExcerpt::frame).toList()),
-                label,
-                text,
-                hint,
-                value,
-                log,
-                excerpts,
-                trace);
-    }
-
-    public Explanation with(Trace other) {
-        return new Explanation(finding, label, text, hint, value, log, source, other);
-    }
-
-    /** The excerpts that no step of the trace has. */
-    public List<SourceExcerpt> sourceBesideTrace() {
-        return source.stream().filter(line -> trace.steps().isEmpty() || line.messages().isEmpty()).toList();
+        List<Frame> stack = excerpts.stream().map(SourceExcerpt::frame).toList();
+        return new Explanation(finding.withStack(stack), label, text, hint, value, log, excerpts, trace);
     }
 }

@@ -1,7 +1,6 @@
 package bench.report.explain;
 
 import module java.base;
-import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.format.Edn;
 import bench.history.format.EdnMap;
@@ -11,130 +10,146 @@ import bench.report.explain.trace.Trace;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The format of explanations in {@code stories.edn}, in the report and in JSON. It reads that of every release. */
+/**
+ * Writes explanations into a run's folder, and reads them back. The web page and the JSON output use the same maps.
+ *
+ * <p>The files of every earlier release must stay readable, so all fields but the title are optional.
+ */
 public final class ExplanationFile {
 
-    /** The file in a run's folder. It stands beside {@code results.edn}, which may be upstream Maelstrom's own. */
+    /** The file of a run's explanations. They are not in {@code results.edn}, which may be upstream Maelstrom's own. */
     public static final String NAME = "stories.edn";
 
-    /** The steps of a short scenario that has passed, as one explanation. They are no finding. */
-    private static final String OF_PASS = "trace.edn";
+    /** The file with the trace of a short scenario that has passed. It holds one explanation, which is no finding. */
+    private static final String PASS_FILE = "trace.edn";
 
-    /** Releases that stored no kinds gave this title to each broken run, and its reason in the next line. */
-    private static final String OLD_BREAKDOWN = "The test broke";
+    /** Releases that stored no kinds gave this title to each broken run, and put its reason in the next line. */
+    private static final String LEGACY_BREAKDOWN_TITLE = "The test broke";
 
-    /** Loaded only for a run with a trace. */
-    private static final class Traces {
+    /** Holds the mapper in a class of its own, so that it is built only for a run with a trace. */
+    private static final class TraceMapper {
         private static final JsonMapper JSON =
                 JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE).build();
     }
 
     private ExplanationFile() {}
 
-    public static void write(Path folder, Explanations all) throws IOException {
-        Files.writeString(folder.resolve(NAME), Edn.write(toMaps(all.ranked())) + "\n");
+    public static void write(Path folder, Explanations explanations) throws IOException {
+        Files.writeString(folder.resolve(NAME), Edn.write(toMaps(explanations.ranked())) + "\n");
     }
 
-    /** None if the run has no such file. */
+    /** Returns the explanations in a run's folder, or none if it has no such file. */
     public static Explanations read(Path folder) throws IOException {
         Path file = folder.resolve(NAME);
         return Files.exists(file) ? ofMaps(Edn.read(Files.readString(file))) : Explanations.NONE;
     }
 
+    /** Writes the trace of a scenario that has passed. */
     public static void writePass(Path folder, Explanation pass) throws IOException {
-        Files.writeString(folder.resolve(OF_PASS), Edn.write(toMap(pass)) + "\n");
+        Files.writeString(folder.resolve(PASS_FILE), Edn.write(toMap(pass)) + "\n");
     }
 
+    /** Returns what {@link #writePass} has written into a run's folder, if anything. */
     public static Optional<Explanation> readPass(Path folder) throws IOException {
-        Path file = folder.resolve(OF_PASS);
-        return Files.exists(file) ? Optional.of(ofMap(EdnMap.of(Edn.read(Files.readString(file))))) : Optional.empty();
+        Path file = folder.resolve(PASS_FILE);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        EdnMap map = EdnMap.of(Edn.read(Files.readString(file)));
+        return Optional.of(ofMap(map));
     }
 
     public static List<Map<Keyword, Object>> toMaps(List<Explanation> explanations) {
         return explanations.stream().map(ExplanationFile::toMap).toList();
     }
 
-    /** Reads what {@link #toMaps} has made. Anything but a list has no explanations. */
+    /** Reads what {@link #toMaps} has made. Anything but a list, such as null, gives no explanations. */
     public static Explanations ofMaps(Object maps) {
-        return maps instanceof List<?> list
-                ? new Explanations(list.stream().map(EdnMap::of).map(ExplanationFile::ofMap).toList())
-                : Explanations.NONE;
+        if (!(maps instanceof List<?> list)) {
+            return Explanations.NONE;
+        }
+        return new Explanations(list.stream().map(EdnMap::of).map(ExplanationFile::ofMap).toList());
     }
 
-    public static Map<Keyword, Object> toMap(Explanation each) {
-        Finding finding = each.finding();
-        Map<Keyword, Object> optional =
-                Keyword.map(
-                        "value",
-                        each.value(),
-                        "messages",
-                        finding.messages(),
-                        "log",
-                        each.log(),
-                        "source",
-                        each.source().stream().map(SourceExcerpt::toMap).toList(),
-                        "kind",
-                        Finding.nameOf(finding.kind()),
-                        "severity",
-                        Finding.nameOf(finding.severity()),
-                        "label",
-                        each.label(),
-                        "code",
-                        finding.code(),
-                        "nodes",
-                        finding.nodes());
-        optional.values().removeIf(field -> field.equals("") || field.equals(List.of()));
+    /** Returns an explanation as a map. The first four fields are always there, and the others unless empty. */
+    public static Map<Keyword, Object> toMap(Explanation explanation) {
+        Finding finding = explanation.finding();
         Map<Keyword, Object> map =
                 Keyword.map(
-                        "title",
-                        each.title(),
-                        "lines",
-                        each.lines(),
-                        "hint",
-                        each.hint(),
-                        "operations",
-                        finding.operations());
-        map.putAll(optional);
+                        "title", explanation.title(),
+                        "lines", explanation.lines(),
+                        "hint", explanation.hint(),
+                        "operations", finding.operations());
+
+        putUnlessEmpty(map, "value", explanation.value());
+        putUnlessEmpty(map, "messages", finding.messages());
+        putUnlessEmpty(map, "log", explanation.log());
+        putUnlessEmpty(map, "source", explanation.source().stream().map(SourceExcerpt::toMap).toList());
+        putUnlessEmpty(map, "kind", Finding.nameOf(finding.kind()));
+        putUnlessEmpty(map, "severity", Finding.nameOf(finding.severity()));
+        putUnlessEmpty(map, "label", explanation.label());
+        putUnlessEmpty(map, "code", finding.code());
+        putUnlessEmpty(map, "nodes", finding.nodes());
         finding.nanos().ifPresent(nanos -> map.put(Keyword.of("nanos"), nanos));
-        if (!each.trace().steps().isEmpty()) {
-            map.put(Keyword.of("trace"), Json.read(Traces.JSON.valueToTree(each.trace())));
+        if (!explanation.trace().steps().isEmpty()) {
+            map.put(Keyword.of("trace"), Json.read(TraceMapper.JSON.valueToTree(explanation.trace())));
         }
         return map;
     }
 
-    private static Explanation ofMap(EdnMap map) {
-        List<String> text = new ArrayList<>(map.list("lines", String.class));
-        text.addFirst(
-                map.get("title", String.class).orElseThrow(() -> new IllegalArgumentException("a story has no title")));
-        boolean isOldBreakdown = text.size() > 1 && text.getFirst().equals(OLD_BREAKDOWN);
-        Finding finding =
-                new Finding(
-                        map.get("code", String.class).orElse(""),
-                        constant(map, "kind", isOldBreakdown ? Finding.Kind.BREAKDOWN : Finding.Kind.VIOLATION),
-                        constant(map, "severity", Finding.Severity.ERROR),
-                        map.list("nodes", String.class),
-                        map.get("nanos", Long.class).map(OptionalLong::of).orElse(OptionalLong.empty()),
-                        map.list("operations", Long.class).stream().map(Long::intValue).toList(),
-                        map.list("messages", Long.class),
-                        List.of(),
-                        Detail.Plain.NONE,
-                        Map.of());
-        return new Explanation(
-                        finding,
-                        map.get("label", String.class).orElse(text.get(isOldBreakdown ? 1 : 0)),
-                        text,
-                        map.list("hint", String.class),
-                        map.get("value", String.class).orElse(""),
-                        map.list("log", String.class),
-                        List.of(),
-                        map.get("trace") == null ? Trace.NONE : Traces.JSON.convertValue(map.get("trace"), Trace.class))
-                .withSource(map.list("source", Object.class).stream().map(EdnMap::of).map(SourceExcerpt::of).toList());
+    private static void putUnlessEmpty(Map<Keyword, Object> map, String field, Object value) {
+        if (!value.equals("") && !value.equals(List.of())) {
+            map.put(Keyword.of(field), value);
+        }
     }
 
-    private static <E extends Enum<E>> E constant(EdnMap map, String field, E ifMissing) {
-        return map.get(field, String.class)
-                .map(name ->
-                        Enum.valueOf(ifMissing.getDeclaringClass(), name.toUpperCase(Locale.ROOT).replace('-', '_')))
-                .orElse(ifMissing);
+    private static Explanation ofMap(EdnMap map) {
+        List<String> text = new ArrayList<>(map.list("lines", String.class));
+        String title =
+                map.get("title", String.class).orElseThrow(() -> new IllegalArgumentException("a story has no title"));
+        text.addFirst(title);
+
+        boolean isLegacyBreakdown = text.size() > 1 && title.equals(LEGACY_BREAKDOWN_TITLE);
+        Finding.Kind defaultKind = isLegacyBreakdown ? Finding.Kind.BREAKDOWN : Finding.Kind.VIOLATION;
+        String defaultLabel = isLegacyBreakdown ? text.get(1) : title;
+
+        Finding finding = readFinding(map, defaultKind);
+        String label = map.get("label", String.class).orElse(defaultLabel);
+        return new Explanation(finding, label, text, map.list("hint", String.class))
+                .withValue(map.get("value", String.class).orElse(""))
+                .withLog(map.list("log", String.class))
+                .with(readTrace(map))
+                .withSource(readSource(map));
+    }
+
+    /** Reads the stored part of a finding. Its detail and its text values are not stored. */
+    private static Finding readFinding(EdnMap map, Finding.Kind defaultKind) {
+        String code = map.get("code", String.class).orElse("");
+        Finding.Kind kind = readEnum(map, "kind", defaultKind);
+        Finding.Severity severity = readEnum(map, "severity", Finding.Severity.ERROR);
+        List<String> nodes = map.list("nodes", String.class);
+        OptionalLong nanos = map.get("nanos", Long.class).map(OptionalLong::of).orElse(OptionalLong.empty());
+        List<Integer> operations = map.list("operations", Long.class).stream().map(Long::intValue).toList();
+        List<Long> messages = map.list("messages", Long.class);
+        return Finding.of(code, kind, severity).at(nodes, nanos).provenBy(operations, messages);
+    }
+
+    private static Trace readTrace(EdnMap map) {
+        Object trace = map.get("trace");
+        return trace == null ? Trace.NONE : TraceMapper.JSON.convertValue(trace, Trace.class);
+    }
+
+    private static List<SourceExcerpt> readSource(EdnMap map) {
+        return map.list("source", Object.class).stream().map(EdnMap::of).map(SourceExcerpt::of).toList();
+    }
+
+    /** Reads an enum constant as files spell it, such as {@code deaf-node} for {@code DEAF_NODE}. */
+    private static <E extends Enum<E>> E readEnum(EdnMap map, String field, E ifMissing) {
+        Optional<String> spelling = map.get(field, String.class);
+        if (spelling.isEmpty()) {
+            return ifMissing;
+        }
+        String name = spelling.get().toUpperCase(Locale.ROOT).replace('-', '_');
+        return Enum.valueOf(ifMissing.getDeclaringClass(), name);
     }
 }

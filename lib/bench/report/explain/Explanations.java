@@ -6,81 +6,95 @@ import bench.finding.Finding;
 import bench.finding.Finding.Severity;
 import bench.report.explain.trace.Trace;
 
-/** The rendered findings of a test, in the order of {@link Finding#BY_RANK}. Those of equal rank keep their order. */
+/**
+ * The explained findings of a test, the most important first.
+ *
+ * @param ranked is sorted by {@link Finding#BY_RANK}, without duplicates. Findings of equal rank keep their order
+ */
 public record Explanations(List<Explanation> ranked) {
 
     public static final Explanations NONE = new Explanations(List.of());
 
     public Explanations {
-        ranked =
-                ranked.stream().distinct().sorted(Comparator.comparing(Explanation::finding, Finding.BY_RANK)).toList();
+        Comparator<Explanation> byRank = Comparator.comparing(Explanation::finding, Finding.BY_RANK);
+        ranked = ranked.stream().distinct().sorted(byRank).toList();
     }
 
-    /** Renders findings that need no journal for that. */
+    /** Explains findings whose sentences are in {@code findings.txt}, and so need no journal. */
     public static Explanations of(Collection<Finding> findings) {
         return new Explanations(findings.stream().map(FindingText::of).toList());
     }
 
+    /** Returns these explanations merged with more. */
     public Explanations and(Explanations more) {
         return new Explanations(Stream.concat(ranked.stream(), more.ranked.stream()).toList());
     }
 
+    /** Returns the explanations that have this severity. */
     public List<Explanation> with(Severity severity) {
-        return ranked.stream().filter(each -> each.finding().severity() == severity).toList();
+        return select(finding -> finding.severity() == severity);
     }
 
+    /** Returns the explanations of this kind. */
     public List<Explanation> with(Finding.Kind kind) {
-        return ranked.stream().filter(each -> each.finding().kind() == kind).toList();
+        return select(finding -> finding.kind() == kind);
     }
 
     public List<Explanation> errors() {
         return with(Severity.ERROR);
     }
 
-    /** Errors and warnings. */
+    /** Returns the errors and the warnings. */
     public List<Explanation> problems() {
-        return ranked.stream().filter(each -> each.finding().severity() != Severity.NOTE).toList();
+        return select(finding -> finding.severity() != Severity.NOTE);
     }
 
-    /** The problems as people see them: that a level asks for more than fly.io stands below the first title. */
+    /**
+     * Returns the errors and the warnings as they are shown. If there is a note that the level asks for more than
+     * fly.io's test, its sentence stands right below the title of the first error.
+     */
     public List<Explanation> shownProblems() {
         List<Explanation> shown = new ArrayList<>(problems());
-        if (!errors().isEmpty()) {
-            List<String> text = new ArrayList<>(shown.getFirst().text());
-            text.addAll(
-                    1,
-                    ranked.stream()
-                            .filter(each -> each.finding().is(Code.BEYOND_FLY_IO))
-                            .map(Explanation::title)
-                            .toList());
-            shown.set(0, shown.getFirst().withText(text));
+        if (errors().isEmpty()) {
+            return shown;
         }
+        List<Explanation> flyIoNotes = select(finding -> finding.is(Code.BEYOND_FLY_IO));
+        Explanation firstError = shown.getFirst();
+
+        List<String> text = new ArrayList<>(firstError.text());
+        text.addAll(1, flyIoNotes.stream().map(Explanation::title).toList());
+        shown.set(0, firstError.withText(text));
         return shown;
     }
 
-    /** The notes that {@link #shownProblems} does not include. */
+    /** Returns the notes, except for the one that {@link #shownProblems} includes. */
     public List<Explanation> otherNotes() {
-        return with(Severity.NOTE).stream().filter(each -> !each.finding().is(Code.BEYOND_FLY_IO)).toList();
+        return select(finding -> finding.severity() == Severity.NOTE && !finding.is(Code.BEYOND_FLY_IO));
     }
 
-    /** The steps that led to the first problem that has any. */
+    /** Returns the first explanation that has a trace. */
+    public Optional<Explanation> traced() {
+        return ranked.stream().filter(explanation -> !explanation.trace().steps().isEmpty()).findFirst();
+    }
+
+    /** Returns the first trace, or one without steps if there is none. */
     public Trace trace() {
         return traced().map(Explanation::trace).orElse(Trace.NONE);
     }
 
-    /** The first problem that has steps. */
-    public Optional<Explanation> traced() {
-        return ranked.stream().filter(each -> !each.trace().steps().isEmpty()).findFirst();
-    }
-
-    /** The problems, for a test that counts as valid all the same. */
+    /** Returns the errors and the warnings, all as warnings, for a test that counts as valid despite them. */
     public Explanations asWarnings() {
-        return new Explanations(
-                problems().stream().map(each -> each.with(each.finding().with(Severity.WARNING))).toList());
+        List<Explanation> warnings =
+                problems().stream().map(problem -> problem.with(problem.finding().with(Severity.WARNING))).toList();
+        return new Explanations(warnings);
     }
 
-    /** The labels of all warnings, in one line; empty if there are none. */
+    /** Returns the labels of all warnings in one line, which is empty if there are none. */
     public String warning() {
         return with(Severity.WARNING).stream().map(Explanation::label).distinct().collect(Collectors.joining(", "));
+    }
+
+    private List<Explanation> select(Predicate<Finding> condition) {
+        return ranked.stream().filter(explanation -> condition.test(explanation.finding())).toList();
     }
 }

@@ -11,60 +11,102 @@ import bench.run.log.LoggedNodeErrors;
 import bench.run.result.Figures;
 import bench.run.storage.Store;
 
-/** Renders a finding with the sentences that {@code findings.txt} has for its code. */
+/**
+ * Explains a finding by filling in the template that {@code findings.txt} has for its code.
+ *
+ * <p>A template has a code and a short label, and below them lines of text and of advice:
+ *
+ * <pre>{@code
+ * deaf-node: a deaf node
+ *   {node} went deaf at {time}, because {mistake}.
+ *   {other-nodes} made the same mistake.
+ *   > Logs belong on stderr.
+ * }</pre>
+ *
+ * <p>A line is left out if one of its placeholders has no value. So the second sentence here appears only if the
+ * finding has several nodes.
+ */
 public record FindingText(Finding finding) {
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w-]+)\\|?(\\w*)}");
-    private static final String ADVICE = "> ";
+    /** Matches a placeholder with an optional style, such as {@code {node}} or {@code {reason|brief}}. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(?<name>[\\w-]+)\\|?(?<style>\\w*)}");
 
-    /** A longer list would hide the verdict. */
+    private static final String ADVICE_PREFIX = "> ";
+
+    /** How many items the style {@code lines} shows. A longer list would hide the verdict. */
     private static final int MAX_LISTED_LINES = 3;
 
-    private static final Map<String, Template> TEMPLATES = new HashMap<>();
+    private static final Map<String, Template> TEMPLATES_BY_CODE = readTemplates();
 
-    static {
-        for (Paragraph entry : Paragraph.read("bench/report/explain/findings.txt")) {
-            for (String heading : entry.headings()) {
-                List<String> parts = List.of(heading.split(": ", 2));
-                List<String> label = parts.subList(1, parts.size());
-                TEMPLATES.put(parts.getFirst(), new Template(label, entry.body().isEmpty() ? label : entry.body()));
-            }
-        }
-    }
-
+    /**
+     * The sentences for one code.
+     *
+     * @param label one line, or none if the first line of the text is the label, too
+     * @param lines the lines of text and of advice
+     */
     private record Template(List<String> label, List<String> lines) {}
 
+    private static Map<String, Template> readTemplates() {
+        Map<String, Template> templates = new HashMap<>();
+        for (Paragraph entry : Paragraph.read("bench/report/explain/findings.txt")) {
+            // Several codes may share the lines below them. Without such lines, a label is the whole text.
+            for (String heading : entry.headings()) {
+                String[] codeAndLabel = heading.split(": ", 2);
+                List<String> label = codeAndLabel.length > 1 ? List.of(codeAndLabel[1]) : List.of();
+                List<String> lines = entry.body().isEmpty() ? label : entry.body();
+                templates.put(codeAndLabel[0], new Template(label, lines));
+            }
+        }
+        return templates;
+    }
+
+    /** Explains a finding whose code has a template. */
     public static Explanation of(Finding finding) {
-        return new FindingText(finding).render(TEMPLATES.get(finding.code()));
+        return new FindingText(finding).render(TEMPLATES_BY_CODE.get(finding.code()));
     }
 
     private Explanation render(Template template) {
-        List<String> text = fill(template.lines.stream().filter(line -> !line.startsWith(ADVICE)));
-        List<String> advice =
-                fill(
-                        template.lines.stream()
-                                .filter(line -> line.startsWith(ADVICE))
-                                .map(line -> line.substring(ADVICE.length())));
-        List<String> shown = text.isEmpty() ? List.of(finding.code()) : text;
-        return new Explanation(
-                finding, fill(template.label.stream()).stream().findFirst().orElse(shown.getFirst()), shown, advice);
+        List<String> textLines = new ArrayList<>();
+        List<String> adviceLines = new ArrayList<>();
+        for (String line : template.lines) {
+            if (line.startsWith(ADVICE_PREFIX)) {
+                adviceLines.add(line.substring(ADVICE_PREFIX.length()));
+            } else {
+                textLines.add(line);
+            }
+        }
+
+        List<String> filledText = fill(textLines);
+        List<String> text = filledText.isEmpty() ? List.of(finding.code()) : filledText;
+        List<String> filledLabel = fill(template.label);
+        String label = filledLabel.isEmpty() ? text.getFirst() : filledLabel.getFirst();
+        return new Explanation(finding, label, text, fill(adviceLines));
     }
 
-    private List<String> fill(Stream<String> lines) {
-        return lines.filter(line -> PLACEHOLDER.matcher(line).results().allMatch(each -> text(each).isPresent()))
-                .map(line -> PLACEHOLDER.matcher(line).replaceAll(each -> Matcher.quoteReplacement(text(each).get())))
-                .flatMap(String::lines)
-                .toList();
+    /** Fills in the lines that have all their values, and drops the others. A value may span several lines. */
+    private List<String> fill(List<String> lines) {
+        return lines.stream().filter(this::hasAllValues).map(this::fillLine).flatMap(String::lines).toList();
     }
 
-    private Optional<String> text(MatchResult placeholder) {
-        return Optional.ofNullable(value(placeholder.group(1))).map(value -> format(value, placeholder.group(2)));
+    private boolean hasAllValues(String line) {
+        return PLACEHOLDER.matcher(line).results().allMatch(placeholder -> textFor(placeholder) != null);
     }
 
-    /** Null if the finding has none. */
+    private String fillLine(String line) {
+        return PLACEHOLDER.matcher(line).replaceAll(placeholder -> Matcher.quoteReplacement(textFor(placeholder)));
+    }
+
+    /** Returns the text that replaces a placeholder, or null if there is none. */
+    private String textFor(MatchResult placeholder) {
+        Object value = value(placeholder.group("name"));
+        return value == null ? null : format(value, placeholder.group("style"));
+    }
+
+    /** Returns the value of this name, or null if the finding has none. Some names derive from the finding's fields. */
     private Object value(String name) {
         List<String> nodes = finding.nodes();
-        List<String> lines = finding.stack().stream().map(line -> line.file() + ":" + line.line()).distinct().toList();
+        List<String> places =
+                finding.stack().stream().map(frame -> frame.file() + ":" + frame.line()).distinct().toList();
         return switch (name) {
             case "node" -> nodes.isEmpty() ? null : nodes.getFirst();
             case "nodes" -> nodes.isEmpty() ? null : Nouns.list(nodes, 1);
@@ -72,31 +114,36 @@ public record FindingText(Finding finding) {
             case "time" -> Times.seconds(finding.nanos().orElse(0));
             case "exact-time" -> Times.exact(finding.nanos().orElse(0)) + " s";
             case "times" -> Nouns.times(finding.count());
-            case "at" -> lines.isEmpty() ? "" : " at " + lines.getFirst();
-            case "lines" -> Printable.text(String.join(" and ", lines));
+            case "at" -> places.isEmpty() ? "" : " at " + places.getFirst();
+            case "lines" -> Printable.text(String.join(" and ", places));
             default -> finding.textValues().get(name);
         };
     }
 
-    /** Null if there is nothing to say in this style. */
+    /** Formats a value in a style. Returns null for the style {@code meaning} if the logged text has no known cause. */
     private static String format(Object value, String style) {
         return switch (style) {
-            case "if" -> "";
+            case "if" -> ""; // the value only decides whether its line is shown
             case "brief" -> Printable.brief(value.toString());
             case "plain" -> Phrases.plain(value.toString());
             case "meaning" -> LoggedNodeErrors.cause(value.toString()).orElse(null);
             case "time" -> Times.seconds((Long) value);
             case "times" -> Nouns.times((Integer) value);
-            case "list" -> Nouns.list(((List<?>) value).stream().map(Object::toString).toList());
-            case "lines" ->
-                    ((List<?>) value)
-                            .stream().limit(MAX_LISTED_LINES).map(Object::toString).collect(Collectors.joining("\n"));
-            default ->
-                    switch (value) {
-                        case Double number -> Figures.digits(number);
-                        case IOException error -> Store.reason(error);
-                        default -> value.toString();
-                    };
+            case "list" -> Nouns.list(items(value).toList());
+            case "lines" -> items(value).limit(MAX_LISTED_LINES).collect(Collectors.joining("\n"));
+            default -> formatByType(value);
+        };
+    }
+
+    private static Stream<String> items(Object list) {
+        return ((List<?>) list).stream().map(Object::toString);
+    }
+
+    private static String formatByType(Object value) {
+        return switch (value) {
+            case Double number -> Figures.digits(number);
+            case IOException error -> Store.reason(error);
+            default -> value.toString();
         };
     }
 }

@@ -8,29 +8,59 @@ import bench.history.format.Json;
 import bench.net.Message;
 import tools.jackson.databind.JsonNode;
 
-/** Completes the proof of an unseen message. The history does not have the offsets that polls asked for. */
+/**
+ * Finds the poll that should have returned a Kafka message, which was acknowledged but never seen.
+ *
+ * <p>The checker cannot name this poll, because the history does not have the offsets that polls asked for. Only the
+ * requests in the journal do.
+ */
 final class MissedPoll {
 
     private MissedPoll() {}
 
-    /** The last poll after this send that asked for its offset or a lower one; otherwise the last poll of all. */
+    /**
+     * Returns the last poll after a send that asked for the message's offset or a lower one. If no poll did, it returns
+     * the last poll after the send, whatever that asked for.
+     *
+     * @param send the completion of the operation that sent the message
+     */
     static Optional<Op> find(Op send, Run run) {
-        Map.Entry<String, Long> place = OpRecords.of(send).maxOffsets().entrySet().iterator().next();
-        Predicate<Op> isLaterPoll =
-                op -> op.f().equals("poll") && !op.isInvoke() && run.history.invocationOf(op).index() > send.index();
-        Set<String> asking = new HashSet<>();
+        Map.Entry<String, Long> keyAndOffset = OpRecords.of(send).maxOffsets().entrySet().iterator().next();
+        List<Op> coveringPolls = pollsThatCover(keyAndOffset.getKey(), keyAndOffset.getValue(), run);
+
+        Optional<Op> coveringPoll = lastPollAfter(send, coveringPolls, run);
+        return coveringPoll.isPresent() ? coveringPoll : lastPollAfter(send, run.history.clientOps().toList(), run);
+    }
+
+    /** Returns the completions of the polls that asked for this key, from this offset or a lower one. */
+    private static List<Op> pollsThatCover(String key, long offset, Run run) {
+        Set<String> pollingClients = new HashSet<>();
         List<Op> polls = new ArrayList<>();
         run.replay((_, event) -> {
-            if (event instanceof Event.Send request && Message.isClient(request.src())) {
-                JsonNode body = Json.tree(request.body());
-                if (body.path("type").asString("").equals("poll")
-                        && body.path("offsets").path(place.getKey()).asLong(Long.MAX_VALUE) <= place.getValue()) {
-                    asking.add(request.src());
-                }
-            } else if (event instanceof Event.Operation end && asking.remove(end.client())) {
+            if (event instanceof Event.Send request && isCoveringPoll(request, key, offset)) {
+                pollingClients.add(request.src());
+            } else if (event instanceof Event.Operation end && pollingClients.contains(end.client())) {
+                pollingClients.remove(end.client());
                 polls.add(end.op());
             }
         });
-        return Stream.concat(run.history.clientOps(), polls.stream()).filter(isLaterPoll).reduce((_, last) -> last);
+        return polls;
+    }
+
+    private static boolean isCoveringPoll(Event.Send request, String key, long offset) {
+        if (!Message.isClient(request.src())) {
+            return false;
+        }
+        JsonNode body = Json.tree(request.body());
+        boolean isPoll = body.path("type").asString("").equals("poll");
+        return isPoll && body.path("offsets").path(key).asLong(Long.MAX_VALUE) <= offset;
+    }
+
+    /** Returns the last of these operations that completes a poll which began after the send. */
+    private static Optional<Op> lastPollAfter(Op send, List<Op> operations, Run run) {
+        return operations.reversed().stream()
+                .filter(op -> op.f().equals("poll") && !op.isInvoke())
+                .filter(poll -> run.history.invocationOf(poll).index() > send.index())
+                .findFirst();
     }
 }

@@ -8,104 +8,131 @@ import bench.history.Event;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Json;
+import bench.net.Header;
 import bench.net.Message;
 import bench.report.graph.LinkedMessage;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A request that a node has sent again and again without success, for an operation that then timed out. Only
- * messages that the journal attributes to that operation count.
+ * A request that a node has sent again and again without success, until the client's operation timed out.
  *
- * @param count  how many tries have failed in the same way
- * @param error  the code with which they were refused; empty if no reply was sent
+ * <p>A typical case is a compare-and-set that keeps losing against other nodes. Only messages that the journal
+ * attributes to the operation count.
+ *
+ * @param first  the first failed attempt
+ * @param last   the last failed attempt
+ * @param count  how many attempts have failed in the same way
+ * @param error  the error code with which they were refused; empty if they got no reply
  * @param rivals how many other operations kept failing meanwhile, at the same receiver and in the same way
  */
 public record Retries(LinkedMessage first, LinkedMessage last, int count, String error, int rivals) {
 
-    /** A reader sees fewer tries in the trace. */
-    private static final int MIN_TRIES = 5;
+    /** Fewer attempts need no sentence, because the reader sees them in the trace. */
+    private static final int MIN_ATTEMPTS = 5;
 
-    /** What the tries of one request have in common. */
-    private record Attempt(int operation, String src, String dest, String type, String subject, String error) {}
+    /** The error code with which a node itself reports a timeout, as the helper does. */
+    private static final int TIMEOUT_CODE = 0;
 
-    /** An operation times out if its client gives up, or if its node replies with error 0, as the helper does. */
+    /**
+     * What all failed attempts of one request have in common.
+     *
+     * @param operation the index of the invocation that the request serves
+     * @param subject   the body without its id, or only the key of a compare-and-set
+     */
+    private record FailedRequest(int operation, String src, String dest, String type, String subject, String error) {}
+
+    /** Returns the request that was retried most often for an operation, if that operation has timed out. */
     static Optional<Retries> before(Op end, Run run) {
-        if (!Run.timedOut(end) && !(end.error() instanceof OpError.Reply(int code, _) && code == 0)) {
+        boolean hasNodeGivenUp = end.error() instanceof OpError.Reply(int code, _) && code == TIMEOUT_CODE;
+        if (!Run.timedOut(end) && !hasNodeGivenUp) {
             return Optional.empty();
         }
-        Op begin = run.history.invocationOf(end);
-        Map<Attempt, List<LinkedMessage>> tries = new LinkedHashMap<>();
+        Op invocation = run.history.invocationOf(end);
+        Map<FailedRequest, List<LinkedMessage>> attempts = failedAttemptsBetween(invocation.time(), end.time(), run);
+
+        // Retries that ended in the first half of the operation do not explain its timeout.
+        long halfwayNanos = (invocation.time() + end.time()) / 2;
+        attempts.values().removeIf(sent -> sent.size() < MIN_ATTEMPTS || sent.getLast().nanos() < halfwayNanos);
+
+        return attempts.keySet().stream()
+                .filter(request -> request.operation == invocation.index())
+                .max(Comparator.comparingInt(request -> attempts.get(request).size()))
+                .map(mostRetried -> of(mostRetried, attempts));
+    }
+
+    /** Returns the failed requests of all operations in this period, each with its attempts in the order of time. */
+    private static Map<FailedRequest, List<LinkedMessage>> failedAttemptsBetween(
+            long beginNanos, long endNanos, Run run) {
+        Map<FailedRequest, List<LinkedMessage>> attempts = new LinkedHashMap<>();
         run.replay((nanos, event) -> {
-            if (begin.time() <= nanos && nanos <= end.time() && event instanceof Event.Send send) {
-                failedAttempt(send, run)
-                        .ifPresent(attempt ->
-                                tries.computeIfAbsent(attempt, _ -> new ArrayList<>()).add(run.graph.get(send.id())));
+            if (beginNanos <= nanos && nanos <= endNanos && event instanceof Event.Send send) {
+                Optional<FailedRequest> request = asFailedRequest(send, run);
+                if (request.isPresent()) {
+                    attempts.computeIfAbsent(request.get(), _ -> new ArrayList<>()).add(run.graph.get(send.id()));
+                }
             }
         });
-        long halfway = (begin.time() + end.time()) / 2; // retries that ended earlier do not explain the timeout
-        tries.values().removeIf(all -> all.size() < MIN_TRIES || all.getLast().nanos() < halfway);
-        return tries.keySet().stream()
-                .filter(attempt -> attempt.operation == begin.index())
-                .max(Comparator.comparingInt(attempt -> tries.get(attempt).size()))
-                .map(most -> of(most, tries));
+        return attempts;
     }
 
-    private static Retries of(Attempt own, Map<Attempt, List<LinkedMessage>> tries) {
-        long rivals =
-                tries.keySet().stream()
-                        .filter(it ->
-                                it.operation != own.operation && it.dest.equals(own.dest) && it.error.equals(own.error))
-                        .map(Attempt::operation)
-                        .distinct()
-                        .count();
-        List<LinkedMessage> all = tries.get(own);
-        return new Retries(all.getFirst(), all.getLast(), all.size(), own.error, (int) rivals);
-    }
-
-    private static Optional<Attempt> failedAttempt(Event.Send send, Run run) {
+    /** Returns empty unless a message is a request between servers that serves an operation, and has failed. */
+    private static Optional<FailedRequest> asFailedRequest(Event.Send send, Run run) {
         LinkedMessage message = run.graph.get(send.id());
-        Optional<LinkedMessage> reply = run.graph.replyTo(send.id());
-        boolean isRequest =
-                Message.isBetweenServers(send.src(), send.dest())
-                        && !message.header().isReply()
-                        && !message.header().msgId().isEmpty();
-        if (!isRequest || message.operation().isEmpty() || reply.isPresent() && !reply.get().header().isError()) {
+        Header header = message.header();
+        boolean expectsReply = !header.isReply() && !header.msgId().isEmpty();
+        boolean isServerRequest = expectsReply && Message.isBetweenServers(send.src(), send.dest());
+
+        Optional<Header> reply = run.graph.replyTo(send.id()).map(LinkedMessage::header);
+        boolean hasSucceeded = reply.isPresent() && !reply.get().isError();
+        if (!isServerRequest || message.operation().isEmpty() || hasSucceeded) {
             return Optional.empty();
         }
-        // Each try of a compare-and-set may have other values.
-        String subject =
-                message.type().equals("cas")
-                        ? message.header().key()
-                        : ((ObjectNode) Json.tree(send.body())).without("msg_id").toString();
-        return Optional.of(
-                new Attempt(
-                        message.operation().get().index(),
-                        send.src(),
-                        send.dest(),
-                        message.type(),
-                        subject,
-                        reply.map(it -> it.header().code()).orElse("")));
+
+        int operation = message.operation().get().index();
+        String subject = subjectOf(send, header);
+        String error = reply.map(Header::code).orElse("");
+        return Optional.of(new FailedRequest(operation, send.src(), send.dest(), header.type(), subject, error));
     }
 
-    List<String> sentences() {
-        String key = first.header().key().isEmpty() ? "" : " for key \"" + Phrases.plain(first.header().key()) + "\"";
-        String fact =
-                "It timed out while %s was retrying: its \"%s\"%s got %s from %s %s, last at %s."
-                        .formatted(
-                                first.src(),
-                                Phrases.plain(first.type()),
-                                key,
-                                error.isEmpty() ? "no reply" : "error " + Phrases.plain(error),
-                                first.dest(),
-                                Nouns.times(count),
-                                Times.seconds(last.nanos()));
-        if (rivals == 0 || error.isEmpty()) {
-            return List.of(fact);
+    private static String subjectOf(Event.Send request, Header header) {
+        if (header.type().equals("cas")) {
+            return header.key(); // each attempt of a compare-and-set may have other values
         }
-        return List.of(
-                fact,
+        ObjectNode body = (ObjectNode) Json.tree(request.body());
+        return body.without("msg_id").toString();
+    }
+
+    private static Retries of(FailedRequest request, Map<FailedRequest, List<LinkedMessage>> attempts) {
+        Set<Integer> rivalOperations = new HashSet<>();
+        for (FailedRequest other : attempts.keySet()) {
+            boolean failsAlike = other.dest.equals(request.dest) && other.error.equals(request.error);
+            if (failsAlike && other.operation != request.operation) {
+                rivalOperations.add(other.operation);
+            }
+        }
+        List<LinkedMessage> sent = attempts.get(request);
+        return new Retries(sent.getFirst(), sent.getLast(), sent.size(), request.error, rivalOperations.size());
+    }
+
+    /** Describes the retries, and suggests backoff if other operations kept getting the same error. */
+    List<String> sentences() {
+        if (rivals == 0 || error.isEmpty()) {
+            return List.of(describe());
+        }
+        String advice =
                 Nouns.count(rivals, "other operation")
                         + " kept getting that error, too. If they block "
-                        + "each other, wait a random time before each retry (backoff with jitter).");
+                        + "each other, wait a random time before each retry (backoff with jitter).";
+        return List.of(describe(), advice);
+    }
+
+    private String describe() {
+        String type = Phrases.plain(first.type());
+        String key = first.header().key();
+        String forKey = key.isEmpty() ? "" : " for key \"" + Phrases.plain(key) + "\"";
+        String outcome = error.isEmpty() ? "no reply" : "error " + Phrases.plain(error);
+        String lastTime = Times.seconds(last.nanos());
+        return "It timed out while %s was retrying: its \"%s\"%s got %s from %s %s, last at %s."
+                .formatted(first.src(), type, forKey, outcome, first.dest(), Nouns.times(count), lastTime);
     }
 }

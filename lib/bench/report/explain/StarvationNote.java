@@ -10,42 +10,55 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 
 /**
- * Adds to {@code never-succeeded} that every request of the kind fell into a fault. That can happen to a correct node,
- * but also hides a node that never serves the kind. So the note excuses nothing, and names the test that decides.
+ * Adds a note to the violation {@code never-succeeded} if every request of the failing kind was made during a fault.
+ *
+ * <p>For example, all writes of a short run may fall into a partition. That can happen to a correct node, but it also
+ * hides a node that never serves a write. So the note excuses nothing, and names the option that decides the question.
  */
 public final class StarvationNote {
 
     private static final String FACT =
             "Every request of this kind fell into a fault, so this run cannot show whether the node serves one.";
 
+    private static final String ADVICE =
+            "To find out, use --allow-starvation, which repeats the failed requests after the faults";
+
+    /** The note has one line for the fact, and one for the advice. */
+    private static final int LINE_COUNT = 2;
+
     private StarvationNote() {}
 
-    /** Returns the explanation of a violation, with the note at its end if that applies. */
+    /** Returns the explanation of a violation, with the note at its end if the note applies. */
     public static Explanation addTo(Explanation explained, RunResult run) {
         Violation violation = explained.finding().detail(ViolationDetail.class).orElseThrow().violation();
         if (!violation.anomaly().equals(Stats.NEVER_SUCCEEDED)) {
             return explained;
         }
-        String kind = violation.operations().getFirst().f();
-        return Starvation.isCausedByFaults(run.history(), kind) ? explained.and(List.of(FACT, advice(run))) : explained;
+        String requestKind = violation.operations().getFirst().f();
+        if (!Starvation.isCausedByFaults(run.history(), requestKind)) {
+            return explained;
+        }
+        return explained.and(List.of(FACT, advice(run)));
     }
 
-    /** The lines that {@link #addTo} has added to an explanation, which may be a stored one; mostly none. */
+    /** Returns the lines that {@link #addTo} has added to an explanation, if any. It also works on a stored one. */
     public static List<String> linesIn(Explanation explanation) {
         int first = explanation.text().indexOf(FACT);
-        return first < 0 ? List.of() : explanation.text().subList(first, first + 2);
+        return first < 0 ? List.of() : explanation.text().subList(first, first + LINE_COUNT);
     }
 
+    /** Suggests {@code --allow-starvation}, and says what else must change for the option to work on this test. */
     private static String advice(RunResult run) {
-        TestOptions allowing = run.test().with(TestOption.ALLOW_STARVATION, true);
-        String advice = "To find out, use --allow-starvation, which repeats the failed requests after the faults";
+        TestOptions suggested = run.test().with(TestOption.ALLOW_STARVATION, true);
         if (run.upstream().isPresent()) {
-            return advice + ". It needs --engine sim or live.";
-        } else if (!allowing.follows(Rule.RECOVERY_PHASE)) {
-            return advice + ". It needs version 5 of the simulator or later, as with --seed 1v5.";
-        } else if (!allowing.hasRecoveryPhase()) {
-            return advice + ". It needs a scenario that ends all its faults, and has no requests in JSON.";
+            return ADVICE + ". It needs --engine sim or live.";
         }
-        return advice + ".";
+        if (!suggested.follows(Rule.RECOVERY_PHASE)) {
+            return ADVICE + ". It needs version 5 of the simulator or later, as with --seed 1v5.";
+        }
+        if (!suggested.hasRecoveryPhase()) {
+            return ADVICE + ". It needs a scenario that ends all its faults, and has no requests in JSON.";
+        }
+        return ADVICE + ".";
     }
 }

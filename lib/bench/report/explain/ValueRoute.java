@@ -8,47 +8,55 @@ import bench.history.format.Json;
 import bench.report.cost.Route;
 import bench.run.result.Judge;
 
-/** Adds to a finding about a value of a set the messages that carried this value. */
+/**
+ * Adds to the explanation of a lost or slow value, as in broadcast, the messages that carried this value. The trace
+ * then shows the way that the value took through the network.
+ */
 final class ValueRoute {
+
+    private static final String NO_ROUTE =
+            "No slow value can be followed from hop to hop, because the messages do not contain it as a number.";
+
+    private static final String STABLE_LATENCY =
+            "Its stable latency is shorter, because that ends at the last read that missed it.";
 
     private ValueRoute() {}
 
-    /** The first and the last attempt to bring a lost value to the node that lacks it, or the one that succeeded. */
-    static Explanation ofLost(Explanation proof, Violation lost, Run run) {
+    /**
+     * Adds the attempts to bring a lost value to the node whose read lacks it: the first one, and the one that
+     * succeeded or else the last.
+     */
+    static Explanation addToLostValue(Explanation explained, Violation lost, Run run) {
         Object value = lost.values().getFirst();
         Op read = lost.operations().getLast();
-        return proof.withValue(Json.write(value))
-                .withMessages(run.spread().attempts(value, run.nodeOf(read), read.time()));
+        List<Long> attempts = run.spread().attempts(value, run.nodeOf(read), read.time());
+        return explained.withValue(Json.write(value)).withMessages(attempts);
     }
 
-    /** The hops of a value that stands for an exceeded limit on latency. */
-    static Explanation ofSlow(Explanation limit, Violation violation, Run run) {
-        boolean isMedian = violation.values().contains(Judge.MEDIAN);
-        if (!((isMedian ? run.spread().median() : run.spread().slowestKnown()).orElse(null) instanceof Route route)) {
-            return run.nodes().size() == 1
-                    ? limit
-                    : limit.and(
-                            List.of(
-                                    "No slow value can be followed from hop to "
-                                            + "hop, because the messages do not contain it as a number."));
+    /** Adds the hops of one value: a typical one if the median latency exceeds its limit, and otherwise a slow one. */
+    static Explanation addToLatencyLimit(Explanation explained, Violation limit, Run run) {
+        boolean isMedian = limit.values().contains(Judge.MEDIAN);
+        Optional<Route> example = isMedian ? run.spread().median() : run.spread().slowestKnown();
+        if (example.isEmpty()) {
+            boolean isSingleNode = run.nodes().size() == 1;
+            return isSingleNode ? explained : explained.and(List.of(NO_ROUTE));
         }
-        return limit.and(
-                        List.of(
-                                "A %s value, %s, reached the last node in %s: it waited %d ms, and travelled %d ms."
-                                        .formatted(
-                                                isMedian ? "typical" : "slow",
-                                                route.value(),
-                                                Nouns.count(route.hops().size(), "hop"),
-                                                route.totalMillis(Route.Hop::waitedNanos),
-                                                route.totalMillis(Route.Hop::travelledNanos)),
-                                "Its stable latency is shorter, because that ends at the last read that missed it."))
+
+        Route route = example.get();
+        List<Op> addition =
+                run.history.invocations().filter(op -> route.value().equals(Json.write(op.value()))).limit(1).toList();
+        return explained
+                .and(List.of(describe(route, isMedian ? "typical" : "slow"), STABLE_LATENCY))
                 .withValue(route.value())
-                .withOperations(
-                        run.history
-                                .invocations()
-                                .filter(op -> route.value().equals(Json.write(op.value())))
-                                .limit(1)
-                                .toList())
+                .withOperations(addition)
                 .withMessages(route.hops().stream().map(Route.Hop::message).toList());
+    }
+
+    private static String describe(Route route, String adjective) {
+        String hops = Nouns.count(route.hops().size(), "hop");
+        long waitedMillis = route.totalMillis(Route.Hop::waitedNanos);
+        long travelledMillis = route.totalMillis(Route.Hop::travelledNanos);
+        return "A %s value, %s, reached the last node in %s: it waited %d ms, and travelled %d ms."
+                .formatted(adjective, route.value(), hops, waitedMillis, travelledMillis);
     }
 }

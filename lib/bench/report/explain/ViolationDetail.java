@@ -7,15 +7,17 @@ import bench.finding.Detail;
 import bench.history.Op;
 
 /**
- * The detail of a finding that a checker has made.
+ * The detail of a finding that comes from a checker: the violation, and what the rest of the run shows about it. The
+ * <em>proof</em> is the list of operations that demonstrate the violation.
  *
- * @param failed      the last operation of the proof, if it ended with an error
- * @param retries     what a node kept retrying until that operation timed out
- * @param needsOthers whether a value had to travel between nodes for the proof's operations to be right
- * @param workload    the verdict of the workload's own checker, if it is among those that the violation came with
- * @param isSlowest   whether this is the first exceeded limit on latency, which shows the route of a value
- * @param isStaleRead whether a wrong number would have been right with the newest values of a store. Only the leading
- *                    finding of a run is examined for that
+ * @param failed      the last operation of the proof, if it ended with an error; empty for a wrong answer
+ * @param retries     the request that a node kept retrying until that operation timed out, if any
+ * @param needsOthers whether a value had to travel between nodes for the operations of the proof to be correct
+ * @param workload    the verdict of the workload's own checker, by which an explanation may call other operations
+ *                    correct. Empty if there is none, or if a safety violation forbids that claim
+ * @param isSlowest   whether this is the run's first exceeded limit on latency, whose explanation follows a slow value
+ * @param isStaleRead whether a wrong number would have been correct with the newest values of a key-value store. Only
+ *                    the first finding of a run is checked for that
  */
 public record ViolationDetail(
         Violation violation,
@@ -27,11 +29,15 @@ public record ViolationDetail(
         boolean isStaleRead)
         implements Detail {
 
-    /** Whether a node that has stopped can be the cause: a request has failed, or a value may not have travelled. */
+    /**
+     * Whether a node that has stopped working can be the cause: a request has failed, or a value had to travel between
+     * nodes, and may not have arrived.
+     */
     public boolean mayFollowFromStop() {
         return failed.isPresent() || needsOthers;
     }
 
+    /** Returns this detail with {@link #isStaleRead} set. */
     ViolationDetail asStaleRead() {
         return new ViolationDetail(violation, failed, retries, needsOthers, workload, isSlowest, true);
     }

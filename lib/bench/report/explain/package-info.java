@@ -1,5 +1,8 @@
 /**
- * Turns findings into text. {@link RunExplainer} adds to a checker's proof a trace, and facts from the journal. The
- * package {@code source} adds lines of the user's program, and {@code log} explains runs that broke.
+ * Turns findings into text. {@link RunExplainer} explains a checker's violation with its proof, a trace, and facts from
+ * the journal. {@link FindingText} fills in the sentences of other findings. The result is an {@link Explanation}.
+ *
+ * <p>The subpackage {@code trace} makes the traces, {@code source} adds lines of the user's program, and {@code log}
+ * explains runs that a node has aborted.
  */
 package bench.report.explain;

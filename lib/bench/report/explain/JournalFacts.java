@@ -1,0 +1,143 @@
+package bench.report.explain;
+
+import module java.base;
+import bench.base.text.Times;
+import bench.check.Phrases;
+import bench.check.Violation;
+import bench.check.liveness.Recovery;
+import bench.history.Event;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.history.format.Json;
+import bench.report.cost.Profile;
+import bench.report.cost.Sample;
+import bench.run.result.Judge;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Adds to the explanation of a violation what only the run's journal shows.
+ *
+ * <p>A checker sees just the clients' operations. It can say that a request timed out, but not that the node did reply,
+ * with a wrong {@code in_reply_to}.
+ */
+record JournalFacts(Run run) {
+
+    /** Returns the explanation with the facts that apply, and with the route of a lost or slow value. */
+    Explanation addTo(Explanation proof, ViolationDetail detail) {
+        Violation violation = detail.violation();
+        List<String> facts = new ArrayList<>();
+
+        boolean isMessageLimit =
+                violation.anomaly().equals(Judge.LIMITS) && !ViolationSelector.isLatencyLimit(violation);
+        if (isMessageLimit) {
+            mostFrequentType().ifPresent(facts::add);
+        }
+        if (Recovery.isFailedBy(violation)) {
+            // A correct node may fail a request during a fault, so only facts about its lasting state matter here.
+            detail.failed().flatMap(this::deafness).or(run::finalSilence).ifPresent(facts::add);
+        } else if (detail.failed().isPresent()) {
+            facts.addAll(aboutFailedRequest(detail.failed().get(), detail.retries()));
+        }
+        boolean isWrongAnswer = detail.failed().isEmpty() && !proof.finding().operations().isEmpty();
+        if (isWrongAnswer) {
+            facts.addAll(aboutWrongAnswer(detail));
+        }
+
+        Explanation explained = proof.and(facts);
+        if (detail.isSlowest()) {
+            return ValueRoute.addToLatencyLimit(explained, violation, run);
+        }
+        if (violation.anomaly().equals("lost")) {
+            return ValueRoute.addToLostValue(explained, violation, run);
+        }
+        return explained;
+    }
+
+    /** Names the most frequent type of message, for those who see only the findings, and not the profile. */
+    private Optional<String> mostFrequentType() {
+        Profile profile = run.profiler().profile(Sample.NONE);
+        if (profile.messages().isEmpty()) {
+            return Optional.empty();
+        }
+        Profile.Row largest = profile.messages().getFirst();
+        long percent = 100 * largest.count() / profile.messageCount();
+        return Optional.of("%d %% of them have the type %s.".formatted(percent, Phrases.plain(largest.type())));
+    }
+
+    private List<String> aboutFailedRequest(Op end, Optional<Retries> retries) {
+        List<String> facts = new ArrayList<>();
+        retries.map(Retries::sentences).ifPresent(facts::addAll);
+        if (Run.timedOut(end)) {
+            whyNoReply(end).ifPresent(facts::add);
+        }
+        missingErrorCode(end).ifPresent(facts::add);
+        return facts;
+    }
+
+    /** Says if the nodes never talked to each other, or if values were there before anybody had written them. */
+    private List<String> aboutWrongAnswer(ViolationDetail detail) {
+        List<String> facts = new ArrayList<>();
+        if (detail.needsOthers()) {
+            run.silence().ifPresent(facts::add);
+        }
+        Optional<Violation> leftOver = run.leftOver();
+        if (leftOver.isPresent() && !detail.violation().anomaly().equals("left-over")) {
+            boolean areTraced = false;
+            facts.add(leftOver.get().proof().lines(run.clients(areTraced, Map.of())).getFirst());
+        }
+        return facts;
+    }
+
+    /** Returns the first known reason why the client of an operation got no reply in time. */
+    private Optional<String> whyNoReply(Op end) {
+        return deafness(end).or(() -> droppedReply(end)).or(() -> strayReply(end)).or(() -> hang(end));
+    }
+
+    /** Says why Maelstrom no longer read the output of the operation's node, if so. */
+    private Optional<String> deafness(Op end) {
+        return run.deafness(end).map("Maelstrom had stopped reading the node's output by then, because %s."::formatted);
+    }
+
+    /** Says if the helper has dropped the reply, because it came too late. */
+    private Optional<String> droppedReply(Op end) {
+        Optional<String> age = run.droppedReply(end).map(duration -> Times.seconds(duration.toNanos()));
+        return age.map("The helper dropped the reply, because the request was %s old."::formatted);
+    }
+
+    /** Says if the node has sent its client a message that did not refer to the request. */
+    private Optional<String> strayReply(Op end) {
+        List<Event.Send> exchange = run.exchange(end); // the request, and then what the node has sent the client
+        if (exchange.size() < 2) {
+            return Optional.empty();
+        }
+        JsonNode requestId = Json.tree(exchange.getFirst().body()).path("msg_id");
+        Event.Send reply = exchange.get(1);
+        String format = "%s sent its client %s, but in_reply_to must be %s.";
+        return Optional.of(format.formatted(reply.src(), Phrases.plain(reply.body()), requestId));
+    }
+
+    /** Says when the operation's node last replied, if it has hung since then. */
+    private Optional<String> hang(Op end) {
+        OptionalLong lastReplyNanos = run.hungSince(end);
+        if (lastReplyNanos.isEmpty()) {
+            return Optional.empty();
+        }
+        String time = Times.seconds(lastReplyNanos.getAsLong());
+        return Optional.of(run.nodeOf(end) + " last replied to a client at " + time + ".");
+    }
+
+    /**
+     * Quotes an error reply that has no integer as its code. The history cannot show that, because it has one code for
+     * all errors that Maelstrom does not know.
+     */
+    private Optional<String> missingErrorCode(Op end) {
+        boolean isUnknownError = end.error() instanceof OpError.Reply(int code, _) && code == OpError.UNKNOWN_CODE;
+        if (!isUnknownError) {
+            return Optional.empty();
+        }
+        return run.errorReply(end)
+                .filter(body -> !(body.get("code") instanceof Long))
+                .map(Phrases::brief)
+                .map("The reply was %s, but an error needs a whole number in \"code\"."::formatted);
+    }
+}
