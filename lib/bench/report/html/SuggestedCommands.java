@@ -11,90 +11,113 @@ import bench.run.storage.Store.StoredCommand;
 import bench.scenario.SeedText;
 
 /**
- * The commands that a report offers. They work in the folder where the run was started, and the page may be shown to
- * others: so a file in that folder loses its path, and {@code ~} stands for the user's home.
+ * Makes the commands that the web page of a run suggests as next steps, such as the one that repeats the run.
+ *
+ * <p>A stored command has absolute paths, but the page may be shown to others. So paths are made relative to the
+ * <em>project folder</em>, in which the run was started and the commands are to be typed. Elsewhere, {@code ~} stands
+ * for the user's home.
  */
 final class SuggestedCommands {
 
-    private static final Path HOME = Path.of(System.getProperty("user.home"));
+    private static final String HOME_PREFIX = Path.of(System.getProperty("user.home")) + "/";
 
-    /** A file name that can be taken neither for an option nor for anything else. */
-    private static final Pattern CLEAR = Pattern.compile("\\w.*", Pattern.DOTALL);
+    /** Matches a relative path that needs no {@code ./}, because it cannot be taken for an option or anything else. */
+    private static final Pattern UNAMBIGUOUS_PATH = Pattern.compile("\\w.*", Pattern.DOTALL);
 
-    private final Report run;
-    private final StoredCommand test;
-    private final String here;
+    private final Report report;
+    private final StoredCommand stored;
 
-    /** Whether {@code maelstrom why} has already answered. */
-    private final boolean isExplained;
+    /** The absolute path of the project folder, with a separator at its end. */
+    private final String projectPrefix;
 
-    private SuggestedCommands(Path folder, Report run, StoredCommand test) {
-        this.run = run;
-        this.test = test;
-        this.isExplained = Files.exists(folder.resolve("why.json"));
-        Path store = folder.toAbsolutePath().normalize().resolve("../..").normalize();
-        this.here = Objects.requireNonNullElse(store.getParent(), store) + File.separator;
+    /** Whether {@code maelstrom why} has already been run on this run. */
+    private final boolean hasAnswerOfWhy;
+
+    private SuggestedCommands(Path runFolder, Report report, StoredCommand stored) {
+        this.report = report;
+        this.stored = stored;
+        this.hasAnswerOfWhy = Files.exists(runFolder.resolve("why.json"));
+
+        // A run's folder is PROJECT/store/WORKLOAD/TIME.
+        Path store = runFolder.toAbsolutePath().normalize().resolve("../..").normalize();
+        this.projectPrefix = Objects.requireNonNullElse(store.getParent(), store) + File.separator;
     }
 
-    /** What to do after a run in this folder, each with its command; nothing if it is not known what was run. */
-    static List<Map<Keyword, Object>> after(Path folder, Report run) {
-        return run.command().map(test -> new SuggestedCommands(folder, run, test).all()).orElse(List.of());
+    /** Returns the next steps after a run, each with a description and a command; none if its command is unknown. */
+    static List<Map<Keyword, Object>> after(Path runFolder, Report report) {
+        if (report.command().isEmpty()) {
+            return List.of();
+        }
+        return new SuggestedCommands(runFolder, report, report.command().get()).steps();
     }
 
-    private List<Map<Keyword, Object>> all() {
-        String options = SeedText.shorten(options());
+    private List<Map<Keyword, Object>> steps() {
+        String arguments = SeedText.shorten(arguments());
+        boolean isSimulated = stored.engine().equals("sim");
+        boolean canAskWhy =
+                isSimulated && report.ending() == Status.INVALID && !Judge.exceedsOnlyLimits(report.results());
+
         List<Map<Keyword, Object>> steps = new ArrayList<>();
-        if (run.ending() != Status.VALID) {
+        if (report.ending() != Status.VALID) {
             steps.add(step("A hint for this level", "maelstrom hint"));
         }
-        boolean isSim = test.engine().equals("sim");
-        if (run.ending() == Status.INVALID && isSim && !Judge.exceedsOnlyLimits(run.results()) && !isExplained) {
-            steps.add(step("Find the step that caused it", "maelstrom why " + options));
+        if (canAskWhy && !hasAnswerOfWhy) {
+            steps.add(step("Find the step that caused it", "maelstrom why " + arguments));
         }
-        steps.add(
-                step(
-                        isSim ? "The same run again" : "The same test again",
-                        "maelstrom test --engine " + test.engine() + " " + options));
+
+        // Only the simulator can repeat a run exactly.
+        String repetition = isSimulated ? "The same run again" : "The same test again";
+        steps.add(step(repetition, "maelstrom test --engine " + stored.engine() + " " + arguments));
         return steps;
     }
 
-    private static Map<Keyword, Object> step(String words, String command) {
-        return Keyword.map("words", words, "command", command);
+    private static Map<Keyword, Object> step(String description, String command) {
+        return Keyword.map("words", description, "command", command);
     }
 
-    /** All that follows {@code test}. Behind the dashes stand the nodes' own words; they start in another folder. */
-    private String options() {
-        List<String> words = test.command().subList(1, test.command().size());
+    /** Returns all that follows {@code test} in the stored command, quoted for a shell, and with shortened paths. */
+    private String arguments() {
+        List<String> arguments = stored.command().subList(1, stored.command().size());
         if (Platform.IS_WINDOWS) { // its shells share no way to write ~ and $PWD
-            return ShellWords.join(words.stream().map(word -> word.replace(here, "")).toList());
+            return ShellWords.join(arguments.stream().map(argument -> argument.replace(projectPrefix, "")).toList());
         }
-        int dashes = words.contains("--") ? words.indexOf("--") : words.size();
-        return Stream.concat(
-                        words.subList(0, dashes).stream().map(this::typedHere),
-                        words.subList(dashes, words.size()).stream()
-                                .map(word ->
-                                        word.startsWith(here)
-                                                ? "\"$PWD\"/" + ShellQuoting.word(word.substring(here.length()))
-                                                : atHome(word)))
-                .collect(Collectors.joining(" "));
+        int dashes = arguments.contains("--") ? arguments.indexOf("--") : arguments.size();
+        Stream<String> forBench = arguments.subList(0, dashes).stream().map(this::quoteBenchArgument);
+        Stream<String> forNodes = arguments.subList(dashes, arguments.size()).stream().map(this::quoteNodeArgument);
+        return Stream.concat(forBench, forNodes).collect(Collectors.joining(" "));
     }
 
     /**
-     * A path, or a command with paths in it, as somebody types it in the folder of the run. In a command, a bare name
-     * can mean something else: {@code go run app} looks in Go's standard library.
+     * Quotes an argument before {@code --}, which may be a path, or a command with paths in it.
+     *
+     * <p>A path inside a command always gets {@code ./}, because a bare name can mean something else there:
+     * {@code go run app} looks in Go's standard library.
      */
-    private String typedHere(String word) {
-        if (word.startsWith(here)) {
-            String name = word.substring(here.length()).replace(" " + here, " ./");
-            return ShellQuoting.word(CLEAR.matcher(name).matches() ? name : "./" + name);
+    private String quoteBenchArgument(String argument) {
+        if (!argument.startsWith(projectPrefix)) {
+            return quoteRelativeToHome(shortenInnerPaths(argument));
         }
-        return atHome(word.replace(" " + here, " ./"));
+        String relative = shortenInnerPaths(argument.substring(projectPrefix.length()));
+        return ShellQuoting.word(UNAMBIGUOUS_PATH.matcher(relative).matches() ? relative : "./" + relative);
     }
 
-    private static String atHome(String word) {
-        String home = HOME + "/";
-        return word.startsWith(home)
-                ? "~/" + ShellQuoting.word(word.substring(home.length()))
-                : ShellQuoting.word(word.replace(" " + home, " ~/"));
+    private String shortenInnerPaths(String command) {
+        return command.replace(" " + projectPrefix, " ./");
+    }
+
+    /** Quotes an argument after {@code --}. Nodes start in another folder, so a path must expand to an absolute one. */
+    private String quoteNodeArgument(String argument) {
+        if (argument.startsWith(projectPrefix)) {
+            return "\"$PWD\"/" + ShellQuoting.word(argument.substring(projectPrefix.length()));
+        }
+        return quoteRelativeToHome(argument);
+    }
+
+    /** Quotes an argument with {@code ~} for the user's home. A leading tilde stays unquoted, so that it expands. */
+    private static String quoteRelativeToHome(String argument) {
+        if (argument.startsWith(HOME_PREFIX)) {
+            return "~/" + ShellQuoting.word(argument.substring(HOME_PREFIX.length()));
+        }
+        return ShellQuoting.word(argument.replace(" " + HOME_PREFIX, " ~/"));
     }
 }

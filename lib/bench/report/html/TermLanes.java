@@ -10,65 +10,72 @@ import bench.history.format.Keyword;
 import bench.report.explain.Explanations;
 import bench.report.explain.Run;
 
-/** Gathers what {@code terms.js} draws: each change of a node's role, term or log, as Raft's messages imply it. */
+/**
+ * Collects the data for the web page's chart of a Raft run, which has one lane for each node. A lane shows each change
+ * of the node's role, term or log, as far as Raft's messages imply it. {@code terms.js} draws the chart.
+ */
 final class TermLanes implements Journal {
 
+    /** Infers the nodes' states from their messages. */
     private final RaftChecker checker;
-    private final Map<String, ServerState> latest = new HashMap<>();
 
-    /** By node. A change is a list, because a long run has thousands. */
-    private final Map<String, List<List<Object>>> changes = new LinkedHashMap<>();
+    private final Map<String, ServerState> latestStates = new HashMap<>();
+
+    /** By node, its changes in the order of time, each in the form of {@link #toRow}. */
+    private final Map<String, List<List<Object>>> changesByNode = new LinkedHashMap<>();
 
     private TermLanes(List<String> nodes) {
         this.checker = new RaftChecker(nodes);
     }
 
-    /** Empty unless {@code --invariants raft} has checked the run, and could read the terms in its messages. */
+    /**
+     * Returns the data of the chart. It is empty unless {@code --invariants raft} has checked the run, and could read
+     * the terms in its messages.
+     */
     static Optional<Map<Keyword, Object>> of(Run run, Explanations findings) {
-        Predicate<Code> has = code -> findings.ranked().stream().anyMatch(each -> each.finding().is(code));
-        boolean isChecked = has.test(Code.RAFT_RULES_HELD) || !findings.trace().raft().isEmpty();
-        if (!isChecked) {
+        if (!wasRaftChecked(findings)) {
             return Optional.empty();
         }
         TermLanes lanes = run.replay(new TermLanes(run.nodes()));
-        RaftChecker checker = lanes.checker;
-        if (checker.requests() == 0 || !checker.readsTerms()) {
-            return Optional.empty();
-        }
-        Map<String, List<Long>> beginnings = new LinkedHashMap<>();
-        checker.beginningsOfTerms().forEach((term, after) -> beginnings.put(term.toString(), after));
-        return Optional.of(
-                Keyword.map(
-                        "changes",
-                        lanes.changes,
-                        "hasLogs",
-                        checker.unreadFields().isEmpty(),
-                        "base",
-                        checker.baseIndex(),
-                        "beginnings",
-                        beginnings));
+        boolean hasTerms = lanes.checker.requests() != 0 && lanes.checker.readsTerms();
+        return hasTerms ? Optional.of(lanes.toMap()) : Optional.empty();
+    }
+
+    /** Whether the check has left its mark: a note that Raft's rules held, or Raft's state in the trace. */
+    private static boolean wasRaftChecked(Explanations findings) {
+        boolean haveRulesHeld = findings.ranked().stream().anyMatch(found -> found.finding().is(Code.RAFT_RULES_HELD));
+        return haveRulesHeld || !findings.trace().raft().isEmpty();
     }
 
     @Override
     public void record(long nanos, Event event) {
         checker.record(nanos, event);
         if (event instanceof Event.Send || event instanceof Event.Fault || event instanceof Event.NodeChange) {
-            checker.states().forEach((node, state) -> note(nanos, node, state));
+            checker.states().forEach((node, state) -> noteIfChanged(nanos, node, state));
         }
     }
 
-    private void note(long nanos, String node, ServerState state) {
-        if (!state.equals(latest.put(node, state))) {
-            changes.computeIfAbsent(node, _ -> new ArrayList<>())
-                    .add(
-                            List.of(
-                                    nanos,
-                                    state.role(),
-                                    state.term(),
-                                    state.vote(),
-                                    state.commit(),
-                                    state.lastTerm(),
-                                    state.lastIndex()));
+    private void noteIfChanged(long nanos, String node, ServerState state) {
+        ServerState previous = latestStates.put(node, state);
+        if (!state.equals(previous)) {
+            changesByNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(toRow(nanos, state));
         }
+    }
+
+    /** Returns a change as a list without the names of its fields, because a long run has thousands of changes. */
+    private static List<Object> toRow(long nanos, ServerState state) {
+        return List.of(
+                nanos, state.role(), state.term(), state.vote(), state.commit(), state.lastTerm(), state.lastIndex());
+    }
+
+    private Map<Keyword, Object> toMap() {
+        boolean hasLogs = checker.unreadFields().isEmpty();
+        long baseIndex = checker.baseIndex();
+
+        // By term, the log entry after which the term begins. From these, the page reconstructs each node's log.
+        Map<String, List<Long>> beginnings = new LinkedHashMap<>();
+        checker.beginningsOfTerms().forEach((term, entryBefore) -> beginnings.put(term.toString(), entryBefore));
+
+        return Keyword.map("changes", changesByNode, "hasLogs", hasLogs, "base", baseIndex, "beginnings", beginnings);
     }
 }
