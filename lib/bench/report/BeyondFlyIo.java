@@ -13,61 +13,84 @@ import bench.run.result.RunResult;
 import bench.workload.Checkers.AddedChecks;
 
 /**
- * The note that says what a level requires beyond fly.io's test, for its statement and for a failure of such a check.
- * It compares the checks, and does not predict upstream Maelstrom's verdict on a node.
+ * Makes the note that says what a level requires beyond fly.io's test of the same challenge.
+ *
+ * <p>The note appears in the level's statement, and below a failure that one of the added checks has found. It only
+ * compares the checks, and does not predict upstream Maelstrom's verdict on a node.
  */
 public final class BeyondFlyIo {
 
-    private static final Set<String> LIVENESS = Set.of("no-answers", "failed-requests", "deaf-node");
+    /** The anomalies of a node that does not keep answering. */
+    private static final Set<String> LIVENESS_ANOMALIES = Set.of("no-answers", "failed-requests", "deaf-node");
 
     private BeyondFlyIo() {}
 
-    /** Empty if fly.io has no such challenge, or requires the same. */
-    public static Optional<Finding> ofTest(TestOptions test) {
-        return addedChecks(test).map(_ -> Finding.of(Code.BEYOND_FLY_IO).with(test.workload(), true));
+    /** Returns the note for a test; empty if fly.io has no such challenge, or requires the same. */
+    public static Optional<Finding> ofTest(TestOptions options) {
+        if (addedChecks(options).isEmpty()) {
+            return Optional.empty();
+        }
+        // The note has one sentence for each workload, which a flag of that name selects.
+        return Optional.of(Finding.of(Code.BEYOND_FLY_IO).with(options.workload(), true));
     }
 
-    /** Asks the named workload, because a quiet run has other checkers. */
-    private static Optional<AddedChecks> addedChecks(TestOptions test) {
-        return test.namedWorkload().flatMap(workload -> workload.checkers().beyondFlyIo());
-    }
-
-    /** The note for a run whose primary error comes from one of the added checks. */
+    /** Returns the note for a run, if its primary finding is an error from one of the added checks. */
     static Optional<Finding> ofFailure(RunResult run, Finding primary) {
         if (run.test().required().isEmpty() || primary.severity() != Finding.Severity.ERROR) {
             return Optional.empty();
         }
-        return addedChecks(run.test()).filter(added -> isAdded(added, run, primary)).flatMap(_ -> ofTest(run.test()));
+        Optional<AddedChecks> added = addedChecks(run.test());
+        boolean applies = added.isPresent() && comesFromAddedCheck(primary, added.get(), run);
+        return applies ? ofTest(run.test()) : Optional.empty();
     }
 
-    private static boolean isAdded(AddedChecks added, RunResult run, Finding error) {
-        boolean isLiveness = LIVENESS.contains(error.code());
-        if (run.failure().isPresent() || isLiveness && run.test().get(TestOption.AVAILABILITY) != null) {
-            return false;
+    /** Returns the checks that the workload of {@code -w} adds. A quiet run's own workload has other checkers. */
+    private static Optional<AddedChecks> addedChecks(TestOptions options) {
+        return options.namedWorkload().flatMap(workload -> workload.checkers().beyondFlyIo());
+    }
+
+    private static boolean comesFromAddedCheck(Finding error, AddedChecks added, RunResult run) {
+        if (run.failure().isPresent()) {
+            return false; // a node has aborted the run, so no checker has judged it
+        }
+        boolean isAboutLiveness = LIVENESS_ANOMALIES.contains(error.code());
+        if (isAboutLiveness && run.test().get(TestOption.AVAILABILITY) != null) {
+            return false; // with --availability, upstream also requires replies
         }
         if (run.test().isQuietRun()) {
-            return !error.operations().isEmpty() && isAddedInQuietRun(added, run.history(), error);
+            return comesFromAddedCheckOfQuietRun(error, added, run.history());
         }
-        boolean isFoundByOfficialChecker =
-                run.verdicts().get("workload") instanceof Verdict verdict
-                        && verdict.violations().stream()
-                                .anyMatch(violation -> violation.anomaly().equals(error.code()));
-        return isLiveness || !isFoundByOfficialChecker && added.anomalies().contains(error.code());
+        if (isAboutLiveness) {
+            return true;
+        }
+        return added.anomalies().contains(error.code()) && !isFoundByOfficialChecker(error, run);
     }
 
-    private static boolean isAddedInQuietRun(AddedChecks added, History history, Finding error) {
+    private static boolean isFoundByOfficialChecker(Finding error, RunResult run) {
+        Verdict official = run.verdicts().get("workload");
+        return official != null
+                && official.violations().stream().anyMatch(violation -> violation.anomaly().equals(error.code()));
+    }
+
+    /** Decides by the type of the request that went wrong, because a quiet run checks each reply against a model. */
+    private static boolean comesFromAddedCheckOfQuietRun(Finding error, AddedChecks added, History history) {
+        if (error.operations().isEmpty()) {
+            return false;
+        }
         String type = requestType(history, history.ops().get(error.operations().getLast()));
-        if (LIVENESS.contains(error.code())) { // fly.io's test also requires that each type succeeds at least once
+        if (LIVENESS_ANOMALIES.contains(error.code())) {
+            // If no request of this type succeeds at all, fly.io's test fails, too.
             return history.clientOps().anyMatch(op -> op.isOk() && requestType(history, op).equals(type));
         }
         return error.code().equals("wrong-reply") && added.quietRequests().contains(type);
     }
 
+    /** Returns the type in the body of an operation that is a raw request, and otherwise the operation's name. */
     private static String requestType(History history, Op op) {
-        if (op.f().equals(RequestExpectation.REQUEST)
-                && RequestExpectation.of(history.invocationOf(op).value()).body() instanceof Map<?, ?> body) {
-            return String.valueOf(body.get("type"));
+        if (!op.f().equals(RequestExpectation.REQUEST)) {
+            return op.f();
         }
-        return op.f();
+        Object body = RequestExpectation.of(history.invocationOf(op).value()).body();
+        return body instanceof Map<?, ?> fields ? String.valueOf(fields.get("type")) : op.f();
     }
 }

@@ -16,68 +16,41 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * How far each person of a class has come, and what their designs cost, as text in several forms, and as a file that a
- * page shows.
+ * A teacher's overview of a class: which levels each person has passed, and what their designs cost.
+ *
+ * <p>It can be written for a terminal, as Markdown, CSV or JSON, and as a file for the web page of all runs.
+ *
+ * @param levels the names of all levels, in their order
+ * @param people sorted so that those who have passed the fewest levels, and so need help, come first
  */
 public record ClassroomTable(List<String> levels, List<Person> people) {
 
-    /** In {@code store/}. */
+    /** The file in {@code store/} that the web page reads. */
     private static final String FILE = "class.json";
 
-    /** For a terminal of 100 columns. */
-    private static final int COLUMNS = 100;
+    /** The width of the terminal that the lines must fit, in characters. */
+    private static final int TERMINAL_WIDTH = 100;
 
-    private static final int NAME_COLUMNS = 24;
-    private static final String LINE = "%-" + NAME_COLUMNS + "s %-8s %-5s %s";
+    private static final int NAME_WIDTH = 24;
+
+    /** The number of spaces by which a column of costs is wider than its heading. */
+    private static final int COST_PADDING = 2;
+
+    /** The format of a person's line in the terminal: name, passed levels, failing level, and reason. */
+    private static final String PROGRESS_FORMAT = "%-" + NAME_WIDTH + "s %-8s %-5s %s";
 
     private static final String COST_TITLE = "Cost of passed levels: server messages per operation, and stable latency";
-
-    /** The levels that are about cost. Only broadcast has a stable latency. */
-    private static final List<CostColumn> COST_COLUMNS =
-            List.of(
-                    new CostColumn("3d", Metric.MESSAGES),
-                    new CostColumn("3d", Metric.MEDIAN),
-                    new CostColumn("3d", Metric.MAX),
-                    new CostColumn("3e", Metric.MESSAGES),
-                    new CostColumn("3e", Metric.MEDIAN),
-                    new CostColumn("3e", Metric.MAX),
-                    new CostColumn("5c", Metric.MESSAGES));
-
-    private static final String COST_LINE =
-            "%-"
-                    + NAME_COLUMNS
-                    + "s"
-                    + COST_COLUMNS.stream()
-                            .map(column -> " %" + (column.metric.heading.length() + 2) + "s")
-                            .collect(Collectors.joining());
-
-    /** @param field its name in CSV and JSON, the same as in the JSON of a single test */
-    private record Metric(String field, String heading, Function<Figures, Double> value) {
-        static final Metric MESSAGES = new Metric("msgs-per-op", "msg/op", Figures::msgsPerOp);
-        static final Metric MEDIAN = new Metric("median-ms", "median ms", Figures::medianMillis);
-        static final Metric MAX = new Metric("max-ms", "max ms", Figures::maxMillis);
-    }
-
-    private record CostColumn(String level, Metric metric) {
-
-        /** Null unless the level is passed: a node that loses values, or ignores one limit, would look cheap. */
-        Double of(Person person) {
-            return person.endings.get(level) == Status.VALID
-                    ? metric.value.apply(person.figures.getOrDefault(level, Figures.NONE))
-                    : null;
-        }
-    }
 
     /**
      * What one person has reached.
      *
-     * @param endings by level, only for levels that a program is for
-     * @param figures by level, those of the official run
+     * @param endings the verdict by level, only for levels that the person has a program for
+     * @param figures the metrics of the official run, by level
      * @param failed  the first level that fails; empty if none does, or if no program could be run
-     * @param story   what went wrong there, in a sentence
-     * @param run     the folder of that run, if there is one
-     * @param waiting the levels that a program is for, but which are not judged yet
-     * @param copies  the files that do not count, because they are this project's solutions
+     * @param story   a sentence on what went wrong there, or else a warning; empty if there is neither
+     * @param run     the folder of the failing run, if there is one
+     * @param waiting the levels that the person has a program for, but which are not judged yet
+     * @param copies  the files that do not count, because they are this project's own solutions
      */
     public record Person(
             String name,
@@ -89,218 +62,215 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
             Set<String> waiting,
             List<String> copies) {
 
-        /** What went wrong, and which files do not count. */
+        /** Returns what went wrong, and which files do not count. */
         public String why() {
-            return copies.isEmpty() ? story : (story + " " + aboutCopies()).strip();
+            return copies.isEmpty() ? story : (story + " " + noteOnCopies()).strip();
         }
 
-        private String aboutCopies() {
-            return "Not counted, because shipped with the project: " + Printable.text(String.join(", ", copies));
-        }
-
+        /** Returns the number of passed levels. */
         public long passed() {
             return endings.values().stream().filter(Status.VALID::equals).count();
         }
+
+        private String noteOnCopies() {
+            return "Not counted, because shipped with the project: " + Printable.text(String.join(", ", copies));
+        }
     }
 
-    /** Those who need help come first. */
     public ClassroomTable {
         people = people.stream().sorted(Comparator.comparing(Person::passed).thenComparing(Person::name)).toList();
     }
 
-    /** A line for each person, and another for any copies; then the costs. They fit a terminal. */
+    /**
+     * Returns the table for a terminal: a line for each person, another for any copied files, and then the costs.
+     *
+     * @param dim  styles headings and notes
+     * @param good styles the line of a person who has no failure or warning
+     */
     public String forTerminal(UnaryOperator<String> dim, UnaryOperator<String> good) {
-        return dim.apply(LINE.formatted("name", "passed", "fails", "why"))
-                + people.stream()
-                        .map(person -> {
-                            String line =
-                                    cut(
-                                            LINE.formatted(
-                                                            cut(Printable.text(person.name), NAME_COLUMNS),
-                                                            person.passed() + " of " + levels.size(),
-                                                            person.failed,
-                                                            person.story)
-                                                    .stripTrailing(),
-                                            COLUMNS);
-                            return "\n"
-                                    + (person.story.isEmpty() ? good.apply(line) : line)
-                                    + (person.copies.isEmpty()
-                                            ? ""
-                                            : "\n" + dim.apply(cut("  " + person.aboutCopies(), COLUMNS)));
-                        })
-                        .collect(Collectors.joining())
-                + costsForTerminal(dim);
-    }
-
-    private String costsForTerminal(UnaryOperator<String> dim) {
-        List<List<String>> rows = costRows();
-        if (rows.isEmpty()) {
-            return "";
+        List<String> lines = new ArrayList<>();
+        lines.add(dim.apply(PROGRESS_FORMAT.formatted("name", "passed", "fails", "why")));
+        for (Person person : people) {
+            String line = progressLine(person);
+            lines.add(person.story.isEmpty() ? good.apply(line) : line);
+            if (!person.copies.isEmpty()) {
+                lines.add(dim.apply(truncate("  " + person.noteOnCopies(), TERMINAL_WIDTH)));
+            }
         }
-        return "\n\n"
-                + COST_TITLE
-                + "\n"
-                + dim.apply(costLine(costRow("", CostColumn::level)))
-                + "\n"
-                + dim.apply(costLine(costRow("name", column -> column.metric.heading)))
-                + rows.stream().map(row -> "\n" + costLine(row)).collect(Collectors.joining());
+
+        List<List<String>> costs = costRows();
+        if (!costs.isEmpty()) {
+            lines.add("");
+            lines.add(COST_TITLE);
+            lines.add(dim.apply(costLine(costRow("", CostColumn::level))));
+            lines.add(dim.apply(costLine(costRow("name", column -> column.metric().heading()))));
+            costs.forEach(row -> lines.add(costLine(row)));
+        }
+        return String.join("\n", lines);
     }
 
+    private String progressLine(Person person) {
+        String name = truncate(Printable.text(person.name), NAME_WIDTH);
+        String line = PROGRESS_FORMAT.formatted(name, score(person), person.failed, person.story);
+        return truncate(line.stripTrailing(), TERMINAL_WIDTH);
+    }
+
+    /** Lays out a row of costs for the terminal: the name is aligned to the left, and the values to the right. */
     private static String costLine(List<String> row) {
-        return COST_LINE.formatted(row.stream().map(cell -> cut(Printable.text(cell), NAME_COLUMNS)).toArray());
+        StringBuilder format = new StringBuilder("%-" + NAME_WIDTH + "s");
+        for (CostColumn column : CostColumn.ALL) {
+            int width = column.metric().heading().length() + COST_PADDING;
+            format.append(" %").append(width).append("s");
+        }
+        Object[] cells = row.stream().map(cell -> truncate(Printable.text(cell), NAME_WIDTH)).toArray();
+        return format.toString().formatted(cells);
     }
 
-    /** A row for each person who has passed a level that is about cost. */
+    private static String truncate(String text, int maxLength) {
+        return text.length() <= maxLength ? text : text.substring(0, maxLength - 1) + "…";
+    }
+
+    /** Returns a text such as {@code 3 of 14}. */
+    private String score(Person person) {
+        return person.passed() + " of " + levels.size();
+    }
+
+    /** Returns a row for each person who has passed a level that is about cost. */
     private List<List<String>> costRows() {
-        return people.stream()
-                .filter(person -> COST_COLUMNS.stream().anyMatch(column -> column.of(person) != null))
-                .map(person ->
-                        costRow(
-                                person.name,
-                                column -> Optional.ofNullable(column.of(person)).map(Figures::digits).orElse("-")))
-                .toList();
+        List<List<String>> rows = new ArrayList<>();
+        for (Person person : people) {
+            boolean hasCosts = CostColumn.ALL.stream().anyMatch(column -> column.valueFor(person) != null);
+            if (hasCosts) {
+                rows.add(costRow(person.name, column -> column.textFor(person)));
+            }
+        }
+        return rows;
     }
 
     private static List<String> costHeadings() {
-        return costRow("name", column -> column.level + " " + column.metric.heading);
+        return costRow("name", column -> column.level() + " " + column.metric().heading());
     }
 
-    private static List<String> costRow(String first, Function<CostColumn, String> cell) {
-        return Stream.concat(Stream.of(first), COST_COLUMNS.stream().map(cell)).toList();
+    /** Returns the first cell, followed by one cell for each column of costs. */
+    private static List<String> costRow(String firstCell, Function<CostColumn, String> cellOfColumn) {
+        return Stream.concat(Stream.of(firstCell), CostColumn.ALL.stream().map(cellOfColumn)).toList();
     }
 
-    private static String cut(String text, int length) {
-        return text.length() <= length ? text : text.substring(0, length - 1) + "…";
-    }
-
+    /** Returns a Markdown table of the progress, and another of the costs if there are any. */
     public String markdown() {
-        String progress =
-                markdownTable(
-                        List.of("name", "passed", "levels", "fails", "why"),
-                        people.stream()
-                                .map(person ->
-                                        List.of(
-                                                person.name,
-                                                person.passed() + " of " + levels.size(),
-                                                levels.stream()
-                                                        .filter(level -> person.endings.get(level) == Status.VALID)
-                                                        .collect(Collectors.joining(" ")),
-                                                person.failed,
-                                                person.why()))
-                                .toList());
+        List<String> headings = List.of("name", "passed", "levels", "fails", "why");
+        String progress = markdownTable(headings, people.stream().map(this::markdownCells).toList());
+
         List<List<String>> costs = costRows();
-        return costs.isEmpty()
-                ? progress
-                : String.join("\n\n", progress, COST_TITLE, markdownTable(costHeadings(), costs));
+        if (costs.isEmpty()) {
+            return progress;
+        }
+        return String.join("\n\n", progress, COST_TITLE, markdownTable(costHeadings(), costs));
+    }
+
+    private List<String> markdownCells(Person person) {
+        List<String> passedLevels = levels.stream().filter(level -> person.endings.get(level) == Status.VALID).toList();
+        return List.of(person.name, score(person), String.join(" ", passedLevels), person.failed, person.why());
     }
 
     private static String markdownTable(List<String> headings, List<List<String>> rows) {
-        return Stream.concat(Stream.of(headings, Collections.nCopies(headings.size(), "---")), rows.stream())
-                .map(row -> row.stream().map(ClassroomTable::inMarkdown).collect(Collectors.joining(" | ", "| ", " |")))
-                .collect(Collectors.joining("\n"));
+        List<String> lines = new ArrayList<>();
+        lines.add(markdownLine(headings));
+        lines.add(markdownLine(Collections.nCopies(headings.size(), "---")));
+        rows.forEach(row -> lines.add(markdownLine(row)));
+        return String.join("\n", lines);
     }
 
-    private static String inMarkdown(String text) {
+    private static String markdownLine(List<String> cells) {
+        return cells.stream().map(ClassroomTable::escapeMarkdown).collect(Collectors.joining(" | ", "| ", " |"));
+    }
+
+    private static String escapeMarkdown(String text) {
         return Printable.text(text).replace("&", "&amp;").replace("<", "&lt;").replace("|", "\\|");
     }
 
-    /** For a spreadsheet. New columns come last, because formulas and scripts count columns. */
+    /** Returns the table for a spreadsheet. Add new columns at the end, because formulas and scripts count columns. */
     public String csv() {
         List<List<Object>> rows = new ArrayList<>();
-        rows.add(
-                Stream.of(
-                                List.of("name", "passed"),
-                                levels.stream().map("level "::concat).toList(),
-                                List.of("fails", "why"),
-                                COST_COLUMNS.stream().map(column -> column.level + " " + column.metric.field).toList())
-                        .<Object>flatMap(List::stream)
-                        .toList());
-        people.forEach(person ->
-                rows.add(
-                        Stream.of(
-                                        List.of(person.name, person.passed()),
-                                        levels.stream()
-                                                .map(level -> Objects.toString(person.endings.get(level), ""))
-                                                .toList(),
-                                        List.of(person.failed, person.why()),
-                                        COST_COLUMNS.stream().map(column -> column.of(person)).toList())
-                                .<Object>flatMap(List::stream)
-                                .toList()));
+        rows.add(csvHeadings());
+        people.forEach(person -> rows.add(csvCells(person)));
         return Csv.write(rows);
     }
 
-    /** For scripts: an object for each person. */
-    public String json() {
-        return Json.print(
-                people.stream()
-                        .map(person ->
-                                Keyword.map(
-                                        "name",
-                                        person.name,
-                                        "passed",
-                                        person.passed(),
-                                        "levels",
-                                        person.endings,
-                                        "fails",
-                                        person.failed.isEmpty() ? null : person.failed,
-                                        "why",
-                                        person.why().isEmpty() ? null : person.why(),
-                                        "store",
-                                        person.run.map(Path::toString).orElse(null),
-                                        "costs",
-                                        costsByLevel(person)))
-                        .toList());
+    private List<Object> csvHeadings() {
+        List<Object> headings = new ArrayList<>(List.of("name", "passed"));
+        levels.forEach(level -> headings.add("level " + level));
+        headings.addAll(List.of("fails", "why"));
+        CostColumn.ALL.forEach(column -> headings.add(column.level() + " " + column.metric().field()));
+        return headings;
     }
 
+    private List<Object> csvCells(Person person) {
+        List<Object> cells = new ArrayList<>(List.of(person.name, person.passed()));
+        levels.forEach(level -> cells.add(Objects.toString(person.endings.get(level), "")));
+        cells.addAll(List.of(person.failed, person.why()));
+        CostColumn.ALL.forEach(column -> cells.add(column.valueFor(person)));
+        return cells;
+    }
+
+    /** Returns the table for scripts: a JSON array with an object for each person. */
+    public String json() {
+        return Json.print(people.stream().map(ClassroomTable::fieldsForScripts).toList());
+    }
+
+    private static Map<Keyword, Object> fieldsForScripts(Person person) {
+        return Keyword.map(
+                "name", person.name(),
+                "passed", person.passed(),
+                "levels", person.endings(),
+                "fails", nullIfEmpty(person.failed()),
+                "why", nullIfEmpty(person.why()),
+                "store", person.run().map(Path::toString).orElse(null),
+                "costs", costsByLevel(person));
+    }
+
+    private static String nullIfEmpty(String text) {
+        return text.isEmpty() ? null : text;
+    }
+
+    /** Returns a person's costs by level and metric. A missing value is null. */
     private static Map<String, Map<String, Double>> costsByLevel(Person person) {
         Map<String, Map<String, Double>> costs = new LinkedHashMap<>();
-        COST_COLUMNS.forEach(column ->
-                costs.computeIfAbsent(column.level, _ -> new LinkedHashMap<>())
-                        .put(column.metric.field, column.of(person)));
+        for (CostColumn column : CostColumn.ALL) {
+            Map<String, Double> byMetric = costs.computeIfAbsent(column.level(), _ -> new LinkedHashMap<>());
+            byMetric.put(column.metric().field(), column.valueFor(person));
+        }
         return costs;
     }
 
-    /** Writes it to {@code store/} in this folder, where the page of all runs finds it. */
+    /** Writes the table into the {@code store/} of this folder, where the web page of all runs finds it. */
     public void write(Path parent) throws IOException {
         Path store = Store.root(parent);
-        AtomicFile.write(
-                store.resolve(FILE),
-                Json.write(
-                                Keyword.map(
-                                        Version.FIELD,
-                                        Version.FILES,
-                                        "levels",
-                                        levels,
-                                        "people",
-                                        people.stream()
-                                                .map(person ->
-                                                        Keyword.map(
-                                                                "name",
-                                                                person.name,
-                                                                "endings",
-                                                                person.endings,
-                                                                "failed",
-                                                                person.failed,
-                                                                "story",
-                                                                person.why(),
-                                                                "run",
-                                                                person.run
-                                                                        .map(run -> Platform.relative(store, run))
-                                                                        .orElse(null),
-                                                                "waiting",
-                                                                person.waiting))
-                                                .toList(),
-                                        "costs",
-                                        Keyword.map(
-                                                "title", COST_TITLE, "headings", costHeadings(), "rows", costRows())))
-                        + "\n");
+        List<Map<Keyword, Object>> rows = people.stream().map(person -> fieldsForPage(person, store)).toList();
+        Map<Keyword, Object> costs = Keyword.map("title", COST_TITLE, "headings", costHeadings(), "rows", costRows());
+        Map<Keyword, Object> table =
+                Keyword.map(Version.FIELD, Version.FILES, "levels", levels, "people", rows, "costs", costs);
+        AtomicFile.write(store.resolve(FILE), Json.write(table) + "\n");
     }
 
-    /** The same as plain values for the page; null if there is no such file, or it is damaged. */
+    private static Map<Keyword, Object> fieldsForPage(Person person, Path store) {
+        return Keyword.map(
+                "name", person.name(),
+                "endings", person.endings(),
+                "failed", person.failed(),
+                "story", person.why(),
+                "run", person.run().map(folder -> Platform.relative(store, folder)).orElse(null),
+                "waiting", person.waiting());
+    }
+
+    /** Returns what {@link #write} has stored, as plain maps and lists, or null if the file is missing or damaged. */
     public static Object read(Path store) throws IOException {
         Path file = store.resolve(FILE);
+        if (!Files.exists(file)) {
+            return null;
+        }
         try {
-            return Files.exists(file) ? Json.read(JsonMapper.shared().readTree(LenientText.read(file))) : null;
+            return Json.read(JsonMapper.shared().readTree(LenientText.read(file)));
         } catch (JacksonException | LenientText.Unreadable e) {
             return null;
         }

@@ -7,200 +7,245 @@ import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.finding.Finding.Kind;
 import bench.finding.Finding.Severity;
-import bench.finding.NodeError;
-import bench.history.Event;
+import bench.history.Op;
 import bench.history.OpError;
-import bench.net.Header;
-import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.ViolationDetail;
 import bench.rules.Rule;
-import bench.run.log.Occurrence;
 import bench.run.result.FaultCoverage;
 import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
-import bench.workload.Workload;
 
-/** Collects the findings of one run, on any engine, and decides how serious each is. It reads no sentence. */
+/**
+ * Collects the findings of one run, on any engine, and decides how serious each is.
+ *
+ * <p>Most findings are violations or incidents. A <em>violation</em> is what a checker objects to, such as a lost
+ * value. An <em>incident</em> is a bug that the history does not show, such as a logged exception. An incident is at
+ * most a warning by itself, but becomes an error if it has caused a violation. It then ranks before that violation, so
+ * that the user reads the cause first.
+ *
+ * <p>All decisions read the data of a finding, and never its sentences.
+ */
 record Diagnosis(RunResult run, RunExplainer explainer) {
 
+    /** Returns all findings, the most important first. Notes on how upstream's checks differ from ours come last. */
     List<Finding> findings() {
-        List<Finding> all = new ArrayList<>(run.findings(Kind.BREAKDOWN));
-        if (run.failure().isPresent()) {
-            all.addAll(ofBroken(run.failure().get()));
-        } else if (!run.verdicts().isEmpty()) {
-            all.addAll(ofChecked());
-        } else if (run.ending() == Status.BROKEN) { // upstream Maelstrom has left only logs
-            incidents().forEach(incident -> all.add(incident.with(Severity.ERROR)));
-        }
-        all.addAll(run.findings(Kind.EXCEPTION));
-        all.addAll(run.findings(Kind.CAVEAT));
-        all.removeIf(each -> each.is(Code.NOTHING_LOST) && run.ending().isFailure()); // it only weakens a pass
-        all.sort(Finding.BY_RANK);
-        if (!all.isEmpty()) {
-            all.set(0, explainer.checkForStaleRead(all.getFirst()));
-        }
-        if (run.upstream().isEmpty()) {
-            run.test().newWorkload().checkers().upstreamCaveat().apply(run.history()).ifPresent(all::add);
-            // Upstream has no such runs, and its own may fail the node, too.
-            if (!run.test().isQuietRun() && !run.test().follows(Rule.TOLERATE_LAG)) {
-                all.addAll(StricterCheck.notes(run));
-            }
-        } else if (run.ending().isJudged() && Status.of(run.upstream().get().results()) == Status.VALID) {
-            all.replaceAll(each -> each.severity() == Severity.ERROR ? each.with(Severity.WARNING) : each);
-        }
-        if (!all.isEmpty()) {
-            BeyondFlyIo.ofFailure(run, all.getFirst()).ifPresent(all::add);
-        }
-        return all;
+        List<Finding> ranked = checkFirstForStaleRead(rankedFindings());
+        List<Finding> graded = isAcceptedByUpstream() ? errorsAsWarnings(ranked) : ranked;
+        return concat(graded, notesOnUpstream(), noteOnFlyIo(graded));
     }
 
-    private List<Finding> ofChecked() {
-        List<Finding> all = new ArrayList<>();
-        List<Incident> incidents = allIncidents();
-        List<Finding> failures = explainer.findings(run.verdicts());
-        boolean isValid = run.reason().isValid();
-        Map<Finding, Finding> causes = isValid ? Map.of() : causes(incidents, failures);
-        for (Finding incident : incidents.stream().map(Incident::finding).toList()) {
-            if ((causes.containsKey(incident) || isWrongByItself(incident))
-                    && failures.stream().noneMatch(failure -> quotes(failure, incident))) {
-                all.add(causes.getOrDefault(incident, incident));
-            }
-        }
-        for (Finding each : Stream.concat(failures.stream(), explainer.findings(run.advice()).stream()).toList()) {
-            boolean isError = !isValid && (failures.contains(each) || each.kind() == Kind.HANG);
-            if (!each.is(Code.DEAF_NODE)) { // that is among the incidents, with its reason
-                all.add(each.with(isError ? Severity.ERROR : Severity.WARNING));
-            }
-        }
-        if (!run.test().hasPlan() && !run.test().isQuietRun() && run.reason().ending() != Status.INVALID) {
-            FaultCoverage.gap(run.test(), run.history(), run.verdicts()).ifPresent(all::add);
-        }
-        FaultCoverage.idleSlowdown(run).ifPresent(all::add);
-        return all;
+    /** Returns only the incidents, in the order of time, without those that are harmless by themselves. */
+    List<Finding> incidents() {
+        return findIncidents().stream().map(Incident::finding).filter(Diagnosis::isWrongByItself).toList();
     }
 
-    /**
-     * For each incident that a failure depends on, the error that it becomes. One that has ended a request, or made a
-     * node deaf, has a trace of its own. The others get that of the failure.
-     */
-    private Map<Finding, Finding> causes(List<Incident> incidents, List<Finding> failures) {
-        Map<Finding, Finding> errors = new HashMap<>();
-        for (Finding failure : failures) {
-            CauseRanker ranker = new CauseRanker(explainer, run.upstream().isEmpty(), failure);
-            for (Incident cause : ranker.causesAmong(incidents)) {
-                Finding error = cause.finding().with(Severity.ERROR);
-                boolean hasOwnTrace =
-                        failure.operations().isEmpty() || error.kind() == Kind.DEAF_NODE || ranker.hasCostReply(cause);
-                errors.putIfAbsent(cause.finding(), hasOwnTrace ? error : error.with(new Detail.CauseOf(failure)));
-            }
-        }
-        return errors;
+    private List<Incident> findIncidents() {
+        return new IncidentFinder(run, explainer.run).find();
     }
 
-    /** A node may sleep as long as no failure follows from it. */
+    /** Whether an incident is reported even if it causes no failure. A blocking sleep is allowed until it does. */
     private static boolean isWrongByItself(Finding incident) {
         return !incident.is(Code.BLOCKING_SLEEP);
     }
 
-    /**
-     * Any incident may leave init without a usable answer, and a line that is no message may say why a node ended. The
-     * explanation of the failure itself quotes the node's exceptions.
-     */
-    private List<Finding> ofBroken(NodeFailure broken) {
-        List<Finding> all = new ArrayList<>();
-        for (Finding incident : incidents()) {
-            boolean leads =
-                    broken.kind() == NodeFailure.Kind.PROTOCOL
-                            || broken.kind() == NodeFailure.Kind.CRASH && incident.kind() == Kind.DEAF_NODE;
-            if (incident.kind() != Kind.EXCEPTION) {
-                all.add(leads ? incident.with(Severity.ERROR) : incident);
+    /** Returns the findings of all sources by rank. Those of equal rank keep the order in which they are collected. */
+    private List<Finding> rankedFindings() {
+        List<Finding> breakdowns = run.findings(Kind.BREAKDOWN);
+        List<Finding> exceptions = run.findings(Kind.EXCEPTION);
+        List<Finding> caveats = run.findings(Kind.CAVEAT).stream().filter(this::isRelevantCaveat).toList();
+
+        List<Finding> collected = concat(breakdowns, findingsOfEnding(), exceptions, caveats);
+        return collected.stream().sorted(Finding.BY_RANK).toList();
+    }
+
+    /** Whether a caveat applies. That power failures lost no data weakens a pass, but says nothing about a failure. */
+    private boolean isRelevantCaveat(Finding caveat) {
+        return !caveat.is(Code.NOTHING_LOST) || !run.ending().isFailure();
+    }
+
+    /** Returns the findings that depend on how the run ended: aborted by a node, checked, or without any verdict. */
+    private List<Finding> findingsOfEnding() {
+        if (run.failure().isPresent()) {
+            return findingsOfAbortedRun(run.failure().get());
+        }
+        if (!run.verdicts().isEmpty()) {
+            return findingsOfCheckedRun();
+        }
+        if (run.ending() == Status.BROKEN) {
+            // Upstream Maelstrom has left only the nodes' logs, so any incident in them may be the reason.
+            return incidents().stream().map(incident -> incident.with(Severity.ERROR)).toList();
+        }
+        return List.of();
+    }
+
+    /** Returns the incidents of a run that a node has aborted, followed by the node's failure itself. */
+    private List<Finding> findingsOfAbortedRun(NodeFailure failure) {
+        List<Finding> incidents =
+                incidents().stream()
+                        .filter(incident -> incident.kind() != Kind.EXCEPTION) // the failure's text quotes these
+                        .map(incident -> mayExplain(incident, failure) ? incident.with(Severity.ERROR) : incident)
+                        .toList();
+        return concat(incidents, List.of(failure.toFinding()));
+    }
+
+    /** Whether an incident may be the reason why a node has aborted the run. */
+    private static boolean mayExplain(Finding incident, NodeFailure failure) {
+        return switch (failure.kind()) {
+            case PROTOCOL -> true; // any incident may leave init without a usable answer
+            case CRASH -> incident.kind() == Kind.DEAF_NODE; // a line that is no message may say why the node ended
+            default -> false;
+        };
+    }
+
+    /** Returns the incidents, the violations and the gaps in coverage of a run that the checkers have judged. */
+    private List<Finding> findingsOfCheckedRun() {
+        List<Finding> violations = explainer.findings(run.verdicts());
+        List<Finding> advice = explainer.findings(run.advice());
+        return concat(gradeIncidents(violations), gradeViolations(violations, advice), coverageNotes());
+    }
+
+    /** Returns the incidents to report. Those that have caused one of the violations are errors. */
+    private List<Finding> gradeIncidents(List<Finding> violations) {
+        List<Incident> incidents = findIncidents();
+        Map<Finding, Finding> errorsByCause = run.reason().isValid() ? Map.of() : findCauses(incidents, violations);
+
+        List<Finding> reported = new ArrayList<>();
+        for (Incident incident : incidents) {
+            Finding finding = incident.finding();
+            boolean matters = errorsByCause.containsKey(finding) || isWrongByItself(finding);
+            if (matters && !isQuotedByAny(violations, finding)) {
+                reported.add(errorsByCause.getOrDefault(finding, finding));
             }
         }
-        all.add(broken.toFinding());
-        return all;
+        return reported;
     }
 
     /**
-     * What nodes did wrong that the history does not show, in the order of time. Whether a reply may be missing depends
-     * on the faults, so that is left to the liveness checker.
+     * Maps the finding of each incident that has caused a violation to the error that replaces it. If an incident has
+     * caused several violations, the first of them counts.
+     *
+     * <p>An incident that has left a request unanswered, or made a node deaf, gets a trace of its own. Any other
+     * incident shows the trace of its violation, provided that the violation has operations to trace.
      */
-    List<Finding> incidents() {
-        return allIncidents().stream().map(Incident::finding).filter(Diagnosis::isWrongByItself).toList();
-    }
-
-    private List<Incident> allIncidents() {
-        Map<Finding, List<Occurrence>> logged = new LinkedHashMap<>();
-        explainer.run.log.withOccurrences().forEach((mistake, times) -> logged.put(inContext(mistake), times));
-        List<Finding> all = new ArrayList<>(logged.keySet());
-        // A sleep that blocks the reply that it waits for is told as that misuse.
-        all.removeIf(each ->
-                each.is(Code.BLOCKING_SLEEP)
-                        && logged.keySet().stream().anyMatch(other -> other.is(Code.MISUSE) && other.hasStackOf(each)));
-        Map<NodeError.Type, Finding> deafByMistake = new LinkedHashMap<>();
-        run.findings(Kind.DEAF_NODE)
-                .forEach(deaf ->
-                        deafByMistake.merge(
-                                deaf.detail(Detail.Deafness.class).orElseThrow().mistake().type(),
-                                deaf,
-                                Finding::again));
-        all.addAll(deafByMistake.values());
-        all.addAll(run.findings(Kind.PROTOCOL));
-        all.removeIf(each -> each.is(Code.MISSING_REPLY));
-        // The first rpc that outlasted a client stands for all such calls, and for the late replies.
-        all.stream()
-                .filter(this::outlastedClient)
-                .findFirst()
-                .ifPresent(first ->
-                        all.removeIf(each -> each != first && (outlastedClient(each) || each.is(Code.LATE_REPLY))));
-        all.sort(Comparator.comparingLong(Incident::since));
-        return all.stream().map(each -> new Incident(each, logged.getOrDefault(each, List.of()))).toList();
-    }
-
-    /** Adds to a logged mistake what the test tells about it. During a fault, a timeout can be correct. */
-    private Finding inContext(Finding logged) {
-        Workload workload = run.test().newWorkload();
-        Finding finding = logged;
-        if (outlastedClient(logged)) {
-            finding =
-                    finding.with("client-timeout", workload.timeoutMillis())
-                            .with("better-timeout", workload.timeoutMillis() / 2);
-        }
-        if (run.test().stress() && workload.setup().isPresent()) { // stress holds back a request such as topology
-            String type = workload.setup().orElseThrow().path("type").asString();
-            long sent = firstRequestNanos(logged.nodes().getFirst(), type);
-            finding = sent > Incident.since(logged) ? finding.with("setup", type).with("setup-time", sent) : finding;
-        }
-        boolean hasFaults = run.history().ops().stream().anyMatch(op -> !op.isClient());
-        return logged.is(Code.UNCAUGHT_TIMEOUT) && hasFaults ? finding.with(Severity.NOTE) : finding;
-    }
-
-    private boolean outlastedClient(Finding incident) {
-        return incident.detail() instanceof Detail.Timeout(long millis)
-                && millis >= run.test().newWorkload().timeoutMillis();
-    }
-
-    /** 0 if there was none. */
-    private long firstRequestNanos(String node, String type) {
-        List<Long> found = new ArrayList<>();
-        explainer.run.replay((nanos, event) -> {
-            if (found.isEmpty()
-                    && event instanceof Event.Send send
-                    && Message.isClient(send.src())
-                    && send.dest().equals(node)
-                    && Header.of(send.body()).type().equals(type)) {
-                found.add(nanos);
+    private Map<Finding, Finding> findCauses(List<Incident> incidents, List<Finding> violations) {
+        boolean hasLogTimes = run.upstream().isEmpty();
+        Map<Finding, Finding> errorsByCause = new HashMap<>();
+        for (Finding violation : violations) {
+            CauseRanker ranker = new CauseRanker(explainer, hasLogTimes, violation);
+            for (Incident cause : ranker.causesAmong(incidents)) {
+                Finding error = cause.finding().with(Severity.ERROR);
+                boolean hasOwnTrace =
+                        violation.operations().isEmpty()
+                                || error.kind() == Kind.DEAF_NODE
+                                || ranker.hasLeftRequestUnanswered(cause);
+                Finding linked = hasOwnTrace ? error : error.with(new Detail.CauseOf(violation));
+                errorsByCause.putIfAbsent(cause.finding(), linked);
             }
-        });
-        return found.isEmpty() ? 0 : found.getFirst();
+        }
+        return errorsByCause;
     }
 
-    /** Whether an incident is the malformed reply that ended one of a violation's operations. */
-    private static boolean quotes(Finding violation, Finding incident) {
-        return incident.kind() == Kind.PROTOCOL
-                && violation.detail(ViolationDetail.class).orElseThrow().violation().operations().stream()
-                        .anyMatch(
-                                op -> op.time() == Incident.since(incident) && op.error() instanceof OpError.Malformed);
+    /** Whether an incident is a malformed reply that ended an operation of a violation, whose text then quotes it. */
+    private static boolean isQuotedByAny(List<Finding> violations, Finding incident) {
+        if (incident.kind() != Kind.PROTOCOL) {
+            return false;
+        }
+        for (Finding violation : violations) {
+            ViolationDetail detail = violation.detail(ViolationDetail.class).orElseThrow();
+            for (Op op : detail.violation().operations()) {
+                if (op.time() == Incident.beginNanos(incident) && op.error() instanceof OpError.Malformed) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns the violations and the advice with their severities. In a valid run, all are warnings. Otherwise the
+     * violations are errors, and so is advice about a node that hangs.
+     *
+     * @param advice the violations of checks that do not fail this test
+     */
+    private List<Finding> gradeViolations(List<Finding> violations, List<Finding> advice) {
+        boolean isValid = run.reason().isValid();
+        List<Finding> graded = new ArrayList<>();
+        for (Finding finding : concat(violations, advice)) {
+            if (finding.is(Code.DEAF_NODE)) {
+                continue; // a deaf node is reported as an incident, which also has the reason
+            }
+            boolean isError = !isValid && (violations.contains(finding) || finding.kind() == Kind.HANG);
+            graded.add(finding.with(isError ? Severity.ERROR : Severity.WARNING));
+        }
+        return graded;
+    }
+
+    /** Returns notes on what the options ask for, but the run has not tested, such as a fault that hit no request. */
+    private List<Finding> coverageNotes() {
+        List<Finding> notes = new ArrayList<>();
+        boolean isRandomRun = !run.test().hasPlan() && !run.test().isQuietRun();
+        if (isRandomRun && run.reason().ending() != Status.INVALID) {
+            FaultCoverage.gap(run.test(), run.history(), run.verdicts()).ifPresent(notes::add);
+        }
+        FaultCoverage.idleSlowdown(run).ifPresent(notes::add);
+        return notes;
+    }
+
+    /**
+     * Returns the findings with the first one marked, if stale reads of a store account for it. The others are not
+     * checked, because each check takes a pass over the journal.
+     */
+    private List<Finding> checkFirstForStaleRead(List<Finding> ranked) {
+        if (ranked.isEmpty()) {
+            return ranked;
+        }
+        Finding first = explainer.checkForStaleRead(ranked.getFirst());
+        return concat(List.of(first), ranked.subList(1, ranked.size()));
+    }
+
+    /** Whether upstream Maelstrom has made the run, and its own checkers call it valid. */
+    private boolean isAcceptedByUpstream() {
+        return run.upstream().isPresent()
+                && run.ending().isJudged()
+                && Status.of(run.upstream().get().results()) == Status.VALID;
+    }
+
+    private static List<Finding> errorsAsWarnings(List<Finding> findings) {
+        return findings.stream()
+                .map(finding -> finding.severity() == Severity.ERROR ? finding.with(Severity.WARNING) : finding)
+                .toList();
+    }
+
+    /** Returns notes on where upstream Maelstrom would judge this run differently, unless it has made the run. */
+    private List<Finding> notesOnUpstream() {
+        if (run.upstream().isPresent()) {
+            return List.of();
+        }
+        Optional<Finding> caveat = run.test().newWorkload().checkers().upstreamCaveat().apply(run.history());
+
+        // Upstream has no quiet runs, and none that tolerate lag. Its own kind of run may fail the node, too, so it
+        // would be wrong to say that upstream misses the failure.
+        boolean isComparable = !run.test().isQuietRun() && !run.test().follows(Rule.TOLERATE_LAG);
+        List<Finding> stricterChecks = isComparable ? StricterCheck.notes(run) : List.of();
+        return concat(caveat.stream().toList(), stricterChecks);
+    }
+
+    /** Returns a note if the first finding is an error from a check that fly.io's test lacks. */
+    private List<Finding> noteOnFlyIo(List<Finding> graded) {
+        if (graded.isEmpty()) {
+            return List.of();
+        }
+        return BeyondFlyIo.ofFailure(run, graded.getFirst()).stream().toList();
+    }
+
+    @SafeVarargs
+    private static List<Finding> concat(List<Finding>... parts) {
+        List<Finding> findings = new ArrayList<>();
+        for (List<Finding> part : parts) {
+            findings.addAll(part);
+        }
+        return List.copyOf(findings);
     }
 }

@@ -8,33 +8,44 @@ import bench.run.log.Occurrence;
 import bench.run.log.Occurrence.Effect;
 
 /**
- * Something that nodes did wrong, and that the history does not show.
+ * A bug of the nodes that the history does not show, such as a logged exception, a misuse of the helper, or a reply
+ * that answers no request.
  *
- * @param occurrences in the order of time; none unless it was found in a log
+ * @param occurrences each time that a node has logged it, in the order of time; empty if it was not found in a log
  */
 record Incident(Finding finding, List<Occurrence> occurrences) {
 
-    /** A misuse of the helper is in the code from the start. */
-    static long since(Finding finding) {
+    /** Returns the incident for a finding that does not come from a log. */
+    static Incident withoutOccurrences(Finding finding) {
+        return new Incident(finding, List.of());
+    }
+
+    /** Returns when the incident of a finding began. A misuse of the helper is in the code from the start. */
+    static long beginNanos(Finding finding) {
         return finding.kind() == Finding.Kind.MISUSE ? 0 : finding.nanos().orElseThrow();
     }
 
-    /** Whether a node, or one of its threads, has stopped for good. */
-    boolean isLasting() {
+    /** Whether the incident has stopped a node, or one of its threads, for the rest of the run. */
+    boolean isPermanent() {
         return finding.kind() == Finding.Kind.DEAF_NODE || finding.detail() == Detail.Plain.ENDED_THREAD;
     }
 
-    /** Whether this is an exception in the line of a misuse, as when a misread reply lacks a field. */
+    /** Whether this is an exception at the source line of a misuse, as when a misread reply lacks a field. */
     boolean isThrownBy(Incident misuse) {
         return finding.is(Code.EXCEPTION) && finding.hasStackOf(misuse.finding);
     }
 
-    boolean has(Effect effect) {
-        return occurrences.stream().anyMatch(each -> each.effect() == effect);
+    /** Whether any occurrence had this effect on the node's work. */
+    boolean hasEffect(Effect effect) {
+        return occurrences.stream().anyMatch(occurrence -> occurrence.effect() == effect);
     }
 
-    /** A misuse is logged only once, but is in the code all the time. */
-    Stream<Occurrence> until(long nanos) {
-        return occurrences.stream().filter(each -> each.nanos() <= nanos || each.effect() == Effect.OBJECTED);
+    /**
+     * Returns the occurrences up to and including this time. A misuse counts whenever the helper objected to it,
+     * because it is logged only once, but is in the code all the time.
+     */
+    Stream<Occurrence> occurrencesUntil(long nanos) {
+        return occurrences.stream()
+                .filter(occurrence -> occurrence.nanos() <= nanos || occurrence.effect() == Effect.OBJECTED);
     }
 }

@@ -4,18 +4,14 @@ import module java.base;
 import bench.base.Context;
 import bench.base.Lazy;
 import bench.base.os.BackgroundTask;
-import bench.check.Anomaly;
 import bench.check.Stats;
 import bench.check.Status;
 import bench.check.Violation;
 import bench.engine.Engine.Request;
 import bench.finding.Code;
-import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.finding.Frame;
+import bench.history.Journal;
 import bench.history.format.EdnMap;
-import bench.node.NodeFailure;
-import bench.program.BinAdvice;
 import bench.program.Program;
 import bench.report.cost.Profile;
 import bench.report.cost.ProfileFile;
@@ -24,29 +20,24 @@ import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
-import bench.report.explain.OldCommitNote;
 import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
-import bench.report.explain.SourceExcerpt;
-import bench.report.explain.StarvationNote;
 import bench.report.explain.ViolationDetail;
-import bench.report.explain.log.CrashExplainer;
-import bench.report.explain.log.LastWords;
-import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
-import bench.run.log.HelperLine;
+import bench.run.TestOptions;
 import bench.run.result.Judge;
 import bench.run.result.RaftCheck;
 import bench.run.result.RunResult;
 import bench.run.storage.Store;
 
 /**
- * What is shown of a run: its findings in sentences.
+ * What the user is shown of a run that has just ended: its findings in sentences, and what it has cost. A report also
+ * writes these into the run's folder.
  *
- * @param explainer has read the run's journal
- * @param level     that of which this is an official run
- * @param profile   is made when it is first needed
- * @param pass      the steps of a short scenario that has passed
+ * @param explainer has read the run's journal, and can make further traces from it
+ * @param level     the level whose official run this is; empty for any other run
+ * @param profile   where the messages and the time went; it is computed when it is first needed
+ * @param pass      the trace of a short scenario that has passed; empty for any other run
  */
 public record RunReport(
         RunResult run,
@@ -56,295 +47,75 @@ public record RunReport(
         Supplier<Profile> profile,
         Optional<Explanation> pass) {
 
-    /** The field of {@code results.edn} that says what a valid run leaves open. */
+    /** The field of {@code results.edn} that lists the warnings of a valid run. */
     public static final String WARNING = "warning";
 
-    /** Explains a run of an engine. */
+    /** Stands in for the journal of a run that has none: it replays no events. */
+    private static final Consumer<Journal> NO_JOURNAL = _ -> {};
+
+    /** Returns the report of a run that an engine has made for this request. */
     public static RunReport of(RunResult run, Request request, Context context) throws IOException {
+        // The checks that only give advice run on another thread while this one reads the journal.
         BackgroundTask<?> advice = BackgroundTask.start(run::advice);
-        RunExplainer explainer =
-                new RunExplainer(
-                        new Run(
-                                run.history(),
-                                run.test().newWorkload()::accesses,
-                                hasJournal(run) ? run.store().orElseThrow().recording()::replay : _ -> {},
-                                run.test().hasPlan()),
-                        RaftCheck.hasRead(run) ? run.test().settings().nodes() : List.of());
-        if (run.upstream().isPresent() && run.store().isPresent()) {
-            explainer.run.log.readFiles(run.store().get().folder(), run.test().settings().nodes());
-        }
+        RunExplainer explainer = readJournalAndLogs(run);
         advice.await();
-        return render(
-                run,
-                explainer,
-                new Diagnosis(run, explainer).findings(),
-                request::program,
-                new Lazy<>(() -> SourceFiles.of(request, context)),
-                context);
+
+        List<Finding> findings = new Diagnosis(run, explainer).findings();
+        Supplier<SourceFiles> sources = new Lazy<>(() -> SourceFiles.of(request, context));
+        FindingRenderer renderer = new FindingRenderer(run, explainer, request::program, sources, context);
+        return create(run, explainer, renderer.render(findings));
     }
 
-    /** Explains only what nodes did wrong beside the history, for a run that no checker can judge. */
+    /**
+     * Returns a report of only the incidents, such as logged exceptions, for a run that no checker can judge, as in a
+     * user's JUnit test.
+     */
     public static RunReport ofIncidents(
             RunResult run, RunExplainer explainer, Supplier<Program> program, Context context) {
-        return render(
-                run,
-                explainer,
-                new Diagnosis(run, explainer).incidents(),
-                program,
-                new Lazy<>(() -> SourceFiles.of(program.get(), context)),
-                context);
+        List<Finding> incidents = new Diagnosis(run, explainer).incidents();
+        Supplier<SourceFiles> sources = new Lazy<>(() -> SourceFiles.of(program.get(), context));
+        FindingRenderer renderer = new FindingRenderer(run, explainer, program, sources, context);
+        return create(run, explainer, renderer.render(incidents));
     }
 
     /** Explains the violations of a run that is not stored. Without its journal, they have no trace. */
     public static Explanations violations(RunResult run) {
+        boolean isScenario = false;
         RunExplainer explainer =
-                new RunExplainer(new Run(run.history(), run.test().newWorkload()::accesses, _ -> {}, false));
-        return new Explanations(
-                explainer.findings(run.cause().shownBy(run.verdicts())).stream()
-                        .map(finding -> explain(run, explainer, finding, false))
-                        .toList());
-    }
+                new RunExplainer(new Run(run.history(), run.test().newWorkload()::accesses, NO_JOURNAL, isScenario));
 
-    private static Explanation explain(RunResult run, RunExplainer explainer, Finding violation, boolean getsTrace) {
-        Explanation explained = explainer.explain(violation, getsTrace);
-        explained = OldCommitNote.addTo(explained, explainer.run);
-        explained = StarvationNote.addTo(explained, run);
-        List<String> advice = Anomaly.named(violation.code()).advice(run.test().workload());
-        return explained.withHint(Stream.concat(advice.stream(), explained.hint().stream()).toList());
-    }
-
-    private static RunReport render(
-            RunResult run,
-            RunExplainer explainer,
-            List<Finding> all,
-            Supplier<Program> program,
-            Supplier<SourceFiles> sources,
-            Context context) {
-        List<Explanation> rendered = new ArrayList<>();
-        for (Finding finding : all) {
-            if (finding.detail() instanceof ViolationDetail) {
-                rendered.add(
-                        explain(
-                                run,
-                                explainer,
-                                finding,
-                                rendered.isEmpty() || all.getFirst().detail().equals(new Detail.CauseOf(finding))));
-            } else if (finding.detail() instanceof NodeFailure failure) {
-                Path log = Store.nodeLog(run.store().orElseThrow().folder(), finding.nodes().getFirst());
-                Explanation located =
-                        explainFailure(failure, explainer.run, HelperLine.withoutCodes(LastWords.end(log)), sources);
-                rendered.add(
-                        BinAdvice.afterCrash(program.get().file(), context)
-                                .map(why -> located.withHint(List.of(why)))
-                                .orElse(located));
-            } else {
-                List<SourceExcerpt> source =
-                        finding.stack().isEmpty()
-                                ? List.of()
-                                : SourceAnnotator.ofLoggedStack(finding.stack(), sources.get());
-                rendered.add(
-                        FindingText.of(finding.withStack(source.stream().map(SourceExcerpt::frame).toList()))
-                                .withSource(source));
-            }
+        boolean getsTrace = false;
+        List<Explanation> explained = new ArrayList<>();
+        for (Finding violation : explainer.findings(run.cause().shownBy(run.verdicts()))) {
+            explained.add(FindingRenderer.explainViolation(run, explainer, violation, getsTrace));
         }
-        traceFirst(rendered, explainer);
-        return new RunReport(
-                run,
-                explainer,
-                new Explanations(rendered),
-                Optional.empty(),
-                new Lazy<>(() -> explainer.run.profiler().profile(Sample.NONE)),
-                Optional.empty());
+        return new Explanations(explained);
     }
 
-    /** Points to the first frame of the user's program, however many frames of libraries lie above it. */
-    private static Explanation explainFailure(NodeFailure failure, Run run, String log, Supplier<SourceFiles> sources) {
-        Explanation told = CrashExplainer.tell(failure, run, LastWords.of(log));
-        boolean hasExited = CrashExplainer.hasExited(failure);
-        List<Frame> stack = new ArrayList<>(told.finding().stack());
-        if (hasExited) {
-            stack.addAll(LastWords.stack(log)); // an exception keeps only the frames that are logged next to it
+    private static RunExplainer readJournalAndLogs(RunResult run) throws IOException {
+        TestOptions options = run.test();
+        Consumer<Journal> journal = hasJournal(run) ? run.store().orElseThrow().recording()::replay : NO_JOURNAL;
+        Run recorded = new Run(run.history(), options.newWorkload()::accesses, journal, options.hasPlan());
+        List<String> raftNodes = RaftCheck.hasRead(run) ? options.settings().nodes() : List.of();
+
+        // The journal of upstream Maelstrom lacks the nodes' logs, so they are read from their files.
+        if (run.upstream().isPresent() && run.store().isPresent()) {
+            recorded.log.readFiles(run.store().get().folder(), options.settings().nodes());
         }
-        if (stack.isEmpty()) {
-            return told;
-        }
-        List<SourceExcerpt> code = SourceAnnotator.ofLoggedStack(stack, sources.get());
-        Explanation located = CrashExplainer.withCode(told, code);
-        return hasExited && !code.isEmpty()
-                ? located.withLog(LastWords.withFrame(log, code.getFirst().frame()))
-                : located;
+        return new RunExplainer(recorded, raftNodes);
     }
 
-    private static void traceFirst(List<Explanation> rendered, RunExplainer explainer) {
-        if (!rendered.isEmpty() && needsTrace(rendered.getFirst().finding())) {
-            rendered.set(0, explainer.trace(rendered.getFirst()));
-        }
+    private static RunReport create(RunResult run, RunExplainer explainer, Explanations findings) {
+        Supplier<Profile> profile = new Lazy<>(() -> explainer.run.profiler().profile(Sample.NONE));
+        return new RunReport(run, explainer, findings, Optional.empty(), profile, Optional.empty());
     }
 
-    /** Adds the trace to a finding that has become the leading one. */
-    public RunReport withTrace() {
-        List<Explanation> rendered = new ArrayList<>(findings.ranked());
-        if (rendered.getFirst().finding().detail() instanceof ViolationDetail) {
-            rendered.set(0, explain(run, explainer, rendered.getFirst().finding(), true));
-        }
-        traceFirst(rendered, explainer);
-        return with(new Explanations(rendered));
-    }
-
-    /** A misuse has no steps of its own. Other warnings than violations have their line, which is enough. */
-    private static boolean needsTrace(Finding leading) {
-        return leading.detail() instanceof ViolationDetail
-                || leading.detail() instanceof Detail.CauseOf
-                || leading.severity() == Finding.Severity.ERROR && leading.kind() != Finding.Kind.MISUSE;
-    }
-
-    /** Upstream Maelstrom leaves none if a test breaks. */
+    /** Whether a run has left a journal. Upstream Maelstrom leaves none if a test breaks. */
     public static boolean hasJournal(RunResult run) {
         return run.upstream().isEmpty() || !run.verdicts().isEmpty();
     }
 
-    /** Whether a stale read of a store accounts for the failure. */
-    public boolean failsByStaleRead() {
-        return findings.errors().stream()
-                .anyMatch(error -> error.finding().detail() instanceof ViolationDetail found && found.isStaleRead());
-    }
-
-    public Path folder() {
-        return run.store().orElseThrow().folder();
-    }
-
-    /** A shrunk run may try a kind of operation only once, and in vain, or leave a checker too little to judge. */
-    public RunReport asPartOf(RunResult original) {
-        Set<String> ofShrinking = new HashSet<>(Set.of(Stats.NEVER_SUCCEEDED, Violation.UNKNOWN));
-        original.reason().anomalies().forEach(ofShrinking::remove);
-        Explanations rest =
-                new Explanations(
-                        findings.ranked().stream()
-                                .filter(each -> !ofShrinking.contains(each.finding().code()))
-                                .toList());
-        return with(withNodesOf(original, rest.errors().isEmpty() ? findings : rest));
-    }
-
-    /** The note that Raft needs several nodes would mislead if only the shrinking has removed them. */
-    private static Explanations withNodesOf(RunResult original, Explanations findings) {
-        int count = original.test().settings().nodes().size();
-        return count == 1
-                ? findings
-                : new Explanations(
-                        findings.ranked().stream()
-                                .map(each ->
-                                        each.finding().is(Code.RAFT_ON_ONE_NODE)
-                                                ? FindingText.of(
-                                                        Finding.of(Code.SHRUNK_TO_ONE_NODE).with("count", count))
-                                                : each)
-                                .toList());
-    }
-
-    public RunReport with(Explanations other) {
-        return new RunReport(run, explainer, other, level, profile, pass);
-    }
-
-    /** Takes its findings as a replay has completed them. */
-    public RunReport withReplayed(Explanations located) {
-        return with(
-                new Explanations(
-                        located.ranked().stream()
-                                .map(each -> explainer.withNamesOfTrace(each, findings.trace()))
-                                .toList()));
-    }
-
-    public RunReport withProfile(Supplier<Profile> better) {
-        return new RunReport(run, explainer, findings, level, new Lazy<>(better), pass);
-    }
-
-    public RunReport atLevel(Optional<String> name) {
-        return new RunReport(run, explainer, findings, name, profile, pass);
-    }
-
-    /** Adds the steps of a valid scenario, unless it is long, or a warning has a trace of its own. */
-    public RunReport withStepsOfPass() {
-        if (!run.test().hasPlan() || run.ending() != Status.VALID || !findings.trace().steps().isEmpty()) {
-            return this;
-        }
-        Explanation traced = explainer.trace(FindingText.of(Finding.of(Code.SCENARIO_PASSES)));
-        return traced.trace().steps().isEmpty() ? this : withPass(traced);
-    }
-
-    /** Sets the steps of a valid scenario. A pass points to no line of its own. */
-    public RunReport withPass(Explanation traced) {
-        return new RunReport(run, explainer, findings, level, profile, Optional.of(traced.withSource(List.of())));
-    }
-
-    /** Whether the nodes have failed by what they cost, and not by an answer: then the profile explains it. */
-    public boolean failsByCost() {
-        return run.failure()
-                .map(NodeFailure::isAboutTraffic)
-                .orElseGet(() ->
-                        findings.errors().stream()
-                                .limit(1)
-                                .anyMatch(error -> error.finding().code().equals(Judge.LIMITS)));
-    }
-
-    /** The content of {@code results.edn}; nothing if the run broke. */
-    public EdnMap results() {
-        if (run.failure().isPresent()) {
-            return EdnMap.NONE;
-        }
-        EdnMap results =
-                run.upstream()
-                        .map(RunResult.Upstream::results)
-                        .orElseGet(() -> Judge.results(run.verdicts(), run.advice()));
-        return Status.of(results) == Status.VALID && !findings.warning().isEmpty()
-                ? results.with(WARNING, findings.warning())
-                : results;
-    }
-
-    /** Writes the verdict into the run's folder. Returns this with notes on what is missing there. */
-    public RunReport storeResults() throws IOException {
-        if (!hasJournal(run)) {
-            return this;
-        }
-        Store store = run.store().orElseThrow();
-        store.recording().failure().ifPresent(store::note);
-        if (run.upstream().isPresent()) {
-            new StoredRun(folder()).warn(results().get(WARNING, String.class).orElse(""));
-        } else if (run.failure().isEmpty()) {
-            store.writeResults(results(), closingLine(run.ending()));
-        }
-        return with(
-                findings.and(
-                        Explanations.of(
-                                Stream.concat(
-                                                store
-                                                        .recording()
-                                                        .failure()
-                                                        .map(_ -> Finding.of(Code.INCOMPLETE_JOURNAL))
-                                                        .stream(),
-                                                store.trouble().map(RunReport::notStored).stream())
-                                        .toList())));
-    }
-
-    /** Adds the profile, the explanations and the page. Returns a note if they are the first files to fail. */
-    public Optional<Finding> storePage(Context.Installation bench) {
-        try {
-            if (hasJournal(run)) {
-                ProfileFile.write(folder(), profile.get(), level);
-                if (pass.isPresent()) {
-                    ExplanationFile.writePass(folder(), pass.get());
-                }
-                new StoredRun(folder()).report(bench, results(), findings, run.store().get().recording(), explainer);
-            }
-            return Optional.empty();
-        } catch (IOException e) {
-            return run.store().flatMap(Store::trouble).isPresent() ? Optional.empty() : Optional.of(notStored(e));
-        }
-    }
-
-    private static Finding notStored(IOException e) {
-        return Finding.of(Code.NOT_STORED).with("error", e);
-    }
-
-    /** In Maelstrom's words, as far as it has any. */
+    /** Returns the last line of a test's output, in upstream Maelstrom's words as far as it has any. */
     public static String closingLine(Status ending) {
         return switch (ending) {
             case VALID -> "Everything looks good! ヽ(‘ー`)ノ";
@@ -352,5 +123,160 @@ public record RunReport(
             case INVALID -> "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻";
             case REFUSED, BROKEN -> "A test broke.";
         };
+    }
+
+    /** Returns the folder in which the run is stored. */
+    public Path folder() {
+        return run.store().orElseThrow().folder();
+    }
+
+    /** Whether a stale read of a key-value store accounts for the failure. */
+    public boolean failsByStaleRead() {
+        return findings.errors().stream()
+                .anyMatch(error -> error.finding().detail() instanceof ViolationDetail detail && detail.isStaleRead());
+    }
+
+    /** Whether the run fails by its traffic or latency, and not by an answer. The profile then explains the failure. */
+    public boolean failsByCost() {
+        if (run.failure().isPresent()) {
+            return run.failure().get().isAboutTraffic();
+        }
+        List<Explanation> errors = findings.errors();
+        return !errors.isEmpty() && errors.getFirst().finding().code().equals(Judge.LIMITS);
+    }
+
+    /**
+     * Returns this report of a shrunk run without the findings that only the shrinking has caused.
+     *
+     * <p>A shrunk run may try a kind of operation only once, and in vain, or leave a checker too little to judge. Such
+     * findings are dropped, unless the original run has them, too, or no other error would remain.
+     */
+    public RunReport asPartOf(RunResult original) {
+        Set<String> artifacts = new HashSet<>(Set.of(Stats.NEVER_SUCCEEDED, Violation.UNKNOWN));
+        original.reason().anomalies().forEach(artifacts::remove);
+
+        List<Explanation> genuine =
+                findings.ranked().stream().filter(found -> !artifacts.contains(found.finding().code())).toList();
+        Explanations remaining = new Explanations(genuine);
+        Explanations shown = remaining.errors().isEmpty() ? findings : remaining;
+        return with(correctNoteOnSingleNode(shown, original.test().settings().nodes().size()));
+    }
+
+    /** Replaces the note that Raft needs several nodes. It would mislead if only the shrinking has removed them. */
+    private static Explanations correctNoteOnSingleNode(Explanations findings, int originalNodeCount) {
+        if (originalNodeCount == 1) {
+            return findings;
+        }
+        Finding shrunk = Finding.of(Code.SHRUNK_TO_ONE_NODE).with("count", originalNodeCount);
+        List<Explanation> corrected = new ArrayList<>(findings.ranked());
+        corrected.replaceAll(found -> found.finding().is(Code.RAFT_ON_ONE_NODE) ? FindingText.of(shrunk) : found);
+        return new Explanations(corrected);
+    }
+
+    /** Adds the trace to a finding that has become the first, because those before it were dropped. */
+    public RunReport withTrace() {
+        List<Explanation> ranked = new ArrayList<>(findings.ranked());
+        Explanation first = ranked.getFirst();
+        if (first.finding().detail() instanceof ViolationDetail) {
+            boolean getsTrace = true; // the text of a violation is different beside a trace
+            first = FindingRenderer.explainViolation(run, explainer, first.finding(), getsTrace);
+        }
+        ranked.set(0, FindingRenderer.withTraceIfUseful(explainer, first));
+        return with(new Explanations(ranked));
+    }
+
+    public RunReport with(Explanations newFindings) {
+        return new RunReport(run, explainer, newFindings, level, profile, pass);
+    }
+
+    /** Replaces the findings with those that a replay has completed, and names clients as the new trace does. */
+    public RunReport withReplayed(Explanations replayed) {
+        List<Explanation> renamed =
+                replayed.ranked().stream().map(found -> explainer.withNamesOfTrace(found, findings.trace())).toList();
+        return with(new Explanations(renamed));
+    }
+
+    /** Replaces the profile. The supplier is called once, when the profile is first needed. */
+    public RunReport withProfile(Supplier<Profile> newProfile) {
+        return new RunReport(run, explainer, findings, level, new Lazy<>(newProfile), pass);
+    }
+
+    /** Sets the level whose official run this is. */
+    public RunReport atLevel(Optional<String> name) {
+        return new RunReport(run, explainer, findings, name, profile, pass);
+    }
+
+    /** Adds the trace of a scenario that has passed, unless the scenario is long, or a warning has its own trace. */
+    public RunReport withStepsOfPass() {
+        boolean isValidScenario = run.test().hasPlan() && run.ending() == Status.VALID;
+        if (!isValidScenario || !findings.trace().steps().isEmpty()) {
+            return this;
+        }
+        Explanation traced = explainer.trace(FindingText.of(Finding.of(Code.SCENARIO_PASSES)));
+        return traced.trace().steps().isEmpty() ? this : withPass(traced);
+    }
+
+    /** Sets the trace of a scenario that has passed. Its excerpts are dropped, because a pass blames no source line. */
+    public RunReport withPass(Explanation traced) {
+        return new RunReport(run, explainer, findings, level, profile, Optional.of(traced.withSource(List.of())));
+    }
+
+    /** Returns the content of {@code results.edn}, which is empty if a node has aborted the run. */
+    public EdnMap results() {
+        if (run.failure().isPresent()) {
+            return EdnMap.NONE;
+        }
+        boolean isUpstream = run.upstream().isPresent();
+        EdnMap results = isUpstream ? run.upstream().get().results() : Judge.results(run.verdicts(), run.advice());
+
+        boolean isValidWithWarning = Status.of(results) == Status.VALID && !findings.warning().isEmpty();
+        return isValidWithWarning ? results.with(WARNING, findings.warning()) : results;
+    }
+
+    /** Writes the verdict into the run's folder. Returns this report with notes on what could not be stored. */
+    public RunReport storeResults() throws IOException {
+        if (!hasJournal(run)) {
+            return this;
+        }
+        Store store = run.store().orElseThrow();
+        store.recording().failure().ifPresent(store::note);
+        if (run.upstream().isPresent()) {
+            // Upstream has written its own results.edn, so only the warning is left to store.
+            new StoredRun(folder()).warn(results().get(WARNING, String.class).orElse(""));
+        } else if (run.failure().isEmpty()) {
+            store.writeResults(results(), closingLine(run.ending()));
+        }
+
+        List<Finding> notes = new ArrayList<>();
+        if (store.recording().failure().isPresent()) {
+            notes.add(Finding.of(Code.INCOMPLETE_JOURNAL));
+        }
+        store.trouble().map(RunReport::notStored).ifPresent(notes::add);
+        return with(findings.and(Explanations.of(notes)));
+    }
+
+    /**
+     * Writes the profile, the explanations and the web page into the run's folder. Returns a note if that fails, unless
+     * an earlier file has failed, too, which {@link #storeResults} reports.
+     */
+    public Optional<Finding> storePage(Context.Installation bench) {
+        if (!hasJournal(run)) {
+            return Optional.empty();
+        }
+        try {
+            ProfileFile.write(folder(), profile.get(), level);
+            if (pass.isPresent()) {
+                ExplanationFile.writePass(folder(), pass.get());
+            }
+            new StoredRun(folder()).report(bench, results(), findings, run.store().get().recording(), explainer);
+            return Optional.empty();
+        } catch (IOException e) {
+            boolean hasFailedBefore = run.store().flatMap(Store::trouble).isPresent();
+            return hasFailedBefore ? Optional.empty() : Optional.of(notStored(e));
+        }
+    }
+
+    private static Finding notStored(IOException e) {
+        return Finding.of(Code.NOT_STORED).with("error", e);
     }
 }

@@ -19,81 +19,98 @@ import bench.run.storage.Store.StoredCommand;
 import bench.scenario.CommandReader;
 
 /**
- * What a stored run comes to, in one line of a list. A file that is broken, or still being written, leaves its part
- * empty and is named in the field {@code trouble}.
+ * Summarizes a stored run as one row in a list of runs, and finds earlier runs to compare its cost with.
+ *
+ * <p>A file of the run may be damaged, or still being written. Its part of the summary then stays empty, and the field
+ * {@code trouble} names the file.
  */
 public final class RunSummary {
 
-    /** The name of a run's folder; real Maelstroms add the offset of the time zone. */
-    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS[XX]");
+    /** The name of a run's folder, which is when the run began. Upstream Maelstrom adds the time zone's offset. */
+    private static final DateTimeFormatter FOLDER_NAME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS[XX]");
 
-    private static final DateTimeFormatter SHOWN = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+    private static final DateTimeFormatter SHOWN_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
-    /** So many runs are looked at, at most, before a verdict is printed. */
-    private static final int MAX_BEFORE = 100;
+    /** How many earlier runs are searched for a comparison. The user waits for the verdict meanwhile. */
+    private static final int MAX_EARLIER_RUNS = 100;
 
     private final StoredRun run;
-    private final Set<String> troubles = new LinkedHashSet<>();
+
+    /** A sentence for each file that could not be read so far. */
+    private final Set<String> readErrors = new LinkedHashSet<>();
+
+    /** Empty, like the subject, if {@code test.edn} has no readable command. */
     private final Optional<StoredCommand> command;
+
     private final Optional<Subject> subject;
 
-    /** What a run has tested: the identity of its options, and the last file on the command line of a node. */
+    /**
+     * What a run has tested.
+     *
+     * @param options the {@linkplain TestOptions#identity options that all runs of this test share}
+     * @param script  the last absolute path in the node's arguments, or else the value of {@code --bin}
+     */
     record Subject(TestOptions options, Path script) {
 
         static Subject of(StoredCommand stored) {
             Arguments command = new Arguments(stored.command());
-            Path script =
-                    command.args().reversed().stream()
-                            .map(Path::of)
-                            .filter(Path::isAbsolute)
-                            .findFirst()
-                            .orElse(Path.of(command.value("--bin").orElseThrow()));
-            return new Subject(CommandReader.optionsIn(command.all()).identity(), script);
+            Optional<Path> lastFile =
+                    command.args().reversed().stream().map(Path::of).filter(Path::isAbsolute).findFirst();
+            Path bin = Path.of(command.value("--bin").orElseThrow());
+            return new Subject(CommandReader.optionsIn(command.all()).identity(), lastFile.orElse(bin));
         }
     }
 
     /**
-     * A level that runs are held against: the {@linkplain TestOptions#identity identity} of its test, with its limits;
-     * the fewest messages that anyone has published, or null; and whose figure that is.
+     * A level that the list of runs compares runs with.
+     *
+     * @param options the {@linkplain TestOptions#identity identity} of the level's test, with its limits
+     * @param best    the fewest server messages per operation that anyone has published, or null
+     * @param note    who has published that result
      */
     public record Level(String name, String title, TestOptions options, Double best, String note) {
 
-        /** The level with this test; or else, because fly.io's own commands have no limits, with other limits. */
+        /**
+         * Returns the level that has this test. If there is none, a level that differs only in its limits will do,
+         * because fly.io's own commands have no limits.
+         */
         static Optional<Level> of(TestOptions options, List<Level> levels) {
+            Optional<Level> exact = levels.stream().filter(level -> level.options().equals(options)).findFirst();
+            if (exact.isPresent()) {
+                return exact;
+            }
             return levels.stream()
-                    .filter(level -> level.options().equals(options))
-                    .findFirst()
-                    .or(() ->
-                            levels.stream()
-                                    .filter(level -> level.options().withoutLimits().equals(options.withoutLimits()))
-                                    .findFirst());
+                    .filter(level -> level.options().withoutLimits().equals(options.withoutLimits()))
+                    .findFirst();
         }
 
-        /** One level for two that have the same test. */
+        /** Merges this level with a later one that has the same test. The result has both names. */
         public Level and(Level next) {
-            return new Level(
-                    name + ", " + next.name, next.title, options, next.best == null ? best : next.best, next.note);
+            Double mergedBest = next.best == null ? best : next.best;
+            return new Level(name + ", " + next.name, next.title, options, mergedBest, next.note);
         }
 
+        /** Returns the level as the page of all runs reads it. */
         public Map<Keyword, Object> toMap() {
             Map<String, Double> limits =
                     Map.of(
-                            "messages",
-                            limit(TestOption.MAX_MSGS_PER_OP),
-                            "median",
-                            limit(TestOption.MAX_MEDIAN),
-                            "max",
-                            limit(TestOption.MAX_LATENCY));
+                            "messages", limit(TestOption.MAX_MSGS_PER_OP),
+                            "median", limit(TestOption.MAX_MEDIAN),
+                            "max", limit(TestOption.MAX_LATENCY));
             return Keyword.map("name", name, "title", title, "limits", limits, "best", best, "note", note);
         }
 
-        /** 0 if there is none. */
+        /** Returns the value of a limit, or 0 if the level has no such limit. */
         private double limit(TestOption<Double> option) {
             return options.has(option) ? options.get(option) : 0;
         }
     }
 
-    /** @param otherProgram the program of the earlier run, unless it is that of this one */
+    /**
+     * The cost of an earlier run.
+     *
+     * @param otherProgram the earlier run's program; empty if it is the same as this run's, or is not known
+     */
     public record EarlierCost(Cost cost, Optional<Path> otherProgram) {}
 
     public RunSummary(StoredRun run) {
@@ -102,140 +119,166 @@ public final class RunSummary {
         this.subject = read("test.edn", () -> command.map(Subject::of), Optional.empty());
     }
 
-    /** The options of a command for a list of runs, without those that differ between runs of the same test. */
-    private static String describe(StoredCommand stored) {
-        return new Arguments(stored.command())
-                .without("--seed", "--sim-version", "--require", "--invariants", "--bin").options().stream()
-                        .skip(1)
-                        .collect(Collectors.joining(" "));
-    }
-
     /**
-     * The messages for each operation in the last run of an earlier command, with the same test, script and engine.
-     * Empty if there is none, or if either run gave wrong answers, because a node that loses values needs few messages.
+     * Returns the messages per operation of the last earlier run with the same test, script and engine. Only runs with
+     * correct answers are compared, because a node that loses values needs few messages.
      *
-     * @param commandBegan runs since then are other steps of the command that has made this run
+     * @param results      the results of this run
+     * @param commandBegan when the current command began. Runs since then are its other steps, and are skipped
      */
     public Optional<Double> messagesBefore(EdnMap results, LocalDateTime commandBegan) {
         // The command of a scenario names only its file, so there are no options to compare.
-        if (subject.isEmpty() || !subject.get().options().has(TestOption.WORKLOAD) || !isCorrect(results)) {
+        boolean hasOptions = subject.isPresent() && subject.get().options().has(TestOption.WORKLOAD);
+        if (!hasOptions || !hasCorrectAnswers(results)) {
             return Optional.empty();
         }
-        return run.before(NAME.format(commandBegan)).stream()
-                .limit(MAX_BEFORE)
-                .map(RunSummary::new)
-                .filter(other -> other.subject.equals(subject) && other.engine().equals(engine()))
+        return earlierRunsOnSameEngine(commandBegan)
+                .filter(earlier -> earlier.subject.equals(subject))
                 .map(RunSummary::results)
-                .filter(RunSummary::isCorrect)
+                .filter(RunSummary::hasCorrectAnswers)
                 .findFirst()
-                .map(before -> Figures.of(before).msgsPerOp());
+                .map(earlierResults -> Figures.of(earlierResults).msgsPerOp());
     }
 
-    /** The last official run of a level by an earlier command, on the same engine, and without a wrong answer. */
+    /**
+     * Returns the cost of a level's last earlier official run that used the same engine, and had correct answers.
+     *
+     * @param commandBegan when the current command began. Runs since then are its other steps, and are skipped
+     */
     public Optional<EarlierCost> costBefore(String level, LocalDateTime commandBegan) {
-        return run.before(NAME.format(commandBegan)).stream()
-                .limit(MAX_BEFORE)
+        return earlierRunsOnSameEngine(commandBegan).flatMap(earlier -> costOf(earlier, level).stream()).findFirst();
+    }
+
+    /** Returns the latest runs of this workload and engine that began before this time, newest first. */
+    private Stream<RunSummary> earlierRunsOnSameEngine(LocalDateTime time) {
+        return run.before(FOLDER_NAME.format(time)).stream()
+                .limit(MAX_EARLIER_RUNS)
                 .map(RunSummary::new)
-                .filter(other -> other.engine().equals(engine()))
-                .flatMap(other ->
-                        other
-                                .read(
-                                        "profile.json",
-                                        () -> ProfileFile.ofLevel(other.run.folder(), level),
-                                        Optional.<Profile>empty())
-                                .filter(_ -> isCorrect(other.results()))
-                                .map(profile ->
-                                        new EarlierCost(
-                                                new Cost(profile, Figures.of(other.results())),
-                                                other.script().filter(_ -> !other.script().equals(script()))))
-                                .stream())
-                .findFirst();
+                .filter(earlier -> earlier.engine().equals(engine()));
+    }
+
+    /** Returns the cost of an earlier run, if that is an official run of the level, and had correct answers. */
+    private Optional<EarlierCost> costOf(RunSummary earlier, String level) {
+        Path folder = earlier.run.folder();
+        Optional<Profile> profile =
+                earlier.read("profile.json", () -> ProfileFile.ofLevel(folder, level), Optional.empty());
+        if (profile.isEmpty()) {
+            return Optional.empty();
+        }
+        EdnMap results = earlier.results();
+        if (!hasCorrectAnswers(results)) {
+            return Optional.empty();
+        }
+        Optional<Path> otherProgram = earlier.script().equals(script()) ? Optional.empty() : earlier.script();
+        return Optional.of(new EarlierCost(new Cost(profile.get(), Figures.of(results)), otherProgram));
+    }
+
+    private static boolean hasCorrectAnswers(EdnMap results) {
+        return Status.of(results.child("workload")) == Status.VALID;
+    }
+
+    /** Returns the summary as the fields of a JSON object. A field that is not known is null. */
+    public Map<Keyword, Object> toMap(Path store, List<Level> levels) {
+        EdnMap results = results();
+        Figures metrics = read("results.edn", () -> Figures.of(results), Figures.NONE);
+        String headline = read(ExplanationFile.NAME, () -> headline(results), null);
+        String trouble = readErrors.isEmpty() ? null : String.join("; ", readErrors); // after all files are read
+
+        Optional<Level> level = subject.flatMap(tested -> Level.of(tested.options(), levels));
+        Optional<Path> script = subject.map(Subject::script);
+        return Keyword.map(
+                "folder", Platform.relative(store, run.folder()),
+                "began", beginTime(),
+                "workload", run.workload(),
+                "level", level.map(Level::name).orElse(null),
+                "test", subject.isPresent() ? describeOptions(command.orElseThrow()) : null,
+                "file", script.map(Path::toString).orElse(null),
+                "script", script.map(file -> shortName(file, store.getParent())).orElse(null),
+                "engine", engine().orElse(null),
+                "verdict", verdict(),
+                "story", headline,
+                "messages", metrics.msgsPerOp(),
+                "median", metrics.medianMillis(),
+                "max", metrics.maxMillis(),
+                "hasReport", run.has("report.html"),
+                "trouble", trouble);
+    }
+
+    /** Returns when the run began, in local time, or null if its folder is not named after a time. */
+    private String beginTime() {
+        try {
+            TemporalAccessor time = FOLDER_NAME.parseBest(run.name(), OffsetDateTime::from, LocalDateTime::from);
+            if (time instanceof OffsetDateTime withOffset) {
+                return SHOWN_TIME.format(withOffset.atZoneSameInstant(ZoneId.systemDefault()));
+            }
+            return SHOWN_TIME.format(time);
+        } catch (DateTimeParseException e) {
+            return null;
+        }
+    }
+
+    /** Returns the options of a command, without those that differ between runs of the same test. */
+    private static String describeOptions(StoredCommand stored) {
+        Arguments shared =
+                new Arguments(stored.command())
+                        .without("--seed", "--sim-version", "--require", "--invariants", "--bin");
+        return shared.options().stream()
+                .skip(1) // the name of the command
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Returns a script's path relative to the folder that has the store, or only its name if it is elsewhere. */
+    private static String shortName(Path script, Path projectFolder) {
+        Path shown = script.startsWith(projectFolder) ? projectFolder.relativize(script) : script.getFileName();
+        return shown.toString();
+    }
+
+    /** Returns the first error in one line, or else the warning of a valid run, or null if there is neither. */
+    private String headline(EdnMap results) throws IOException {
+        List<Explanation> errors = ExplanationFile.read(run.folder()).errors();
+        if (!errors.isEmpty()) {
+            return errors.getFirst().brief();
+        }
+        return results.get(RunReport.WARNING, String.class).map(warning -> "Warning: " + warning).orElse(null);
+    }
+
+    /**
+     * Returns how the run ended. A run gets its report last, so one that has neither a report nor results is still
+     * running, or was interrupted.
+     */
+    private String verdict() {
+        boolean hasEnded = run.has("results.edn") || run.has("report.html");
+        Optional<Status> ending = hasEnded ? run.ending() : Optional.empty();
+        return ending.map(Status::toString).orElse("unfinished");
     }
 
     private Optional<Path> script() {
-        return subject.map(each -> each.script().normalize());
+        return subject.map(tested -> tested.script().normalize());
     }
 
     private Optional<String> engine() {
         return command.map(StoredCommand::engine);
     }
 
-    private static boolean isCorrect(EdnMap results) {
-        return Status.of(results.child("workload")) == Status.VALID;
-    }
-
     private EdnMap results() {
         return run.has("results.edn") ? read("results.edn", run::results, EdnMap.NONE) : EdnMap.NONE;
     }
 
-    private <T> T read(String file, Callable<T> reader, T otherwise) {
+    /** Returns what the reader reads from a file. If it throws, this notes the error, and returns the fallback. */
+    private <T> T read(String file, Callable<T> reader, T fallback) {
         try {
             return reader.call();
-        } catch (Exception e) { // a broken file may break its reader in any way
-            troubles.add(
-                    file
-                            + " cannot be read: "
-                            + (e instanceof IOException io
-                                    ? Store.reason(io)
-                                    : e instanceof IllegalArgumentException
-                                            ? e.getMessage()
-                                            : "it has an unknown form"));
-            return otherwise;
+        } catch (Exception e) { // a damaged file may break its reader in any way
+            readErrors.add(file + " cannot be read: " + describeError(e));
+            return fallback;
         }
     }
 
-    /** The summary as JSON has it. Scripts are named from the folder that the store is in. */
-    public Map<Keyword, Object> toMap(Path store, List<Level> levels) {
-        EdnMap results = results();
-        Figures figures = read("results.edn", () -> Figures.of(results), Figures.NONE);
-        String verdict = verdict();
-        return Keyword.map(
-                "folder", Platform.relative(store, run.folder()),
-                "began", began(),
-                "workload", run.workload(),
-                "level", subject.flatMap(each -> Level.of(each.options(), levels)).map(Level::name).orElse(null),
-                "test", subject.isPresent() ? describe(command.orElseThrow()) : null,
-                "file", subject.map(each -> each.script().toString()).orElse(null),
-                "script", subject.map(each -> shown(each.script(), store.getParent())).orElse(null),
-                "engine", engine().orElse(null),
-                "verdict", verdict,
-                "story",
-                        read(
-                                ExplanationFile.NAME,
-                                () -> story(ExplanationFile.read(run.folder()).errors(), results),
-                                null),
-                "messages", figures.msgsPerOp(),
-                "median", figures.medianMillis(),
-                "max", figures.maxMillis(),
-                "hasReport", run.has("report.html"),
-                "trouble", troubles.isEmpty() ? null : String.join("; ", troubles));
-    }
-
-    /** In local time; null if the folder has another name. */
-    private String began() {
-        try {
-            TemporalAccessor time = NAME.parseBest(run.name(), OffsetDateTime::from, LocalDateTime::from);
-            return SHOWN.format(
-                    time instanceof OffsetDateTime abroad ? abroad.atZoneSameInstant(ZoneId.systemDefault()) : time);
-        } catch (DateTimeParseException e) {
-            return null;
-        }
-    }
-
-    private static String shown(Path script, Path home) {
-        return (script.startsWith(home) ? home.relativize(script) : script.getFileName()).toString();
-    }
-
-    /** The first story in a line, or what a valid run leaves open. */
-    private static String story(List<Explanation> stories, EdnMap results) {
-        return !stories.isEmpty()
-                ? stories.getFirst().brief()
-                : results.get(RunReport.WARNING, String.class).map("Warning: "::concat).orElse(null);
-    }
-
-    /** A run gets its report last. Without one and without results, it is going on, or somebody has stopped it. */
-    private String verdict() {
-        Optional<Status> ending = run.has("results.edn") || run.has("report.html") ? run.ending() : Optional.empty();
-        return ending.map(Status::toString).orElse("unfinished");
+    private static String describeError(Exception e) {
+        return switch (e) {
+            case IOException io -> Store.reason(io);
+            case IllegalArgumentException _ -> e.getMessage();
+            default -> "it has an unknown form";
+        };
     }
 }
