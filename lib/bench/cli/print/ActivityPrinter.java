@@ -28,7 +28,7 @@ public final class ActivityPrinter implements ActivityListener {
         return Activity.NONE;
     }
 
-    /** Shows an activity that takes more than a second, until the result is closed. */
+    /** Shows an activity once it has taken more than a second. The caller ends it by closing the returned object. */
     @Override
     public Activity begin(String activity) {
         WaitNotice notice = WaitNotice.of(err, activity);

@@ -122,9 +122,8 @@ public final class CounterexamplePrinter {
         Object maxMillis = latencies.get(MAX_QUANTILE);
 
         List<String> lines = new ArrayList<>();
-        lines.add(
-                "the randomized run lasted %d s, so its averages only estimate those of the official run:"
-                        .formatted(run.test().timeLimitSeconds()));
+        String caveat = "the randomized run lasted %d s, so its averages only estimate those of the official run:";
+        lines.add(caveat.formatted(run.test().timeLimitSeconds()));
         metricLine(messagesPerOp, "server messages per operation", limits.maxMsgsPerOp()).ifPresent(lines::add);
         metricLine(medianMillis, "ms median stable latency", limits.maxMedianMillis()).ifPresent(lines::add);
         metricLine(maxMillis, "ms largest stable latency", limits.maxLatencyMillis()).ifPresent(lines::add);
@@ -145,16 +144,16 @@ public final class CounterexamplePrinter {
     }
 
     /**
-     * Says that the run fails only when some of the node's tasks stall. This gives no advice about locks: stalls also
+     * Prints that the run fails only when some of the node's tasks stall. There is no advice about locks: stalls also
      * reorder messages, so they do not prove a race.
      */
     public void printRace(Race race) {
-        out.println(
+        String note =
                 """
                 Timing      This run fails when %s stall, as they may on a real machine, and passes when none
                             does. The bug may be a race between them, or any mistake that needs this order of events.\
-                """
-                        .formatted(race.tasks()));
+                """;
+        out.println(note.formatted(race.tasks()));
         if (!race.lines().isEmpty()) {
             out.println("            Stalls at " + Printable.text(Nouns.list(race.lines())) + " trigger the failure.");
         }

@@ -33,7 +33,8 @@ import bench.verify.TestSpec;
  * runs that have passed on the way are left out.
  *
  * <p>The <i>deciding run</i> is the run that has failed the test. It may be a shrunk version of the <i>original
- * run</i>, in which the failure was found.
+ * run</i>, in which the failure was found. If the search has found the failure, {@link RetainedRuns#finder} has the
+ * search's result at that moment. It is empty if the quiet run or the official run has failed.
  */
 public final class FailurePrinter {
 
@@ -96,12 +97,14 @@ public final class FailurePrinter {
         return verdictOf(original) + " (" + String.join("; ", facts) + ")";
     }
 
+    /** Returns the beginning of the verdict line, such as {@code ✗ Invalid: lost}. */
     private String verdictOf(RunResult original) {
         Finding firstError = result.findings().errors().getFirst().finding();
-        if (firstError.is(Code.FLOOD)) {
+        if (firstError.is(Code.FLOOD)) { // the run was stopped early, because it could no longer meet a limit
             return out.bad("✗ Invalid: limits");
         }
-        if (runs.finder().isPresent() && !original.isRunaway()) {
+        boolean isFoundBySearch = runs.finder().isPresent();
+        if (isFoundBySearch && !original.isRunaway()) {
             return summary.verdict(original.cause());
         }
         return summary.verdict(original);
@@ -146,7 +149,10 @@ public final class FailurePrinter {
         }
     }
 
-    /** Prints the notes, except those on fallbacks, which the caller prints. What was left unchecked gets one line. */
+    /**
+     * Prints the notes, with one line for all that was left unchecked. The caller prints the fallbacks: the notes that
+     * the nodes run in a weaker or slower way than the bench prefers.
+     */
     private void printNotes() {
         for (Explanation note : result.findings().otherNotes()) {
             Finding.Kind kind = note.finding().kind();
@@ -206,15 +212,16 @@ public final class FailurePrinter {
         return "Repeat      maelstrom " + ShellWords.join(repeatArguments());
     }
 
+    /** Returns the arguments after {@code maelstrom} that repeat the failure: by its seed, if it was simulated. */
     private List<String> repeatArguments() throws IOException {
         if (searchHasFound(Code.MAP_RACE)) { // only a search runs the race detector
-            return repeatArguments(spec.options(), List.of("--search-seed", searchSeed()));
+            return commandArguments(spec.options(), List.of("--search-seed", searchSeed()));
         }
         TestOptions options = runBeforeElectionCheck().orElseGet(this::originalRun).test();
         if (result.ranOn(EngineKind.SIM)) {
-            return repeatArguments(options, List.of("--seed", SeedText.of(options)));
+            return commandArguments(options, List.of("--seed", SeedText.of(options)));
         }
-        return repeatArguments(options, List.of("--engine", result.engine()));
+        return commandArguments(options, List.of("--engine", result.engine()));
     }
 
     /**
@@ -222,7 +229,7 @@ public final class FailurePrinter {
      *
      * @param runSelection the options that select the failing run among the runs of the test
      */
-    private List<String> repeatArguments(TestOptions options, List<String> runSelection) throws IOException {
+    private List<String> commandArguments(TestOptions options, List<String> runSelection) throws IOException {
         boolean needsLevel = runBeforeElectionCheck().isPresent(); // only a level tests the elections alone
         if (needsLevel || isUnchangedLevel(options)) {
             Catalogue.Challenge level = Catalogue.require(spec.level().orElseThrow());

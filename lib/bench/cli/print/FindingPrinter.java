@@ -69,12 +69,18 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         return printProblems(findings.shownProblems(), ExplanationLayout::ofFailure);
     }
 
-    /** Prints the errors of a run with their trace, or with the run's profile if it has failed by its cost. */
+    /**
+     * Prints the errors of a run with their trace. A run that has failed by its cost (its messages or its latency), and
+     * not by a wrong answer, gets its profile instead.
+     */
     public Printed print(RunReport report) {
         return report.failsByCost() ? printProfile(report) : print(report.findings());
     }
 
-    /** Prints the errors of a run with its profile, which shows where the messages and the time went. */
+    /**
+     * Prints the errors of a run with its profile, which shows where the messages and the time went. If the profile
+     * pushes the first error's title off the screen, that title is repeated below it.
+     */
     public Printed printProfile(RunReport report) {
         ByteArrayOutputStream buffer = new ByteArrayOutputStream();
         new ProfilePrinter(out.redirectedTo(buffer), report.profile().get()).printFailure(report.findings());
@@ -99,7 +105,11 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         printProblems(findings.shownProblems(), ExplanationLayout::whole);
     }
 
-    /** @param layOut chooses the steps and source lines that are shown for the first problem */
+    /**
+     * Prints the first problem with its trace, and a line for each further one, in the order that suits the medium.
+     *
+     * @param layOut chooses the steps and source lines that are shown for the first problem
+     */
     private Printed printProblems(List<Explanation> problems, Function<Explanation, ExplanationLayout> layOut) {
         if (problems.isEmpty()) {
             return Printed.NOTHING;

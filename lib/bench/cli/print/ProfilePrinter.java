@@ -48,8 +48,8 @@ public record ProfilePrinter(TerminalStream out, Profile profile) {
     private static final int INDENT = 2;
 
     /**
-     * Prints why a run has failed by its cost: the findings, the route of each value that has exceeded a latency limit,
-     * the table of messages, and the source lines that these tables name.
+     * Explains a run that has sent too many messages or was too slow. Prints the findings, the route of each value that
+     * has exceeded a latency limit, the table of messages, and the source lines that these tables name.
      */
     public void printFailure(Explanations findings) {
         new FindingPrinter(out).printWithoutTrace(findings);
@@ -98,7 +98,9 @@ public record ProfilePrinter(TerminalStream out, Profile profile) {
             }
             table.add(row);
         }
-        new TablePrinter(out).print(table, column -> column > 0);
+
+        IntPredicate isNumberColumn = column -> column > 0; // the first column has the names of the metrics
+        new TablePrinter(out).print(table, isNumberColumn);
     }
 
     /**
@@ -135,6 +137,7 @@ public record ProfilePrinter(TerminalStream out, Profile profile) {
         return row.isReply() && !row.service().isEmpty();
     }
 
+    /** Returns the cells of a line that adds up several rows, and so has neither source lines nor outcomes. */
     private static List<String> totalCells(List<Row> rows, String label) {
         return messageCells(rows, label, "", "");
     }
@@ -173,7 +176,10 @@ public record ProfilePrinter(TerminalStream out, Profile profile) {
         return profile.messages().stream().anyMatch(row -> row.type().equals(type) && row.lost() > 0);
     }
 
-    /** Returns how many replies came too late. Both measures suggest a timeout that is too short, so one is enough. */
+    /**
+     * Returns how many replies came after their timeout, or else how many came after a retry. Both numbers suggest a
+     * timeout that is too short, so one is enough.
+     */
     private static Optional<String> describeLateReplies(Row row) {
         Optional<String> timedOut = percentageOfSample(row.timedOut());
         if (timedOut.isPresent()) {
@@ -198,7 +204,7 @@ public record ProfilePrinter(TerminalStream out, Profile profile) {
         return percent == 0 ? Optional.empty() : Optional.of(percent + " %");
     }
 
-    /** Returns the route of a value, if the profile has it: that of the median value, or of one of the slowest. */
+    /** Returns the route of a value. The profile has routes only for the median value and for the slowest values. */
     private Optional<Route> routeOf(String value) {
         return Stream.concat(profile.medianValue().stream(), profile.slowestValues().stream())
                 .filter(route -> route.value().equals(value))

@@ -15,7 +15,7 @@ import bench.verify.TestListener;
  */
 public final class ProgressPrinter implements TestListener {
 
-    /** A run that ends sooner needs no progress. */
+    /** The time before the first update on a run. A run that ends sooner shows no progress at all. */
     private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
 
     // The time between two updates on a run. Lines in a pipe are not overwritten, so there are fewer of them.
@@ -90,7 +90,10 @@ public final class ProgressPrinter implements TestListener {
         show(text, text);
     }
 
-    /** Shows no total, because a node that sends many messages gets fewer runs than were planned. */
+    /**
+     * Shows how many runs the search has completed. There is no total, because a node that sends many messages gets
+     * fewer runs than were planned.
+     */
     private void showSearching(long completedRuns) {
         String runs = Nouns.count(completedRuns, "randomized run");
         show(verdictSoFar.and("searching: " + runs + " done"), verdictSoFar.and("the search has completed " + runs));
@@ -108,6 +111,8 @@ public final class ProgressPrinter implements TestListener {
     }
 
     /**
+     * Shows the current activity on the status line, and hands it to the timer that reports long waits.
+     *
      * @param status   the text for the terminal's status line
      * @param sentence the same fact for the {@link #waitNotice}
      */

@@ -17,7 +17,7 @@ import bench.search.races.RaceResult;
  */
 public record RacePrinter(Context context) {
 
-    /** One missing lock causes many races. Printing more of them would hide the verdict. */
+    /** The most races to print. One missing lock causes many races, and all of them would hide the verdict. */
     private static final int MAX_SHOWN = 3;
 
     /** Prints that there is no race, or the first fatal race, or else a warning with the races. */
@@ -45,7 +45,11 @@ public record RacePrinter(Context context) {
         printRaces(result, MAX_SHOWN, "The run below stalls goroutines at these lines, as a real scheduler may.");
     }
 
-    /** @param meaning a sentence on what these races mean for the test */
+    /**
+     * Prints the first races with both their accesses, and how to fix them.
+     *
+     * @param meaning a sentence on what these races mean for the test
+     */
     private void printRaces(RaceResult result, int maxShown, String meaning) {
         TerminalStream out = context.out();
         List<DataRace> races = result.all();

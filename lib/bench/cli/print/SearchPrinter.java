@@ -29,7 +29,11 @@ record SearchPrinter(Context context, TestSpec spec) {
 
     private static final String MAY_HAVE_A_BUG = "! Passed the official run, but may have a bug: ";
 
-    /** @param verdictSoFar what the runs before the search have shown */
+    /**
+     * Prints each part of the result that the search has.
+     *
+     * @param verdictSoFar what the runs before the search have shown
+     */
     void print(SearchResult result, VerdictSoFar verdictSoFar) {
         if (result.swarm().isPresent()) {
             printSwarm(result, result.swarm().get(), verdictSoFar);
@@ -123,7 +127,10 @@ record SearchPrinter(Context context, TestSpec spec) {
         return failure.isPresent() ? Optional.of(failure.get().run().result()) : swarm.excused();
     }
 
+    /** Prints a note for each reason why runs have no verdict. */
     private void printRunsWithoutVerdict(SwarmResult swarm) {
+        // The simulator has given up on some runs, and others were stopped for their cost. The remaining runs without a
+        // verdict had too little to check.
         int uncheckable = swarm.unjudged() - swarm.givenUp() - swarm.cutShort();
         if (uncheckable > USUAL_UNCHECKABLE_FRACTION * swarm.played()) {
             printNoVerdict(uncheckable, "more run", "the history gave the checker too little to check");

@@ -120,7 +120,7 @@ public record SweepPrinter(Context context, boolean isShard) {
         }
     }
 
-    /** The stored files of a failure are those of a replay. Prints a note if that replay does not show the failure. */
+    /** Prints a note if the stored files of a failure show a valid run. They come from a replay, which may differ. */
     private void warnIfReplayPassed(Tally.Failure failure, Path replayFolder) {
         boolean hasPassed = new StoredRun(replayFolder).ending().equals(Optional.of(Status.VALID));
         if (hasPassed) {
@@ -159,7 +159,8 @@ public record SweepPrinter(Context context, boolean isShard) {
             return SeedText.shorten(failure.test());
         }
 
-        // With a scenario, a seed of --seeds chooses the message that is lost or late. So that needs a range of one.
+        // With a scenario, only a seed of --seeds chooses the message that is lost or late. So the command gets a range
+        // with this one seed, and not --seed.
         long seed = failure.seed();
         boolean isScenario = tally.command().stream().anyMatch(argument -> argument.startsWith("--scenario"));
         List<String> seedOptions =

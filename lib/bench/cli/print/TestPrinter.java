@@ -157,8 +157,9 @@ public final class TestPrinter implements TestListener {
         } else {
             releaseHeldOutput();
             new Summary(context).unchecked(result.findings());
-            boolean hasSeveralSteps = plan.steps().size() > 1; // after a single run, its fallbacks are still in sight
+            boolean hasSeveralSteps = plan.steps().size() > 1;
             if (result.isValid() && hasSeveralSteps) {
+                // The fallbacks are repeated, because the output of several runs has pushed them out of sight.
                 result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
             }
         }
@@ -385,7 +386,11 @@ public final class TestPrinter implements TestListener {
         stream.writeBytes(output.bytes());
     }
 
-    /** @param getsShrunk whether the run has failed, and a shrunk run will follow with the explanation */
+    /**
+     * Prints the summary of a run, and keeps its errors for later.
+     *
+     * @param getsShrunk whether the run has failed, and a shrunk run will follow with the explanation
+     */
     private void onRunEnded(RunReport report, boolean getsShrunk) {
         if (runsShareVerdict()) {
             held.hold();
@@ -456,10 +461,10 @@ public final class TestPrinter implements TestListener {
                 releaseHeldOutput();
             }
             case PROCESSES -> startOver("The test restarts: its in-process runs do not count.");
-            case SERIAL ->
-                    startOver(
-                            "A run failed only in parallel with another one: do the nodes use a fixed file or "
-                                    + "port? The search restarts with one run at a time.");
+            case SERIAL -> {
+                String why = "A run failed only in parallel with another one: do the nodes use a fixed file or port?";
+                startOver(why + " The search restarts with one run at a time.");
+            }
         }
     }
 

@@ -57,8 +57,8 @@ public enum VerdictSoFar {
 
     /** Returns what is wrong with a run, in a few words such as {@code a value lost} or {@code n1 has crashed}. */
     public static String describe(RunResult failed) {
-        String description =
-                failed.failure().isPresent() ? describeNode(failed.failure().get()) : describeCause(failed);
+        Optional<NodeFailure> nodeFailure = failed.failure();
+        String description = nodeFailure.isPresent() ? describeNode(nodeFailure.get()) : describeCause(failed);
         return Printable.text(description);
     }
 
