@@ -133,8 +133,10 @@ public final class ComparisonTable {
 
     /** Returns the disagreements first, then the agreements, and last the tests that Maelstrom could not run. */
     private List<Comparison> inTableOrder() {
-        Comparator<Comparison> disputedFirst = Comparator.comparing(Comparison::isAgreed);
-        return comparisons.stream().sorted(disputedFirst.thenComparing(comparison -> !comparison.hasRun())).toList();
+        // false sorts before true
+        Comparator<Comparison> agreedLast = Comparator.comparing(Comparison::isAgreed);
+        Comparator<Comparison> refusedLast = Comparator.comparing(comparison -> !comparison.hasRun());
+        return comparisons.stream().sorted(agreedLast.thenComparing(refusedLast)).toList();
     }
 
     /** Returns one cell for each of the {@link #COLUMNS}. */
@@ -180,6 +182,7 @@ public final class ComparisonTable {
         }
 
         Stream<String> dates = comparisons.stream().map(Comparison::date).sorted();
+        // The operating system reports a negative load average if it has none.
         Stream<Double> knownLoads = comparisons.stream().map(Comparison::load).filter(load -> load >= 0).sorted();
         return "%s. Dates: %s. Load average during Maelstrom's runs: %s."
                 .formatted(counts, range(dates), range(knownLoads.map(Figures::digits)));

@@ -25,21 +25,28 @@ public record HintPrinter(Context context) {
     public void next(Lesson lesson, ProgressFiles progress) {
         List<String> hints = lesson.hints();
         int seen = progress.read().hints().getOrDefault(lesson.name(), 0);
-        int number = seen + 1;
+        int nextNumber = seen + 1; // hints are numbered from 1
 
         if (seen < hints.size()) {
-            String title = "Hint %d of %d for %s, %s:".formatted(number, hints.size(), lesson.level(), lesson.title());
-            printSection(title, hints.subList(seen, number));
-            progress.update(before -> before.withHint(lesson.name(), number));
+            String title =
+                    "Hint %d of %d for %s, %s:".formatted(nextNumber, hints.size(), lesson.level(), lesson.title());
+            printSection(title, hints.subList(seen, nextNumber));
+            progress.update(before -> before.withHint(lesson.name(), nextNumber));
         } else {
-            List<String> bullets = hints.stream().map(hint -> "- " + hint.indent(2).strip()).toList();
+            List<String> bullets = hints.stream().map(HintPrinter::asBullet).toList();
             printSection("All hints for %s, %s:".formatted(lesson.level(), lesson.title()), bullets);
         }
 
-        boolean hasSeenAll = number >= hints.size();
+        boolean hasSeenAll = nextNumber >= hints.size();
         if (hasSeenAll) {
             pointToGuide(lesson);
         }
+    }
+
+    /** Puts a dash before a hint, and aligns the hint's further lines with its first word. */
+    private static String asBullet(String hint) {
+        String dash = "- ";
+        return dash + hint.indent(dash.length()).strip();
     }
 
     /** Prints the path of the guide's chapter for a level. */

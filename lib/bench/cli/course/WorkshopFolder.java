@@ -128,6 +128,7 @@ public final class WorkshopFolder {
 
         List<Path> jars = new ArrayList<>();
         jars.add(build.resolve("bench.jar"));
+        // The compiled helper is left out, because the folder has its source.
         jars.addAll(FileTree.children(build.resolve("lib")).filter(jar -> !jar.endsWith("helper.jar")).toList());
 
         for (Path jar : jars) {

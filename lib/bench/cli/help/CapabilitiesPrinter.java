@@ -140,11 +140,13 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
         }
     }
 
+    /** Prints a row with a check mark, for something that works without limits. */
     private void printWorking(String name, String how) {
         TerminalStream out = context().out();
         out.printf(ROW, out.good("✓"), name, how);
     }
 
+    /** Prints a row with a warning mark, which says why something is limited, and below it what the user loses. */
     private void printLimited(String name, String why, String loss) {
         TerminalStream out = context().out();
         List<String> lines = (why + "\nWhat is lost: " + loss).lines().toList();

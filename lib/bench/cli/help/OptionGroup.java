@@ -107,7 +107,7 @@ public enum OptionGroup {
                     "--log-stderr",
                     "--open");
 
-    /** These differ from those of {@code test}, because a level already chooses the nodes, the load and the faults. */
+    /** {@code challenge} has its own main options, because a level chooses the nodes, the load and the faults. */
     private static final List<String> MAIN_OPTIONS_OF_CHALLENGE =
             List.of(
                     "--watch",

@@ -19,7 +19,8 @@ final class OutcomePrinter implements TestExecutionListener {
     private static final int MAX_FRAMES = 5;
 
     /**
-     * Even a long failure leaves room on the screen for this many later outcomes, besides its report and the totals.
+     * How many outcomes fit on the screen below a failure, however long that failure is. A failure is not repeated if
+     * only this many outcomes have followed it.
      */
     private static final int SPARE_ROWS = 3;
 
@@ -48,7 +49,8 @@ final class OutcomePrinter implements TestExecutionListener {
     }
 
     /**
-     * JUnit also calls this for containers, such as test classes. A container is printed only if it did not succeed.
+     * Prints and counts the outcome of a test. JUnit also calls this method for containers, such as test classes. A
+     * container is printed only if it did not succeed.
      */
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {

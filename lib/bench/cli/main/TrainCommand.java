@@ -9,8 +9,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /**
- * The internal command {@code train}: the training run from which {@code AotArchiveBuilder} builds the archive that
- * makes the bench's JVM start faster.
+ * The internal command {@code train}: the training run from which {@code AotArchiveBuilder} builds the AOT cache (an
+ * archive of loaded classes) that makes the bench's JVM start faster.
  *
  * <p>The JVM archives only what the training run has used. So this command briefly tests each kind of solution, and a
  * node that fails. It ignores the verdicts, because somebody may be in the middle of editing a script.
@@ -54,7 +54,8 @@ public final class TrainCommand extends Subcommand {
     }
 
     /**
-     * Builds the nodes' own start-up archive. Each later test uses it when it tries its script as a separate process.
+     * Builds the archive that makes a node's JVM start faster. The tests of the training run use that archive when they
+     * start their script as a separate process.
      */
     private void buildNodeArchive() {
         try {

@@ -59,7 +59,7 @@ public final class WorkerServer {
     /** The last element of the queue of jobs. It is never run. */
     private static final FutureTask<String> END_OF_INPUT = new FutureTask<>(() -> "");
 
-    /** Has the process's real stdin and stdout, which carry the protocol. Each job gets a context of its own. */
+    /** The context with the real stdin and stdout, which carry the protocol. Each job gets a context of its own. */
     private final Context processContext;
 
     private final WarmUp warmUp;
@@ -188,7 +188,10 @@ public final class WorkerServer {
         };
     }
 
-    /** Simulates one run of a series. Returns its verdict, and also its folder if the job asks to store the run. */
+    /**
+     * Simulates one run of a series, which is many runs of the same program, as for {@code --seeds}. Returns the run's
+     * verdict, and also its folder if the job asks to store the run.
+     */
     private String runSeed(SeedJob job) throws IOException, InterruptedException {
         TestOptions options = job.test().options();
         if (program == null) {
@@ -203,8 +206,8 @@ public final class WorkerServer {
             return new SeedPool.Stored(report.folder(), report.run().reason()).toLine();
         }
 
-        // A run that fails by a race stays in-process even if the series runs as separate processes. Such a run cannot
-        // use the player of the series.
+        // The series may run as separate processes. A run that fails by a race between threads is still planned
+        // in-process, because only there do threads stall. Such a run needs a player of its own.
         boolean isHostedLikeSeries = plan.spec().program().equals(job.program());
         Player player = isHostedLikeSeries ? program.player : service.engines().sim().player(plan.request());
         LogHead log = new LogHead();

@@ -63,7 +63,11 @@ public final class OutputOptions {
         checkResultFile("--json", json, manyRunsOption);
     }
 
-    /** @param file null if the option was not given */
+    /**
+     * Refuses a result file that cannot be written, or that is combined with many runs.
+     *
+     * @param file null if the option was not given
+     */
     private static void checkResultFile(String option, Path file, Optional<String> manyRunsOption) {
         if (file != null) {
             require(manyRunsOption.isEmpty(), option + " cannot be combined with " + manyRunsOption.orElse(""));

@@ -11,15 +11,15 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Turns picocli's errors into messages that say what is wrong with a command line, and what was probably meant. */
 public final class ParseErrors {
 
+    /** What to type in place of upstream Maelstrom's {@code demo}, which runs all its example nodes. */
+    private static final String INSTEAD_OF_DEMO =
+            Capability.SCORECARD.isAvailable()
+                    ? "maelstrom scorecard runs all challenges, and maelstrom test one of them"
+                    : "maelstrom challenge lists all challenges, and runs one of them";
+
     /** Commands that only upstream Maelstrom has, with what to type here instead. */
     private static final Map<String, String> UPSTREAM_COMMANDS =
-            Map.of(
-                    "doc",
-                    "maelstrom docs shows upstream Maelstrom's documentation",
-                    "demo",
-                    Capability.SCORECARD.isAvailable()
-                            ? "maelstrom scorecard runs all challenges, and maelstrom test one of them"
-                            : "maelstrom challenge lists all challenges, and runs one of them");
+            Map.of("doc", "maelstrom docs shows upstream Maelstrom's documentation", "demo", INSTEAD_OF_DEMO);
 
     /** Matches arguments that lack their command, such as {@code -w echo ...} or {@code echo.java ...}. */
     private static final Pattern WITHOUT_COMMAND = Pattern.compile("(-w|--workload|--bin|\\S+\\.\\w+)\\b.*");
@@ -81,7 +81,10 @@ public final class ParseErrors {
         return "There is no command " + unknown + "; " + advice;
     }
 
-    /** An unknown option is usually either misspelt, or part of a node's command that lacks its quotes. */
+    /**
+     * Returns the message for an unknown option. Such an option is usually either misspelt, or part of a node's command
+     * that lacks its quotes.
+     */
     private static String explainUnknownOption(String unknown, ParameterException error, List<String> arguments) {
         Set<String> knownOptions = error.getCommandLine().getCommandSpec().optionsMap().keySet();
         Optional<String> nodeCommand = unquotedNodeCommand(unknown, arguments, knownOptions);

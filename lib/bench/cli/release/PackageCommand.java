@@ -114,7 +114,10 @@ public final class PackageCommand extends Subcommand {
         return Children.run(tar, context().out()::writeBytes, context().err()::writeBytes);
     }
 
-    /** The originals may be readable only by their owner, but one person may unpack the archive for many users. */
+    /**
+     * Lets all users read the files in a folder. The originals may be readable only by their owner, but one person may
+     * unpack the archive for many users.
+     */
     private static void makeReadableByAll(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.toList()) {
@@ -149,7 +152,7 @@ public final class PackageCommand extends Subcommand {
         }
     }
 
-    /** Returns the relative paths that Git tracks. Returns nothing if the folder is no clone, or Git lists no file. */
+    /** Returns the relative paths that Git tracks, or nothing if the folder is not a clone or Git lists no file. */
     private static Optional<Set<Path>> trackedByGit(Path folder) {
         if (Files.notExists(folder.resolve(".git"))) {
             return Optional.empty();

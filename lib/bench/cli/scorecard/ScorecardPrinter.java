@@ -148,9 +148,8 @@ final class ScorecardPrinter extends NotePrinter {
 
         String onEngines = engines.isEmpty() ? "" : " (" + engines + ")";
         int passed = card.passed().size();
-        out.printf(
-                "%nGossip Glomers, %d of %d levels%s: %s%n",
-                passed, levels.size(), onEngines, String.join(" ", levels));
+        String marks = String.join(" ", levels);
+        out.printf("%nGossip Glomers, %d of %d levels%s: %s%n", passed, levels.size(), onEngines, marks);
     }
 
     // ---- The table on a terminal ----
@@ -198,7 +197,7 @@ final class ScorecardPrinter extends NotePrinter {
      * Returns the lines below a row: why the test failed or warns, and how to repeat it. Each begins with a line break.
      */
     private String terminalDetails(Grade grade) throws IOException {
-        if (grade.result().story().isEmpty()) {
+        if (!hasExplanation(grade.result())) {
             return "";
         }
         StringBuilder details = new StringBuilder();
@@ -257,7 +256,7 @@ final class ScorecardPrinter extends NotePrinter {
 
     private String markdownVerdict(Grade grade) throws IOException {
         TestResult result = grade.result();
-        if (result.story().isEmpty()) {
+        if (!hasExplanation(result)) {
             return "valid";
         }
         if (result.isValid()) {
@@ -284,6 +283,11 @@ final class ScorecardPrinter extends NotePrinter {
             case FAILED -> "✗";
             case NOT_RUN -> "?";
         };
+    }
+
+    /** Whether a test has anything to explain: a failure, or a warning after a pass. */
+    private static boolean hasExplanation(TestResult result) {
+        return !result.story().isEmpty();
     }
 
     /** Returns the first sentence of a failure's explanation, or the warning of a test that passed. */

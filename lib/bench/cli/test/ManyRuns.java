@@ -26,6 +26,7 @@ import bench.verify.TestListener;
 import bench.verify.TestService;
 import bench.verify.plan.SeriesPlanner;
 import bench.verify.plan.TestPlan;
+import bench.verify.steps.Investigation;
 
 /**
  * Runs and prints the three options that replace one test with many simulated runs:
@@ -41,7 +42,7 @@ import bench.verify.plan.TestPlan;
  */
 record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments command) {
 
-    /** The columns by which the continuation lines of a complaint are indented. */
+    /** The columns by which the continuation lines of a warning are indented. */
     private static final int WRAP_INDENT = 2;
 
     /**
@@ -68,7 +69,8 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments co
         TestOptions options = plan.spec().options();
         boolean isScenario = options.hasPlan();
 
-        // One run shows how much --invariants raft can check. If that is nothing, the first seed reports it.
+        // A sample run shows how much --invariants raft can check of these nodes. Only its notes are printed here. If
+        // nothing can be checked, the sweep reports that with its first seed.
         TestPlan sample = isScenario ? plan : plan.withOptions(options.withSeed(seeds.first()));
         TerminalStream notesOut = search.isShard() ? cli.context.err() : cli.context.out();
         new FindingPrinter(notesOut).printAlone(planner(sample).raftCoverage().notes());
@@ -101,7 +103,10 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments co
 
         try (SeedPool pool = pool(planner(plan).seeds(seeds.first()))) {
             try (ShutdownHook _ = ShutdownHook.onSignal(printResultSoFar)) {
-                runner.run(pool, seeds.stream().mapToObj(Seeds::only), UnaryOperator.identity(), _ -> {});
+                Stream<Seeds> oneSeedPerJob = seeds.stream().mapToObj(Seeds::only);
+                UnaryOperator<Tally> withoutLabel = UnaryOperator.identity();
+                SeedPool.Listener noListener = _ -> {};
+                runner.run(pool, oneSeedPerJob, withoutLabel, noListener);
             }
             SeriesRunner.Result result = runner.end();
             bar.clear();
@@ -138,10 +143,8 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments co
         }
 
         ExhaustivePrinter printer = new ExhaustivePrinter(cli.context);
-        ExhaustiveResult result =
-                service()
-                        .investigate(plan, TestListener.NONE)
-                        .exhaust(bounds.messages(), bounds.time(), printer::showProgress);
+        Investigation investigation = service().investigate(plan, TestListener.NONE);
+        ExhaustiveResult result = investigation.exhaust(bounds.messages(), bounds.time(), printer::showProgress);
         printer.print(result);
 
         if (result.counterexample().isPresent()) {

@@ -162,8 +162,8 @@ final class TestInput {
     }
 
     /**
-     * Returns the error for a test without a workload. Its {@code -w} may have slipped into the quotes of {@code
-     * --bin}.
+     * Returns the error for a test without a workload. If an option such as {@code -w} has slipped into the quotes of
+     * {@code --bin}, the error says that instead.
      */
     private UsageException missingWorkload(Validation validation) {
         Optional<String> noteOnQuotes = new ArgumentNotes(validation).onQuotedOption(bin, typed);
@@ -262,7 +262,7 @@ final class TestInput {
         if (hasSeed || flags.watch) {
             spec = spec.avoidingUpstream();
         }
-        if (flags.output.isNested()) {
+        if (flags.output.isNested()) { // a command such as scorecard has started this test
             spec = spec.thorough();
         }
 

@@ -160,9 +160,14 @@ final class TestInvocation {
                 search.exhaustive().isEmpty(),
                 "why explains one run: use test --exhaustive to find a failing run and save its scenario");
         printFallbacks(plan);
-        return hasSeeds ? explainFirstFailingSeed(plan) : publishExplanation(new FailingRun(service, plan).explain());
+        if (hasSeeds) {
+            return explainFirstFailingSeed(plan);
+        }
+        TestResult result = new FailingRun(service, plan).explain();
+        return publishExplanation(result);
     }
 
+    /** Runs the seeds of {@code --seeds}, explains the first that fails, if any, and returns the exit status. */
     private int explainFirstFailingSeed(TestPlan series) throws IOException, InterruptedException {
         ManyRuns runs = manyRuns(series);
         ManyRuns.SweepResult sweep = runs.sweep();
@@ -233,7 +238,11 @@ final class TestInvocation {
         return new DebugLauncher(context).run(arguments.startingWith(command), plan.request().file());
     }
 
-    /** @param simOnly the option or command that needs the simulator, if there is one */
+    /**
+     * Returns the specification of the test, with its name.
+     *
+     * @param simOnly the option or command that needs the simulator, if there is one
+     */
     private TestSpec buildSpec(Optional<String> simOnly) throws IOException {
         return input.toSpec(simOnly, context).withName(name());
     }
@@ -262,7 +271,7 @@ final class TestInvocation {
         input.flags.output.publish(context, result);
     }
 
-    /** Prints the notes on the options, except in a shard, whose stdout must be JSON. */
+    /** Prints the notes on the options, except with {@code --shard}, whose stdout must be JSON. */
     private void printNotes(String notes) {
         if (!input.flags.search.isShard()) {
             context.out().print(notes);
@@ -270,8 +279,9 @@ final class TestInvocation {
     }
 
     /**
-     * Prints the ways in which the nodes run more weakly or slowly than the bench prefers. A single test prints that
-     * with its run, but {@code why} and many runs do not print their runs one by one.
+     * Prints the fallbacks: the notes that the nodes run in a weaker or slower way than the bench prefers. A single
+     * test prints them with its run. {@code why} and options such as {@code --seeds} do not print each run, and so need
+     * this method.
      */
     private void printFallbacks(TestPlan plan) {
         FindingPrinter printer = new FindingPrinter(input.flags.search.isShard() ? context.err() : context.out());
