@@ -21,6 +21,9 @@ import bench.report.explain.source.SourceFiles.Line;
  * Replays the start of a few nodes of a simulated run, to add source lines to the profile of its messages. For each
  * replayed message, the resulting {@link Sample} says which line sent it, which timer or wait came before it, and
  * whether it was of any use to its receiver.
+ *
+ * <p>The replay records the work of the nodes as turns. A {@link Turn} is what one task (a handler, a timer or a
+ * thread) does from waking up until it waits or ends.
  */
 public final class CostSampler {
 
@@ -70,8 +73,10 @@ public final class CostSampler {
         SourceFiles files = replayer.files();
         CostSampler sampler = new CostSampler(new MessageIndex(plan::events, run.graph, stacks, files), files);
         sampler.addSendingLines();
+
+        // Only in-process Java reports which task each turn belongs to.
         boolean reportsTasks = replayer.costs() == CostModel.IN_JVM || replayer.costs().hasSimulatedThreads();
-        if (reportsTasks) { // only in-process Java does
+        if (reportsTasks) {
             List<Turn> turns = stacks.turns();
             sampler.addUsefulness(turns);
             sampler.addWakers(turns);
@@ -103,7 +108,8 @@ public final class CostSampler {
     }
 
     private void addUsefulness(Sent received, Turn handling) {
-        // A reply that runs no code came too late. But an error may end its handler without a further line.
+        // A reply that runs no code came after its rpc had timed out. Errors are left out, because even a timely error
+        // may end the waiting handler without running another line.
         if (received.isReply() && !received.type().equals("error")) {
             boolean wasIgnored = handling.lines().isEmpty() && handling.sent().isEmpty();
             sample.isTimedOut().put(received.id(), wasIgnored);
@@ -124,8 +130,8 @@ public final class CostSampler {
     }
 
     /**
-     * Whether a message is a bare acknowledgement to a node, or another message of the received type, as in a flood.
-     * Anything else may be the answer to a question, or a question itself.
+     * Whether a sent message is a reply to a node without any data, or another message of the received type that gets
+     * no data back, as in a flood. Any other message may answer a question or ask one, and so may be useful.
      */
     private boolean isAcknowledgementOrForward(Sent sent, Sent received) {
         if (sent.isReply()) {
@@ -143,7 +149,7 @@ public final class CostSampler {
             TaskId task = new TaskId(turn.node(), turn.task().number());
             TaskId parent = new TaskId(turn.node(), turn.task().parent());
 
-            // A stall is the simulator's doing, so a task that goes on after one keeps the waker that it had.
+            // A stall is a pause that the simulator injects. A task that resumes after a stall keeps its last waker.
             Optional<Waker> waker =
                     turn.followsStall()
                             ? lastWakers.getOrDefault(task, Optional.empty())

@@ -69,7 +69,8 @@ final class JvmSources {
     /**
      * Returns the source file with this name, or empty if there is none, or if several different files fit.
      *
-     * @param wanted such as {@code org/example/Main.java}, or just {@code Main.java}: the helper's log has no packages
+     * @param wanted such as {@code org/example/Main.java}, or just {@code Main.java} for a frame from the log of
+     *               a script on the helper, which leaves out packages
      */
     Optional<Path> find(Path wanted) {
         List<Path> sameName = knownFiles.stream().filter(file -> file.endsWith(wanted.getFileName())).toList();
@@ -104,6 +105,7 @@ final class JvmSources {
         return Optional.empty();
     }
 
+    /** Returns the folders around the wanted class, around the program's classes, and around the search places. */
     private SequencedSet<Path> foldersToSearch(Optional<CompiledClass> compiled) {
         List<Path> places = new ArrayList<>();
         compiled.ifPresent(found -> places.add(found.classpathEntry));
@@ -138,7 +140,10 @@ final class JvmSources {
         return differentTexts == 1 ? Optional.of(files.getFirst()) : Optional.empty();
     }
 
-    /** Returns the folder of a place, and the modules and projects above it in the same repository, nearest first. */
+    /**
+     * Returns the given folder, or the folder of the given file, followed by the modules and projects above it in the
+     * same repository, nearest first.
+     */
     private static List<Path> foldersAround(Path place) {
         Path folder = Files.isDirectory(place) ? place : place.getParent();
         List<Path> folders = new ArrayList<>();
@@ -172,7 +177,7 @@ final class JvmSources {
         return files;
     }
 
-    /** Whether a folder is hidden, or holds stored runs, which shows in its link {@code latest}. */
+    /** Whether a folder is hidden, or holds stored runs. A symbolic link named {@code latest} marks the latter. */
     private static boolean isHiddenOrStore(Path folder) {
         return folder.getFileName().toString().startsWith(".") || Files.isSymbolicLink(folder.resolve("latest"));
     }

@@ -20,7 +20,10 @@ import bench.report.graph.MessageGraph;
  */
 public final class SourceAnnotator {
 
-    /** The most excerpts to show for stuck threads, and the total at which no more are added for the trace's steps. */
+    /**
+     * Keeps an explanation short. It shows at most this many places of stuck threads, and gets excerpts for messages
+     * only while it has fewer excerpts than this in all.
+     */
     private static final int MAX_EXCERPTS = 2;
 
     /** A caller within this many lines of the sending line is not named, because it adds little to the excerpt. */
@@ -96,7 +99,7 @@ public final class SourceAnnotator {
         return explanation.with(trace).withSource(excerpts).and(whereWriteWasLost);
     }
 
-    /** Quotes the line at which the first such node printed something that Maelstrom does not accept. */
+    /** Quotes the line that printed something which Maelstrom does not accept, for the first node that did so. */
     private Optional<SourceExcerpt> quoteRefusedOutput() {
         Map<String, Line> linesByNode = messages.refusedOutput();
         if (linesByNode.isEmpty()) {
@@ -113,7 +116,7 @@ public final class SourceAnnotator {
         return firstTry.flatMap(message -> quoteSender(message, List.of()));
     }
 
-    /** Returns the id of the first message of the retries behind a timeout, if the explanation is about those. */
+    /** If the explanation is about a request that was retried until a client timed out, returns its first try's id. */
     static Optional<Long> firstTry(Explanation explanation) {
         Optional<ViolationDetail> violation = explanation.finding().detail(ViolationDetail.class);
         return violation.flatMap(ViolationDetail::retries).map(retries -> retries.first().id());

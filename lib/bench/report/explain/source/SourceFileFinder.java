@@ -38,6 +38,12 @@ record SourceFileFinder(
     /** The search in a {@code src} folder stops after this many files, so that a huge folder does not hold it up. */
     private static final int MAX_PROJECT_FILES = 10_000;
 
+    /** Returns a finder for a program whose classpath and Go modules are not known. */
+    static SourceFileFinder withoutClasspath(List<Path> knownFiles, Path workingFolder) {
+        JvmSources jvmSources = new JvmSources(knownFiles, /* classpath= */ List.of(), /* searchPlaces= */ List.of());
+        return new SourceFileFinder(knownFiles, workingFolder, jvmSources, /* goModules= */ Optional.empty());
+    }
+
     /** Returns the user's file with this name from a frame, or empty if it is a library's, or cannot be found. */
     Optional<Path> findUserFile(String nameInFrame) {
         try {

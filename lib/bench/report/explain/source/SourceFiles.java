@@ -58,9 +58,7 @@ public final class SourceFiles {
      * @param knownFiles the files that the command line names, or that a script includes. Stacks may lead to more
      */
     public SourceFiles(List<Path> knownFiles, Path workingFolder) {
-        this(
-                new SourceFileFinder(
-                        knownFiles, workingFolder, new JvmSources(knownFiles, List.of(), List.of()), Optional.empty()));
+        this(SourceFileFinder.withoutClasspath(knownFiles, workingFolder));
     }
 
     private SourceFiles(SourceFileFinder finder) {

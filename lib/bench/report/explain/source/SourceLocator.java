@@ -32,6 +32,9 @@ import bench.run.result.RunResult;
  * <p>An ordinary run records no stacks. So this class plans a {@link StackReplay} of the part of the run that the
  * explanation is about, and lets a {@link SourceAnnotator} choose lines from what that records. If there are no lines,
  * or only some, a note tells the user why.
+ *
+ * <p>Only the <i>leading</i> explanation of a run gets lines, which is that of its first problem. A node is called
+ * <i>deaf</i> if it has printed something after which Maelstrom no longer reads its output.
  */
 public record SourceLocator(SimEngine engine, Request request, RunExplainer explainer) {
 
@@ -108,6 +111,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         updated.addAll(findings.ranked().subList(1, findings.ranked().size()));
         Explanations result = new Explanations(updated);
 
+        // If the run was aborted, or the explanation has excerpts of its own, the user will not miss further lines.
         boolean dependsOnReplay = run.failure().isEmpty() && leading.source().isEmpty();
         boolean showsNote = located.isOutOfBudget() || dependsOnReplay;
         return showsNote ? result.and(Explanations.of(located.note.stream().toList())) : result;
@@ -223,6 +227,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         return first;
     }
 
+    /** Makes one replay and annotates the explanation, unless stacks cannot be recorded. */
     private Located replayOnce(
             Explanation explanation, Consumer<Journal> events, Optional<NodeFailure> culprit, Annotation annotation) {
         List<Explanation> unchanged = List.of(explanation);
@@ -238,7 +243,8 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         ReplayPlan plan = planFor(explanation.trace(), events, culprit.map(NodeFailure::node), replayer.costs());
         boolean coversTrace = plan.coversTrace();
         Optional<Long> firstTry = SourceAnnotator.firstTry(explanation);
-        if (!coversTrace && firstTry.isPresent()) { // the retries are too many to replay, but the first try will do
+        if (!coversTrace && firstTry.isPresent()) {
+            // A request was retried too often to replay all tries. The first try still shows the line that sent it.
             plan = new ReplayPlan(events, List.of(firstTry.get()), Scope.FIRST_TRY, Optional.empty(), replayer.costs());
         }
 
@@ -261,17 +267,24 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         if (isPrebuiltJava && !files.hasFoundAny()) {
             return Located.withoutLines(annotated, NO_SOURCES); // without its sources, a jar still shows its fields
         }
+
         Optional<String> whyIncomplete = whyIncomplete(recording, coversTrace);
         if (!hasLinesOrFields(annotated)) {
             return Located.withoutLines(unchanged, whyIncomplete.orElseGet(annotator::whyNoLines));
         }
+        return withNoteOnGaps(annotated, whyIncomplete, plan);
+    }
+
+    /** Returns explanations that have got lines, with a note if the replay has left out some steps or fields. */
+    private Located withNoteOnGaps(List<Explanation> annotated, Optional<String> whyIncomplete, ReplayPlan plan) {
         if (whyIncomplete.isPresent()) {
             return Located.withSomeLines(annotated, whyIncomplete.get());
         }
         boolean hasSkippedFields = plan.stateBudget().hasRefused();
-        return hasSkippedFields
-                ? Located.withSomeLines(annotated, withAdviceToShrink(LARGE_STATE))
-                : Located.withoutNote(annotated);
+        if (hasSkippedFields) {
+            return Located.withSomeLines(annotated, withAdviceToShrink(LARGE_STATE));
+        }
+        return Located.withoutNote(annotated);
     }
 
     /** Returns why a replay has not recorded all steps of the trace, or empty if it has. */

@@ -142,8 +142,8 @@ final class StuckThreads {
             withContinuations(first).forEach(turn -> unansweredLines.addAll(turn.lines()));
         }
 
-        // A node's first request is init. Lines that init has executed, too, such as a main loop, are not specific to
-        // a request. They are left out only for a node whose fields the replay has not read.
+        // A node's first request is init. A line that init has also executed, such as one in a main loop, says nothing
+        // about an unanswered request. Such lines are removed only if the replay has not read the node's fields.
         Optional<Turn> init = requests.isEmpty() ? Optional.empty() : turnOf(requests.getFirst());
         if (init.isPresent() && init.get().fields().isEmpty()) {
             init.get().lines().forEach(unansweredLines::remove);
