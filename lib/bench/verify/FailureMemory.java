@@ -25,9 +25,9 @@ import bench.search.shrink.ScenarioRepair;
  * A failure of the quiet run is not saved, because that run is the same in every test.
  *
  * @param folder   the folder for this program's failures
- * @param names    what the file names of this test may begin with. New files get the first name, and the others are
- *                 spellings that earlier releases wrote
- * @param options  those of the current test. Failures are replayed with its {@code --invariants} and {@code
+ * @param names    the prefixes of this test's file names, such as {@code 3c}. New files get the first prefix. The
+ *                 others are spellings that earlier releases wrote
+ * @param options  the options of the current test. Failures are replayed with its {@code --invariants} and {@code
  *                 --power-loss}, and a failure is ignored if it needs one of these that the test lacks
  * @param recalled the failures that were on disk when the test began
  */
@@ -159,7 +159,10 @@ public record FailureMemory(
         return saved.withValueFrom(options, TestOption.INVARIANTS).withValueFrom(options, TestOption.POWER_LOSS);
     }
 
-    /** Reads the files of one failure. Leaves out a scenario that a correct node may fail: old releases saved some. */
+    /**
+     * Reads the files of one failure. Leaves out an unfair scenario, which even a correct node may fail. Earlier
+     * releases have saved such scenarios.
+     */
     private Entry readEntry(Path stem) throws IOException {
         Optional<TestOptions> run = readCommand(withSuffix(stem, COMMAND_SUFFIX));
         Optional<TestOptions> scenario = readScenario(withSuffix(stem, SCENARIO_SUFFIX));
@@ -221,8 +224,8 @@ public record FailureMemory(
         Path file = withSuffix(firstFreeStem(), COMMAND_SUFFIX);
         Files.createDirectories(folder);
 
-        boolean includesSeed = true;
-        String command = ShellQuoting.command(CommandWriter.write(run, includesSeed, List.of(), List.of()));
+        List<String> arguments = CommandWriter.write(run, /* hasSeed= */ true, List.of(), List.of());
+        String command = ShellQuoting.command(arguments);
         AtomicFile.write(file, "# This run failed. The bench replays it until it passes.\n" + command + "\n");
     }
 
@@ -239,7 +242,8 @@ public record FailureMemory(
     public void keepScenario(TestOptions run, TestOptions scenario, List<String> nodeArgs) throws IOException {
         Optional<Entry> entry = find(run);
         if (entry.isPresent()) {
-            AtomicFile.write(entry.get().scenarioFile(), new Scenario("", scenario, nodeArgs, "").write());
+            String text = new Scenario(/* title= */ "", scenario, nodeArgs, /* expected= */ "").write();
+            AtomicFile.write(entry.get().scenarioFile(), text);
         }
     }
 

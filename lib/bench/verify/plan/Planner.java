@@ -78,7 +78,11 @@ public final class Planner {
         return new Planner(engines, spec, request).plan();
     }
 
-    /** Returns a plan with a single run in real time, whose processes a debugger may stop. */
+    /**
+     * Returns a plan with a single run in real time, whose processes a debugger may stop.
+     *
+     * @param asksForProcesses whether the user has chosen real time. If not, the plan says why it needs processes
+     */
     private static TestPlan planToDebugProcesses(
             Engines engines, TestSpec spec, Request request, boolean asksForProcesses) {
         UsageException.require(
@@ -118,7 +122,8 @@ public final class Planner {
     }
 
     private TestPlan planWithSearch(Step official) throws IOException {
-        // If upstream Maelstrom runs, it alone gives the verdict, except in a graded test that has not named it.
+        // If upstream Maelstrom runs, it alone gives the verdict, and a failure in the search is only a warning. The
+        // exception is a graded test, unless the user has chosen upstream Maelstrom with --engine.
         boolean overrulesUpstream = spec.isGraded() && spec.engine().isEmpty();
         boolean searchDecides = !official.isUpstream() || overrulesUpstream;
 
@@ -132,13 +137,16 @@ public final class Planner {
         }
 
         List<Step> steps = new ArrayList<>(searchSteps(searchDecides, rememberedOfficialRun.isPresent()));
-        addQuietRun(steps, official, searchDecides && hasRequirements());
+        boolean quietRunDecides = searchDecides && hasRequirements();
+        addQuietRun(steps, official, quietRunDecides);
         if (official.isUpstream()) {
             steps.add(official);
         }
 
         TestPlan plan =
                 new TestPlan(spec, request, List.copyOf(steps), List.copyOf(omissions), memory, rememberedOfficialRun);
+
+        // If the official run has failed before, the test takes over the seed of that failure.
         Optional<TestOptions> failedRun = rememberedOfficialRun.flatMap(FailureMemory.Entry::run);
         return failedRun.isPresent() ? plan.with(request.withSeed(failedRun.get().seed())) : plan;
     }

@@ -47,7 +47,7 @@ final class BlindSpots {
         this.options = runs.plan.spec().options();
     }
 
-    /** Returns the blind spots of a test that has ended in this state. A test with a wrong answer has none. */
+    /** Returns the blind spots of a test that has passed, or has only exceeded a limit. Any other test has none. */
     static List<Finding> of(TestRuns runs, TestState finalState) {
         BlindSpots spots = new BlindSpots(runs, finalState);
         TestResult result = finalState.result();
@@ -133,15 +133,19 @@ final class BlindSpots {
             return;
         }
 
-        // Service latency is left out: it comes with the overlapping requests, and is never reached by nodes that use
-        // no service.
-        Sizes missed =
-                goal.only(dimension ->
-                        dimension != Dimension.SERVICE_LATENCY && swarm.reached().get(dimension) < goal.get(dimension));
+        Sizes missed = goal.only(dimension -> isMissed(dimension, swarm.reached(), goal));
         String description = ranges.describeRuns(missed);
         if (!description.isEmpty()) {
             notes.add(Finding.of(Code.SIZES_NOT_REACHED).with("sizes", description));
         }
+    }
+
+    /**
+     * Whether the search has stayed below its goal in a dimension. Service latency never counts: it comes with the
+     * overlapping requests, and nodes that use no service cannot reach it.
+     */
+    private static boolean isMissed(Dimension dimension, Sizes reached, Sizes goal) {
+        return dimension != Dimension.SERVICE_LATENCY && reached.get(dimension) < goal.get(dimension);
     }
 
     private void addIncompleteQuietRun() {

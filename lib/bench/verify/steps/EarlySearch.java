@@ -41,7 +41,8 @@ final class EarlySearch implements AutoCloseable {
         if (!engine.isDeterministic(request) || engine.context().isDebugged()) {
             return false;
         }
-        boolean usesFiles = ClassFiles.usesFiles(script.build().jar(), _ -> true);
+        Predicate<String> anyClass = _ -> true;
+        boolean usesFiles = ClassFiles.usesFiles(script.build().jar(), anyClass);
         return !usesFiles && script.build().libraries().stream().allMatch(ClassFiles::belongToBench);
     }
 

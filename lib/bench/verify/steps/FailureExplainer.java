@@ -22,7 +22,10 @@ import bench.verify.TestResult;
 import bench.verify.plan.Outcome;
 import bench.verify.steps.TestState.StepResult;
 
-/** The step that follows a failing run: it shrinks the run to a small counterexample, and explains that to the user. */
+/**
+ * The step that follows a failing run. It shrinks the run to a small counterexample, replays that counterexample, and
+ * explains the replay to the user. The verdict on the replay becomes the result of the test.
+ */
 record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
 
     /** Explains the failing run that the search has found, or else the last run that the user was shown. */
@@ -124,6 +127,7 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
             return replay;
         }
         boolean isMinimal = counterexample.shrunk().isPresent() && !counterexample.mayBeSmaller();
-        return replay.with(Finding.of(Code.NEEDED_SIZES).with(isMinimal ? "needed" : "so-far", sizes.get()));
+        String placeholder = isMinimal ? "needed" : "so-far"; // selects the note's sentence in findings.txt
+        return replay.with(Finding.of(Code.NEEDED_SIZES).with(placeholder, sizes.get()));
     }
 }

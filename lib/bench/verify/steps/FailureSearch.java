@@ -30,6 +30,12 @@ import bench.verify.steps.TestState.StepResult;
  *
  * <p>A wrong answer matters more than an exceeded limit on messages or latency. So once a run has exceeded a limit,
  * these steps go on, and look only for wrong answers.
+ *
+ * <p>Two things shorten the wait for a failure. The <i>early runs</i> are a step that makes the first few randomized
+ * runs before the official run. The {@link EarlySearch} makes further ones on idle cores during the official run.
+ *
+ * <p>A verdict counts only if the {@link ParityGate} admits it. If the gate does not, because the program behaves
+ * differently as a separate process, the step ends with {@code DIFFERS}.
  */
 final class FailureSearch {
 
@@ -77,8 +83,8 @@ final class FailureSearch {
     }
 
     /**
-     * Replays the saved failures, up to the first that still has a wrong answer. If there is no such failure, the step
-     * finds the first that exceeds a limit, unless the test has exceeded a limit already.
+     * Replays the saved failures, and reports the worst that still occurs. That is the first with a wrong answer, which
+     * also ends the replays. Otherwise it is the first that exceeds a limit, unless the test has exceeded one already.
      */
     StepResult replayRemembered(TestState state) {
         SearchResult search = state.search();
@@ -166,8 +172,9 @@ final class FailureSearch {
         OptionalInt count = runs.plan.spec().randomizedRuns();
         SearchResult found = runBatch(state, (pool, progress) -> swarm.get().play(count, until, pool, progress));
 
-        boolean isNothingWorse = isOverLimits && !found.hasWrongAnswer();
-        return conclude(state, isNothingWorse ? found.withoutFailure() : found);
+        // A second exceeded limit would tell the user nothing new.
+        boolean hasFoundNothingWorse = isOverLimits && !found.hasWrongAnswer();
+        return conclude(state, hasFoundNothingWorse ? found.withoutFailure() : found);
     }
 
     /** Makes the runs with Go's race detector. */
@@ -193,6 +200,7 @@ final class FailureSearch {
         SearchResult reported = hasAnyFailure ? search.withoutFixes() : search;
         runs.listener.on(new TestEvent.Searched(reported));
         if (search.failure().isPresent()) {
+            // PASSED only lets the plan go on, to the step that explains the failing run.
             return state.endStep(Outcome.PASSED);
         }
         return state.with(result.and(reported.problems()).foundBy(reported)).endStep(Outcome.PASSED);

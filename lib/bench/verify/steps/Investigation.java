@@ -59,8 +59,8 @@ public final class Investigation {
      * Returns the smallest scenario that fails like this run, as far as the time limit for shrinking allows. If no
      * scenario is seen to fail, returns the run's own scenario.
      *
-     * @param isStored whether the run of the result will be stored. A seed must give the same stored history in every
-     *                 release, so keys and values are then not replaced by smaller ones
+     * @param isStored whether the caller will store a run of that scenario. If so, its keys and values are not replaced
+     *                 by smaller ones, because a seed must give the same stored history in every release
      */
     public ShrinkResult shrink(RecordedRun large, boolean isStored) {
         Duration time = runs.plan.spec().shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
@@ -72,7 +72,8 @@ public final class Investigation {
             shrunk = shrunk.map(search::withSmallNumbers);
         }
         runs.listener.on(new TestEvent.Idle());
-        return shrunk.orElseGet(() -> new ShrinkResult(large.scenario(), large.scenario(), 0, 0));
+        return shrunk.orElseGet(
+                () -> new ShrinkResult(large.scenario(), large.scenario(), /* retries= */ 0, /* runs= */ 0));
     }
 
     /** Simulates and explains a run in a temporary folder, so that it leaves no files. */

@@ -19,7 +19,11 @@ import bench.verify.steps.TestState.StepResult;
 
 /**
  * The steps that make the official run of a test, which is the run with exactly the test's options. The run is repeated
- * with other seeds if {@code --test-count} asks for that, or if it has not tested what its level is about.
+ * with other seeds if {@code --test-count} asks for that, or if it is <i>inconclusive</i>: it has passed without
+ * testing what its level is about, for example because no partition separated any nodes.
+ *
+ * <p>A simulated run counts only if the {@link ParityGate} admits it. If the gate does not, because the program behaves
+ * differently as a separate process, the step ends with {@code DIFFERS}.
  */
 record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch search) {
 
@@ -41,7 +45,8 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
 
         TestResult result = admitted.get();
         if (result.ending() == Status.REFUSED && runs.plan.isConfirmedUpstream()) {
-            return state.endStep(Outcome.PASSED); // upstream lacks one of the faults, so the simulator's verdict stands
+            // Upstream Maelstrom lacks one of the test's faults, so the simulator's verdict stands.
+            return state.endStep(Outcome.PASSED);
         }
         return replaceVerdict(state, result);
     }
@@ -63,9 +68,9 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
 
         TestState next = state.withOfficialRun(result);
         if (savedFailure.isPresent()) {
-            Optional<Finding> fate = remembered.afterOfficialRun(savedFailure.get(), result);
-            if (fate.isPresent()) {
-                next = next.with(state.search().withRemembered(fate.get()));
+            Optional<Finding> whetherFixed = remembered.afterOfficialRun(savedFailure.get(), result);
+            if (whetherFixed.isPresent()) {
+                next = next.with(state.search().withRemembered(whetherFixed.get()));
             }
         }
         if (state.result().isValid()) {
@@ -155,13 +160,16 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         return result.ending().isFailure() || result.findings().with(Finding.Kind.UNTESTED).isEmpty();
     }
 
-    /** Makes the result of an official run the verdict of the test. The verdict so far may leave warnings. */
+    /** Makes the result of an official run the verdict of the test, with warnings from the verdict so far. */
     private StepResult replaceVerdict(TestState state, TestResult result) {
         TestResult verdict = result.and(warningsFrom(state.result()));
         return state.withOfficialRun(result).with(verdict).endStep(runs.outcomeOf(result));
     }
 
-    /** Returns the warnings that a replaced verdict leaves: none if its engine had refused the test or given up. */
+    /**
+     * Returns the warnings that remain of a verdict when an official run replaces it. There are none if the replaced
+     * verdict only says that its engine has refused the test, or has given up.
+     */
     private Explanations warningsFrom(TestResult replaced) {
         if (!replaced.isValid() && runs.plan.onlyWarnsOfSearch()) {
             return Explanations.of(List.of(Finding.of(Code.FAILS_IN_SIMULATION)));

@@ -23,6 +23,7 @@ public final class PlanRunner {
     /** How a plan has ended: with a result, or with a reason to begin the test again. */
     public sealed interface Ending {}
 
+    /** The test has its verdict. */
     public record Finished(TestResult result) implements Ending {}
 
     /** A run has failed only in parallel with others, so the test must begin again with one run at a time. */
@@ -39,6 +40,12 @@ public final class PlanRunner {
     private final FailureSearch search;
     private final FailureExplainer explainer;
 
+    /**
+     * Prepares the steps of one test.
+     *
+     * @param parity decides whether a verdict on in-process runs counts
+     * @param cores  how many runs of the search may be in progress at the same time
+     */
     public PlanRunner(Engines engines, TestPlan plan, TestListener listener, ParityGate parity, int cores) {
         this.plan = plan;
         this.transitions = new Transitions(plan, engines.live());

@@ -25,7 +25,7 @@ record QuietCheck(TestRuns runs) {
      * or a warning waits until after the other runs, which can fall back to another engine, and may report the same.
      */
     StepResult beforeOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
-        RunReport report = runs.runWithoutStoring(step.engine(), request());
+        RunReport report = runs.makeQuietRun(step.engine(), request());
         RunResult run = report.run();
         if (run.ending() == Status.VALID && report.findings().problems().isEmpty()) {
             runs.listener.on(new TestEvent.ModelMatched(run.operations()));
@@ -49,17 +49,17 @@ record QuietCheck(TestRuns runs) {
         if (!step.decides() || !run.hasLooped() || !runs.plan.has(Step.Kind.SEARCH)) {
             return false;
         }
-        boolean maySimulatorBeToBlame = runs.parity.confirm(run).gaveUp();
-        return !maySimulatorBeToBlame;
+        boolean mayBeLimitOfSimulator = runs.parity.confirm(run).gaveUp();
+        return !mayBeLimitOfSimulator;
     }
 
     /**
-     * Judges the quiet run of a node that has given no wrong answer in the other runs. A failure fails a test that has
-     * requirements. In any other case, the problems of the quiet run become warnings.
+     * Judges the quiet run of a node that has given no wrong answer in the other runs. A failing quiet run fails a test
+     * with {@code --require}. In any other case, the problems of the quiet run become warnings.
      */
     StepResult afterOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
         Optional<RunReport> early = state.quietRun();
-        RunReport report = early.isPresent() ? early.get() : runs.runWithoutStoring(step.engine(), request());
+        RunReport report = early.isPresent() ? early.get() : runs.makeQuietRun(step.engine(), request());
         TestState next = state.withQuietRun(report);
         if (report.run().gaveUp()) {
             return next.endStep(Outcome.PASSED);

@@ -111,12 +111,14 @@ final class RaceCheck {
      * Returns the failing run, or empty if there is none. That does not prove the races harmless.
      */
     private Optional<RecordedRun> provokeViolation(RaceResult races, int cores) throws InterruptedException {
-        // Some races appear only with more clients than the test has. Only the larger runs have that many.
+        // Some races appear only with more clients than the test has. Those can be provoked only in the "larger" runs,
+        // which go beyond the test's sizes. Runs of the usual sizes can provoke only the other races.
         boolean usesLargerRuns = request.options().follows(Rule.PROVOKE_RACES_IN_LARGER_RUNS);
-        boolean usesUsualRuns = !races.races().isEmpty();
+        List<DataRace> racesAtUsualSizes = races.races();
+        boolean usesUsualRuns = !racesAtUsualSizes.isEmpty();
         Predicate<RunKind> isWorthRunning = kind -> kind.isLarger() ? usesLargerRuns : usesUsualRuns;
 
-        List<String> lines = racingLines(usesLargerRuns ? races.all() : races.races());
+        List<String> lines = racingLines(usesLargerRuns ? races.all() : racesAtUsualSizes);
         if (lines.isEmpty()) {
             return Optional.empty();
         }

@@ -68,9 +68,11 @@ record RememberedRuns(TestRuns runs) {
 
     /**
      * Replays the scenario of a failure whose original run no longer fails, and forgets the failure if that passes,
-     * too. The failure stays if either replay had no verdict. A scenario that still fails is only a warning: it was
-     * shrunk to fit the old code, and may leave new code too little time.
+     * too. The failure stays if either replay had no verdict, or if the {@link ParityGate} does not admit a pass. A
+     * scenario that still fails is only a warning: it was shrunk to fit the old code, and may leave new code too little
+     * time.
      *
+     * @param isRunUndecided whether the replay of the original run had no verdict
      * @return the finding that tells the user which of these happened
      */
     private Finding forgetIfFixed(Entry entry, boolean isRunUndecided) {

@@ -36,6 +36,8 @@ import bench.verify.plan.TestPlan;
  *
  * <p>A <i>fallback</i> is a finding that says that the nodes run in a weaker or slower way than the bench prefers, for
  * example in real time. Each fallback is reported once, and is also part of the test's result.
+ *
+ * <p>An engine is <i>repeatable</i> if a seed determines its runs. That holds only for the simulator.
  */
 public final class TestRuns {
 
@@ -84,7 +86,7 @@ public final class TestRuns {
     }
 
     /** Makes and explains the quiet run in a temporary folder, so that it leaves no files. */
-    RunReport runWithoutStoring(Engine engine, Request request) throws IOException, InterruptedException {
+    RunReport makeQuietRun(Engine engine, Request request) throws IOException, InterruptedException {
         if (!engine.isRepeatable()) {
             prepareFor(engine, request);
         }
@@ -110,7 +112,8 @@ public final class TestRuns {
 
         if (engine.isRepeatable()) {
             run = parity.confirm(run);
-            // If a search follows a pass, that search asks the gate at its end.
+
+            // A pass that a search follows is no verdict yet. The search asks the parity gate at its end.
             boolean givesVerdict = run.ending().isFailure() || !plan.has(Step.Kind.SEARCH);
             if (givesVerdict && !parity.admits(run)) {
                 FileTree.delete(run.store().orElseThrow().folder());
@@ -134,7 +137,9 @@ public final class TestRuns {
         RunResult run = engine.run(request, context.absoluteFolder(), new RunObserver(request.isLogged()));
         listener.on(new TestEvent.Idle());
         noticeFallbacks(engine, request);
-        if (run.ending().isJudged()) { // upstream Maelstrom reports no events, so only its verdict shows a start
+
+        // Upstream Maelstrom reports no events, so only a verdict shows that its nodes have started.
+        if (run.ending().isJudged()) {
             runActionsWaitingForStart();
         }
         return run;
@@ -220,7 +225,7 @@ public final class TestRuns {
         listener.on(new TestEvent.Noticed(finding));
     }
 
-    /** Reports the simulator's fallbacks, as far as they are known. Any run can add one, by needing processes. */
+    /** Reports the simulator's fallbacks so far. Any run can add a fallback, if it turns out to need processes. */
     void noticeFallbacks(Engine engine, Request request) {
         if (engine.isRepeatable()) {
             engine.fallbacks(request).forEach(this::notice);
@@ -228,8 +233,8 @@ public final class TestRuns {
     }
 
     /**
-     * Reports a fallback. One that says that the program cannot be simulated waits until its nodes have started: it
-     * would only mislead the author of a program that starts on no engine at all.
+     * Reports a fallback. If the fallback says that the program cannot be simulated, it is held back until the nodes
+     * have started, because it would only mislead the author of a program that starts on no engine at all.
      */
     void noticeWhenRelevant(Finding fallback) {
         if (fallback.is(Code.REAL_TIME) || fallback.is(Code.UPSTREAM_ALONE)) {

@@ -15,8 +15,8 @@ import bench.verify.plan.Outcome;
 import bench.verify.steps.TestState.StepResult;
 
 /**
- * The step that follows a run which had to be stopped. It decides whether the nodes' traffic is to blame, and fails the
- * test. If not, the test may go on in real time.
+ * The step that follows a run which had to be stopped. If the nodes' traffic is to blame, this step fails the test.
+ * Otherwise the test may go on in real time.
  *
  * <p>A <i>runaway</i> is a run whose work never ends or keeps growing, such as a message storm or a leak of timers.
  * Upstream Maelstrom accepts any amount of traffic, so a runaway fails only a graded test, and is a warning otherwise.
