@@ -37,10 +37,15 @@ public final class ParityCheck implements AutoCloseable {
     private final Request request;
     private final Context context;
 
-    /** Usually one comparison. If a start script hides its process's log, a second one starts Java directly. */
+    /**
+     * The comparisons of a single node. There is usually one. If a start script hides its process's log, a second
+     * comparison starts Java directly.
+     */
     private final List<Comparison> oneNode = new ArrayList<>();
 
+    /** The comparison of a pair of nodes. Only {@link #ofCluster} makes its trials. */
     private final Comparison twoNodes;
+
     private boolean isIncomplete;
 
     /**
@@ -68,8 +73,8 @@ public final class ParityCheck implements AutoCloseable {
         }
         this.twoNodes = new Comparison(2, oneNode.getLast().launcher);
 
-        // A process that uses files starts later. Beside the test, it could lock or overwrite a file of the test's node
-        // that has the same name.
+        // The first process starts now, unless it uses files. Running beside the test, such a process could lock or
+        // overwrite a file of the test's node with the same name.
         Comparison first = oneNode.getFirst();
         if (!first.hasResult() && !usesFiles(command)) {
             first.startFirstProcess();

@@ -29,8 +29,9 @@ final class ProcessTrial implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     /**
-     * The trial ends when the processes have been idle for this long after a request. A process that has used more
-     * processor time than this counts as idle. It is the time that upstream Maelstrom gives a node for init.
+     * The trial ends when the processes have been idle for this long after a request. This is the time that upstream
+     * Maelstrom gives a node for init. It also limits processor time: once a process has used this much, it counts as
+     * idle even while it computes, so that an endless loop ends the trial too.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -40,7 +41,7 @@ final class ProcessTrial implements AutoCloseable {
      */
     private static final long SHORT_GRACE_MILLIS = 500;
 
-    /** The wait if only the simulated nodes have thrown an exception, which makes a difference more likely. */
+    /** The longer wait if only the simulated nodes have thrown an exception, as a difference is then likelier. */
     private static final long LONG_GRACE_MILLIS = 2_000;
 
     private final TrialRecorder recorder = new TrialRecorder();
@@ -81,11 +82,10 @@ final class ProcessTrial implements AutoCloseable {
             Node.Launcher launcher = launcher(loop, launch.get(), disks);
             scheduleTick(loop);
 
-            boolean isSimulated = false;
-            Testbed bed =
-                    new Testbed(options, loop, launcher, new WallClocks(), isSimulated, recorder).withoutTimeouts();
-            TestRun run =
-                    new TestRun(bed, TestRun.Observer.NOBODY).drivenBy(transport -> sendRequests(transport, options));
+            Testbed testbed =
+                    new Testbed(options, loop, launcher, new WallClocks(), /* isSimulated= */ false, recorder);
+            Consumer<Transport> client = transport -> sendRequests(transport, options);
+            TestRun run = new TestRun(testbed.withoutTimeouts(), TestRun.Observer.NOBODY).drivenBy(client);
             recorder.runEnded(run.run());
         } catch (CancellationException | BuildException _) {
             // The recorder keeps what has happened so far, and that is the trial's result.

@@ -22,7 +22,10 @@ final class TrialClient implements Transport {
     /** The model's pauses between this many tries of a request add up to five seconds, enough for an election. */
     private static final int MAX_TRIES = 11;
 
-    /** A refused request is resent at once this often. A node may refuse now and then, but the model forbids that. */
+    /**
+     * How often a request is resent at once if the node replies that it is unavailable. A correct node may do that now
+     * and then, but the model would not accept such a reply.
+     */
     private static final int MAX_REFUSALS = 3;
 
     private final TrialRecorder recorder;

@@ -12,7 +12,10 @@ import module java.base;
  */
 final class TrialComparison {
 
-    /** With these and the nine simulated trials, one check in a thousand mistakes chance for a difference. */
+    /**
+     * The most trials with real processes. Together with the nine simulated trials, that is enough so that only one
+     * check in a thousand mistakes chance for a difference.
+     */
     private static final int MAX_REAL_TRIALS = 3;
 
     /** In how many trials a problem must occur to count as a difference. */

@@ -57,6 +57,7 @@ final class TrialRecorder implements Journal {
     /** The line that describes the latest exception which only the simulator has seen, or "" if there is none. */
     private String hiddenException = "";
 
+    // See the components of Trial with these names.
     private int progress;
     private int requiredProgress = 1;
 
@@ -72,7 +73,10 @@ final class TrialRecorder implements Journal {
         return new Outcome(List.copyOf(currentProblems), Set.copyOf(currentTimeouts));
     }
 
-    /** Records crashes and log lines. A change of a node's state has a reason only if the node crashed or went deaf. */
+    /**
+     * Records crashes and log lines. A change of a node's state has a reason only if the node has crashed or gone
+     * <em>deaf</em>: it has printed an invalid line, and the network ignores it from then on.
+     */
     @Override
     public synchronized void record(long nanos, Event event) {
         if (event instanceof Event.NodeChange(_, Event.State state, String why) && why != null) {
@@ -129,8 +133,9 @@ final class TrialRecorder implements Journal {
     /**
      * Records that the current request has got its expected reply.
      *
-     * <p>A real process is required to get through the early requests, and through the first request of each type. It
-     * must also answer the request after such a one, which may read what the earlier request has written.
+     * <p>This may raise the progress that is required of a real process. The process must answer the early requests and
+     * the first request of each type. It must also answer the request that follows each of these, because that request
+     * may read what the earlier one has written.
      */
     synchronized void replyAccepted(Exchange exchange) {
         progress++;
