@@ -24,24 +24,33 @@ public record Fields(Parts values, Map<Snapshot, Object> origins) {
     public Stream<Change> changesSince(Fields earlier, String node) {
         // The first pass lists all changes, and finds the shortest path of each object that was modified.
         Map<Object, String> shortestPaths = new IdentityHashMap<>();
-        Snapshot.Filter collectPaths =
-                (before, now, path) -> {
-                    modifiedObject(earlier, before, now)
-                            .ifPresent(object -> shortestPaths.merge(object, path, SHORTER));
-                    return true;
-                };
-        List<Change> changes = values.changesSince(earlier.values, node, collectPaths).toList();
+        List<Change> changes =
+                values.changesSince(earlier.values, node, recordingPaths(earlier, shortestPaths)).toList();
         if (changes.size() <= 1) {
             return changes.stream();
         }
 
         // The second pass skips a modified object wherever it appears under another path.
-        Snapshot.Filter isShortestPath =
-                (before, now, path) -> {
-                    Optional<String> shortest = modifiedObject(earlier, before, now).map(shortestPaths::get);
-                    return shortest.isEmpty() || shortest.get().equals(path);
-                };
-        return values.changesSince(earlier.values, node, isShortestPath);
+        return values.changesSince(earlier.values, node, onlyShortestPaths(earlier, shortestPaths));
+    }
+
+    /** Returns a filter that admits every change, and puts the shortest path of each modified object into a map. */
+    private Snapshot.Filter recordingPaths(Fields earlier, Map<Object, String> shortestPaths) {
+        return (before, now, path) -> {
+            Optional<Object> modified = modifiedObject(earlier, before, now);
+            if (modified.isPresent()) {
+                shortestPaths.merge(modified.get(), path, SHORTER);
+            }
+            return true;
+        };
+    }
+
+    /** Returns a filter that admits the changes of a modified object only under that object's shortest path. */
+    private Snapshot.Filter onlyShortestPaths(Fields earlier, Map<Object, String> shortestPaths) {
+        return (before, now, path) -> {
+            Optional<String> shortest = modifiedObject(earlier, before, now).map(shortestPaths::get);
+            return shortest.isEmpty() || shortest.get().equals(path);
+        };
     }
 
     /**

@@ -130,13 +130,16 @@ final class NodeReplay {
             case STARTED -> start();
             case PAUSED -> node.orElseThrow().pause();
             case RESUMED -> node.orElseThrow().resume();
-            default -> {
-                if (stateBeforeKill.isEmpty() && node.isPresent()) {
-                    stateBeforeKill = Optional.of(readState());
-                }
-                kill();
-            }
+            default -> saveStateAndKill(); // the node was killed, or has crashed
         }
+    }
+
+    /** Kills the node. If it is killed again before its next init, the state from the first kill is kept. */
+    private void saveStateAndKill() {
+        if (stateBeforeKill.isEmpty() && node.isPresent()) {
+            stateBeforeKill = Optional.of(readState());
+        }
+        kill();
     }
 
     private void deliver(Event.Send send) {
@@ -190,8 +193,8 @@ final class NodeReplay {
         if (expected.event() instanceof Event.Send send) {
             return send.dest().equals(line.dest()) && send.body().equals(line.body().text());
         }
-        // The node went deaf here, and the journal lacks the invalid line that caused it. That line's stack is later
-        // looked up by the node error, so a different line is not found.
+        // In the original run, the node printed an invalid line here. The journal lacks that line, so any line matches.
+        // That is safe: the line's stack is later looked up by its node error, which a different line would not have.
         return true;
     }
 
@@ -237,6 +240,9 @@ final class NodeReplay {
     /**
      * Decides how often the node's state is read during a turn: after each line, only before and after the turn, or
      * not at all. Reading is costly, so that depends on how much the turn matters, and on the budget that is left.
+     *
+     * <p>A turn matters if it sends or receives a message of the <em>trace</em>, the explanation that the user sees. It
+     * also matters if it lies on the <em>trail</em>, the span of time in which the trace follows one write.
      *
      * @param input the message that has caused the turn; empty for a timer
      */
@@ -292,7 +298,7 @@ final class NodeReplay {
                 .anyMatch(step -> step.event() instanceof Event.Send send && condition.test(send));
     }
 
-    /** Copies the node's fields and files, and charges that work to both budgets. */
+    /** Copies the node's fields and files, and charges that work to the state budget and to the replay budget. */
     private NodeState readState() {
         long copiedBefore = plan.stateBudget().copied();
         NodeState state = NodeState.of(id, node.orElseThrow(), disks.ifUsed(id), plan.stateBudget());

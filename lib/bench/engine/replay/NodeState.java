@@ -30,10 +30,13 @@ record NodeState(
     /** Of a larger file, usually a log, only the size is compared, because the state is read after each line. */
     private static final int MAX_HASHED_BYTES = 4096;
 
-    /** More alarms are not copied. They would be copied after each line, and a storm of calls leaves thousands. */
+    /**
+     * The most alarms (pending timers and waits) that are copied. They are copied after each line, and a burst of rpcs
+     * can leave thousands.
+     */
     private static final int MAX_ALARMS = 500;
 
-    /** @param hash that of the content, or 0 for a file that is too large to hash */
+    /** The size of a file, and the hash of its content. The hash is 0 if the file is too large to hash. */
     record FileState(long bytes, int hash) {}
 
     /**
@@ -137,7 +140,7 @@ record NodeState(
                 .map(name -> describeLoss(name, oldFiles.get(name), newFiles.get(name)));
     }
 
-    /** @param now null if the file was deleted */
+    /** Returns a change such as {@code 12 bytes → empty}. {@code now} is null if the file was deleted. */
     private Change describeLoss(String name, FileState before, FileState now) {
         String subject = "%s's file %s".formatted(node, Printable.text(name));
         return new Change(subject, Nouns.count(before.bytes, "byte") + " → " + describeSize(now));

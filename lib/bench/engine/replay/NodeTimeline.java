@@ -26,8 +26,13 @@ final class NodeTimeline {
     /** The estimated cost of all events so far, including those that were not kept. */
     private double totalMillis;
 
+    /** False once an event was not kept as a step. */
     private boolean isComplete = true;
+
+    /** Whether the node has printed an invalid line, after which the network ignores the node. */
     private boolean isDeaf;
+
+    /** The number of steps up to and including the last decisive one. */
     private int decisiveSteps;
 
     // The evidence that the node may be stuck.

@@ -12,7 +12,10 @@ package bench.engine.replay;
  */
 public final class ReplayBudget {
 
-    /** Eight seconds: twice the longest ordinary replay, which is one that follows a write. See {@link StateBudget}. */
+    /**
+     * Eight seconds, twice as long as the longest ordinary replay. That replay follows one write through the cluster,
+     * and copies the nodes' state around every turn on the way. See {@link StateBudget}.
+     */
     private static final long MAX_NANOS = 8_000_000_000L;
 
     /** The cost of recording that one source line was executed. */

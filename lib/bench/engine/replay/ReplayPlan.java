@@ -132,10 +132,8 @@ public final class ReplayPlan {
 
         // Then all nodes that may be stuck, beginning with those in the trace, and the other nodes in the trace.
         Comparator<String> involvedFirst = Comparator.comparing(node -> !involved.contains(node));
-        timelines
-                .nodesWhere(node -> node.mayBeStuck() && node.isComplete())
-                .sorted(involvedFirst)
-                .forEach(this::planToEnd);
+        Stream<String> possiblyStuck = timelines.nodesWhere(node -> node.mayBeStuck() && node.isComplete());
+        possiblyStuck.sorted(involvedFirst).forEach(this::planToEnd);
         involved.forEach(this::planDecisiveSteps);
 
         if (scope.needsAllNodes() && !timelines.wantedEndpoints().isEmpty()) {
@@ -150,13 +148,17 @@ public final class ReplayPlan {
                 .forEach(this::planToEnd);
     }
 
-    /** Returns one node that went deaf, if any, followed by the nodes that send or receive the trace's messages. */
+    /**
+     * Returns the nodes that send or receive the trace's messages. If nodes have printed an invalid line, and so gone
+     * deaf, one of those nodes comes first.
+     */
     private List<String> involvedNodes() {
         Stream<String> deaf = timelines.nodesWhere(NodeTimeline::isDeaf).limit(1);
         Stream<String> endpoints = timelines.wantedEndpoints().stream().flatMap(List::stream);
         return Stream.concat(deaf, endpoints).filter(timelines.nodes()::contains).distinct().toList();
     }
 
+    /** Plans every node until shortly after the time of the trace's last message. */
     private void planAllNodesThroughTrace() {
         for (String node : timelines.nodes()) {
             NodeTimeline timeline = timelines.of(node);
@@ -165,7 +167,7 @@ public final class ReplayPlan {
         }
     }
 
-    /** Plans only the nodes that send the wanted messages. The first of them gets enough steps for a sample. */
+    /** Plans only the nodes that send the trace's messages. The first of them gets enough steps for a sample. */
     private void planSenders() {
         List<String> senders =
                 timelines.wantedEndpoints().stream()

@@ -59,13 +59,7 @@ public final class StackReplay {
     public static boolean play(
             ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks, Optional<String> loopingTurn) {
         Map<String, SimulatedNode> startedNodes = new HashMap<>();
-        NodeFactory instrumented = player.nodes().reportingLines();
-        NodeFactory recording =
-                instrumented.madeBy(nodeContext -> {
-                    SimulatedNode node = instrumented.create(nodeContext.with(stacks.listener(nodeContext.id())));
-                    startedNodes.put(nodeContext.id(), node);
-                    return node;
-                });
+        NodeFactory recording = recordingNodes(player, stacks, startedNodes);
 
         try (NodeDisks disks = NodeDisks.temporary()) {
             SimulatedLauncher launcher =
@@ -81,6 +75,17 @@ public final class StackReplay {
             boolean sentSameMessages = replay.nodes.values().stream().allMatch(NodeReplay::matchesOriginal);
             return sentSameMessages && (endsAlike || plan.isPartial()); // a partial replay need not reach the loop
         }
+    }
+
+    /** Returns a factory whose nodes report their lines and stacks. It puts each new node into {@code startedNodes}. */
+    private static NodeFactory recordingNodes(
+            Player player, RecordedStacks stacks, Map<String, SimulatedNode> startedNodes) {
+        NodeFactory instrumented = player.nodes().reportingLines();
+        return instrumented.madeBy(nodeContext -> {
+            SimulatedNode node = instrumented.create(nodeContext.with(stacks.listener(nodeContext.id())));
+            startedNodes.put(nodeContext.id(), node);
+            return node;
+        });
     }
 
     private static void cancel(SimulatedLauncher launcher, Collection<SimulatedNode> nodes) {
@@ -179,7 +184,7 @@ public final class StackReplay {
         }
     }
 
-    /** @param begins true to apply a clock fault, false to end it */
+    /** Applies a clock fault to its target if {@code begins} is true, and otherwise ends that fault. */
     private void setClock(FaultTarget target, boolean begins) {
         if (target instanceof Skew(String id, long leapMillis, int percent) && nodes.containsKey(id)) {
             long leapNanos = begins ? TimeUnit.MILLISECONDS.toNanos(leapMillis) : 0;

@@ -15,7 +15,10 @@ public final class StateBudget {
     /** A turn that has begun may always copy this many values: enough for some lines of a node with 1,000 entries. */
     private static final long VALUES_PER_TURN = 15_000;
 
-    /** The higher limit for following a write: several hundred turns of nodes with a few hundred entries. */
+    /**
+     * The higher limit for a <em>trail</em>, which follows one write through the cluster to show where it was lost. It
+     * is enough for several hundred turns of nodes with a few hundred entries.
+     */
     private static final long VALUES_PER_TRAIL = 2_000_000;
 
     private final long maxValues;

@@ -162,7 +162,10 @@ public record Turn(
         result.add(turn);
     }
 
-    /** Returns the effects with which this turn queues something and the consumer dequeues it, if it woke the other. */
+    /**
+     * Returns the pairs of effects in which this turn enqueues something and the consumer dequeues it. There are none
+     * unless this turn has woken the consumer.
+     */
     private List<Effect> handOverTo(Turn consumer) {
         boolean wakesConsumer =
                 node.equals(consumer.node) && cause().equals(consumer.cause()) && !consumer.followsStall();
