@@ -136,10 +136,13 @@ public final class JavaStandIn {
         }
     }
 
-    /** @param problem continues a sentence that begins with the script's line that starts Java */
+    /**
+     * Returns the result for a script that starts Java, but cannot be skipped.
+     *
+     * @param problem continues a sentence that begins with the script's line that starts Java
+     */
     private static StartScript needsProcesses(OnlyStartsJava analysis, String problem) {
-        boolean mentionsJava = true;
-        return new RunsForEachNode(analysis.line() + " " + problem, mentionsJava);
+        return new RunsForEachNode(analysis.line() + " " + problem, /* mentionsJava= */ true);
     }
 
     /** Throws unless a condition holds. The user sees the problem after "starts Java, but", like any I/O error. */

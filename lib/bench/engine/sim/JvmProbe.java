@@ -58,7 +58,7 @@ public final class JvmProbe {
     /** Enough virtual time for about ten requests, and for most timers to fire. */
     private static final long TRIAL_SECONDS = 2;
 
-    /** Authors copy this option from upstream Maelstrom's start script. It has no effect without windows. */
+    /** Authors copy this option from upstream Maelstrom's start script. It affects only programs with a GUI. */
     private static final String HEADLESS = "-Djava.awt.headless=true";
 
     private final SimulationProbe processes;
@@ -97,7 +97,11 @@ public final class JvmProbe {
      */
     private record TrialInputs(JavaCommand command, List<Long> modifiedMillis, String workload, Set<Rule> rules) {}
 
-    /** @param program identifies the test that asked last, because each test parses a program object of its own */
+    /**
+     * The result of a trial, with the inputs for which it holds.
+     *
+     * @param program identifies the test that asked last, because each test parses a program object of its own
+     */
     private record CachedResult(Program program, TrialInputs inputs, Result result) {
 
         /** Whether the same test asks again. Within one test, the program's files are not checked for changes. */
@@ -185,11 +189,7 @@ public final class JvmProbe {
 
         if (!context.isDebugged()) { // the trial would stop at the user's breakpoints
             RunResult trial = runTrial(program, request);
-            boolean needsProcesses = ProcessFallback.isNeededAfter(trial);
-            if (!needsProcesses && failsToStart(trial)) {
-                needsProcesses = startsAsProcesses(request); // if processes fail too, the bug is in the program
-            }
-            if (needsProcesses) {
+            if (needsProcessesAfter(trial, request)) {
                 return new NeedsProcesses("In-process, a node " + summarize(trial.failure().orElseThrow()));
             }
         }
@@ -202,6 +202,17 @@ public final class JvmProbe {
         Path folder = command.folder().orElse(request.workingFolder(context));
         return new ThreadedProgram.Command(
                 command.classpath(), command.mainClass(), command.args(), javaOptions, command.environment(), folder);
+    }
+
+    /** Whether an in-process trial has failed in a way that processes avoid. This may make a trial with processes. */
+    private boolean needsProcessesAfter(RunResult trial, Request request) {
+        if (ProcessFallback.isNeededAfter(trial)) {
+            return true;
+        }
+        if (!failsToStart(trial)) {
+            return false;
+        }
+        return startsAsProcesses(request); // if processes fail too, the bug is in the program
     }
 
     private static boolean failsToStart(RunResult run) {

@@ -45,8 +45,8 @@ public final class SimulationProbe {
      * How long a Go node may compute before its first answer.
      *
      * <p>The patched runtime runs one goroutine at a time. So a node that spins until another goroutine has done its
-     * part hangs there, but works with the preloaded library. A loop that does not end with the library within the same
-     * time is waiting for a later message, which it would never get.
+     * part hangs there, but works with the preloaded library. Such a node gets the same time with the library. If it
+     * still spins then, it is waiting for a later message, which it would never get.
      */
     private static final Duration GO_STARTUP_TIMEOUT = Duration.ofSeconds(3);
 
@@ -190,14 +190,17 @@ public final class SimulationProbe {
             return patched;
         }
 
-        // The node may answer with the library. If it does not, the user is told of the first failure.
-        return knownOrProbed(
-                request.launch(builder),
-                launch -> {
-                    NodeRuntime preloaded = probeCommand(launch, options, patched.silence().map(PatchFailure::ofTrial));
-                    boolean answers = !(preloaded instanceof Unsupported) && preloaded.silence().isEmpty();
-                    return answers ? preloaded : patched;
-                });
+        return knownOrProbed(request.launch(builder), launch -> retryWithLibrary(launch, options, patched));
+    }
+
+    /**
+     * Tries the ordinary build of a Go package whose patched build did not answer. If the node does not answer with the
+     * library either, this returns the patched runtime, so that the user sees the first failure.
+     */
+    private NodeRuntime retryWithLibrary(LaunchSpec ordinaryBuild, TestOptions options, NodeRuntime patched) {
+        NodeRuntime preloaded = probeCommand(ordinaryBuild, options, patched.silence().map(PatchFailure::ofTrial));
+        boolean answers = !(preloaded instanceof Unsupported) && preloaded.silence().isEmpty();
+        return answers ? preloaded : patched;
     }
 
     /**
@@ -214,14 +217,15 @@ public final class SimulationProbe {
     }
 
     private NodeRuntime probePatchedBuild(LaunchSpec patchedBuild, Program.GoPackage source, TestOptions options) {
-        return knownOrProbed(
-                GoRuntimeProcess.withFixedSettings(patchedBuild),
-                launch -> {
-                    NodeFactory nodes = ExternalSimNode.patchedGo(launch);
-                    StartupTrial trial = shortTrial(nodes, options, StartupTrial.WAITING_FOR_ANSWER);
-                    Optional<NodeFailure> failure = trial.runOneNode();
-                    return new PatchedGo(source, launch, failure.filter(trial::persistsInCluster));
-                });
+        LaunchSpec withSettings = GoRuntimeProcess.withFixedSettings(patchedBuild);
+        return knownOrProbed(withSettings, launch -> tryPatchedNode(launch, source, options));
+    }
+
+    /** Starts a node of a patched build, and returns its runtime, which says whether the node has answered. */
+    private PatchedGo tryPatchedNode(LaunchSpec launch, Program.GoPackage source, TestOptions options) {
+        StartupTrial trial = shortTrial(ExternalSimNode.patchedGo(launch), options, StartupTrial.WAITING_FOR_ANSWER);
+        Optional<NodeFailure> failure = trial.runOneNode();
+        return new PatchedGo(source, launch, failure.filter(trial::persistsInCluster));
     }
 
     /**
@@ -263,6 +267,7 @@ public final class SimulationProbe {
                 return withFastestLaunch(launch, trial, library, options, whyUnpatched);
             }
 
+            // The trial has failed. Go on only if the simulator gave up, and saw another program read the messages.
             NodeFailure failure = trialFailure.get();
             boolean simulatorGaveUp = failure.isUnproven();
             if (!simulatorGaveUp) {
@@ -279,6 +284,7 @@ public final class SimulationProbe {
         return new Unsupported("starts one program after the other");
     }
 
+    /** Returns a trial with the preloaded library. It is short if the node has looped with the patched Go runtime. */
     private StartupTrial trialWithLibrary(
             LaunchSpec launch, Path library, TestOptions options, Optional<PatchFailure> patchFailure) {
         NodeFactory nodes = ExternalSimNode.preloaded(launch, library);

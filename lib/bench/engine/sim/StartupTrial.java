@@ -90,21 +90,24 @@ final class StartupTrial {
      * Starts this many nodes, and returns a failure that virtual time may have caused.
      *
      * <p>The nodes get the workload's setup only after all of them have answered init. So a node error from then on is
-     * a bug of the program, which the test will show. It does not count here.
+     * a bug of the program, which the test will show. Such an error does not count here, unless the simulator gave up.
      */
     private Optional<NodeFailure> run(int nodeCount) {
         Set<String> requestTypes = ConcurrentHashMap.newKeySet();
-        Journal journal =
-                (_, event) -> {
-                    if (event instanceof Event.Send send && Message.isClient(send.src())) {
-                        requestTypes.add(Json.tree(send.body()).path("type").asString(""));
-                    }
-                };
-        RunResult run = simulate(nodeCount, journal);
+        RunResult run = simulate(nodeCount, collectingRequestTypes(requestTypes));
 
         Optional<String> setupType = options.newWorkload().setup().map(setup -> setup.path("type").asString());
         boolean gotSetup = setupType.isPresent() && requestTypes.contains(setupType.get());
         return run.failure().filter(failure -> failure.isUnproven() || !gotSetup);
+    }
+
+    /** Returns a journal that adds the type of each client request to a set. */
+    private static Journal collectingRequestTypes(Set<String> types) {
+        return (_, event) -> {
+            if (event instanceof Event.Send send && Message.isClient(send.src())) {
+                types.add(Json.tree(send.body()).path("type").asString(""));
+            }
+        };
     }
 
     private RunResult simulate(int nodeCount, Journal journal) {
