@@ -21,7 +21,7 @@ import bench.run.result.RunResult;
 public enum CostModel {
     // The arguments: the costs of a start, a node-second and a message; the budgets for search, shrinking and replay.
 
-    /** A script on the helper, lib/Maelstrom.java, that runs in-process. */
+    /** An in-process script that uses the helper library, lib/Maelstrom.java. */
     IN_JVM(1, 0.5, 0.075, 6_000, 6_000, 750),
 
     /** An in-process Java program with its own threads. Each node loads its own copy of the program's classes. */

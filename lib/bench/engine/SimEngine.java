@@ -97,7 +97,10 @@ public record SimEngine(
         return request.usesHelper() ? runtimeOfScriptWithObstacles(request) : programs.runtime(request);
     }
 
-    /** Returns processes, unless the script is being debugged or its processes cannot be simulated. */
+    /**
+     * Returns the runtime of a script that needs a process for each node. The script stays in-process all the same if
+     * it is being debugged, or if its processes cannot be simulated.
+     */
     private NodeRuntime runtimeOfScriptWithObstacles(Request request) {
         Build build = request.build().orElseThrow();
         if (context().isDebugged()) {
@@ -305,7 +308,10 @@ public record SimEngine(
         return Optional.of(String.join("\n", impureCalls) + "\n" + advice);
     }
 
-    /** Returns why thousands of runs of this program are pointless: it is refused or does not answer. Else empty. */
+    /**
+     * Returns why a command that makes thousands of runs should not begin: the program is refused, or does not answer
+     * in virtual time. Empty if there is no such reason.
+     */
     public Optional<String> refusalOfMany(Request request) throws IOException {
         Optional<String> refusal = refusal(request);
         if (refusal.isPresent()) {

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class ClientMatcher {
 
-    /** The types of request that do not begin an operation: those of the setup, and the second request of a poll. */
+    /** The request types that begin no operation: those of the setup, and the commit that follows a Kafka poll. */
     private static final Set<String> IGNORED_TYPES = Set.of("init", "topology", "commit_offsets");
 
     private final History history;
@@ -93,7 +93,7 @@ final class ClientMatcher {
                 .reduce(estimatedOffsetNanos, Math::min);
     }
 
-    /** Returns the smallest offset between the n-th invocation and the n-th request, whichever clients they are of. */
+    /** Returns the smallest offset between the n-th invocation and the n-th request, counted across all clients. */
     private static long estimateOffset(List<Call> calls, List<Request> requests) {
         long[] invoked = calls.stream().mapToLong(call -> call.invocation.time()).sorted().toArray();
         long[] sent = requests.stream().mapToLong(Request::nanos).sorted().toArray();
@@ -163,7 +163,10 @@ final class ClientMatcher {
         return neverCompleted || request.nanos <= completion.time() + estimatedOffsetNanos;
     }
 
-    /** Whether the fields that both bodies have are equal. A poll's offsets are skipped: they depend on replies. */
+    /**
+     * Whether the fields that both bodies have are equal. The field "offsets" of a Kafka poll is skipped, because its
+     * value depends on earlier replies.
+     */
     private static boolean haveSameContent(Request request, Call call) {
         return call.body.propertyNames().stream()
                 .filter(name -> request.body.has(name) && !name.equals("offsets"))
