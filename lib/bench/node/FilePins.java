@@ -49,6 +49,7 @@ final class FilePins {
         byInode.put(inode, pin);
         byNumber.put(pin.number, pin);
 
+        // The pins that have just reached an age of 1, 2, 4, 8 and so on are due for a check.
         for (long age = 1; age <= pin.number; age *= 2) {
             dueForCheck.add(pin.number - age);
         }

@@ -8,15 +8,16 @@ import bench.net.nemesis.Fates.Dice;
 /**
  * Simulates what a power failure does to a node's disk. Under {@code --power-loss}, each kill is a power failure.
  *
- * <p>The node writes real files, and its runtime only reports each sync to this class. When the node restarts,
- * {@link #powerOn} truncates the files. Files are tracked by inode, so they can be renamed: see {@link FilePins}.
+ * <p>The node writes real files, and the code that intercepts its calls reports each sync to this class. When the node
+ * restarts, {@link #powerOn} truncates the files. A file is tracked by its <i>pin</i>, a hard link outside the disk, so
+ * the node can rename the file: see {@link FilePins}.
  *
  * <p><b>The model.</b>
  *
  * <ul>
  *   <li>A file keeps the length that it had at its last sync, and a fraction of the bytes that were appended since.
  *   <li>That fraction depends only on the seed and the file's name. It is zero for half of all names. A tenth of all
- *       names are <i>spared</i> and keep everything, except in the test kit.
+ *       names are <i>spared</i> and keep everything. The JUnit test kit spares none, since a test has only one seed.
  *   <li>Creating, renaming, truncating and overwriting are durable at once.
  *   <li>A file that was opened with {@code O_SYNC} or {@code O_DSYNC} loses nothing.
  *   <li>If it is unknown which file a call syncs, it syncs all files.
@@ -120,7 +121,7 @@ public final class LossyDisk {
     }
 
     /**
-     * Frees the space of files that the node has deleted or replaced. A runtime calls this after it has reported files.
+     * Frees the space of files that the node has deleted or replaced. Call this after reporting files or syncs.
      *
      * @param owner the node's process, or empty if the node runs in-process
      */
@@ -149,6 +150,7 @@ public final class LossyDisk {
             coverage.noteSyncOfEachWrite();
         }
         Sync sync = new Sync(length, OptionalLong.of(clock.getAsLong()));
+        // A file that syncs each write stays that way, even if the node also syncs it explicitly.
         lastSyncs.merge(pin, sync, (earlier, later) -> earlier.length == ALWAYS_SYNCED ? earlier : later);
     }
 
@@ -191,6 +193,7 @@ public final class LossyDisk {
         Map<Path, Long> syncedLengths = new HashMap<>();
         boolean syncsAll = false;
         for (Path report : FileTree.children(reports).toList()) {
+            // What follows the hyphen: a length, "always" or "all". See REPORTS_VARIABLE for the format.
             String suffix = report.getFileName().toString().replaceFirst(".*-", "");
             if (suffix.equals("all")) {
                 syncsAll = true;

@@ -14,7 +14,7 @@ import bench.net.StdoutLine;
  */
 final class BlockedReplyDetector {
 
-    /** The helper's default timeout for an RPC. A node that sleeps this long has missed the reply. */
+    /** The default timeout of {@code node.rpc}. A node that sleeps this long has missed the reply. */
     private static final Duration RPC_TIMEOUT = Duration.ofSeconds(2);
 
     /** How many sent and unread messages are examined. Bounds the work for a handler that sends and sleeps forever. */
@@ -53,9 +53,9 @@ final class BlockedReplyDetector {
     }
 
     /**
-     * Whether the node seems to be waiting for this unread message. Before the RPC timeout, the evidence is that the
-     * node has sent the same request to the message's sender twice. After it, any request to the sender is enough, and
-     * so is the message being a reply.
+     * Whether the node seems to be waiting for this unread message. If the node has slept for less than the RPC
+     * timeout, it must have sent the same request to the message's sender twice. If it has slept longer, it is enough
+     * that the node has sent anything to that sender, or that the message is a reply.
      */
     private boolean isAwaitedReply(Message message) {
         List<String> requestsToSender =

@@ -8,8 +8,9 @@ import bench.program.java.HelperInternals;
 /**
  * Detects a script whose current handler is blocked on a lock that a suspended handler holds.
  *
- * <p>For example, a handler calls {@code node.rpc} inside a {@code synchronized} block. The helper suspends it, and
- * runs the next handler, which blocks on the same monitor. As handlers run one at a time, neither can ever continue.
+ * <p>For example, a handler calls {@code node.rpc} inside a {@code synchronized} block. The helper
+ * ({@code lib/Maelstrom.java}) suspends that handler and runs the next one, which blocks on the same monitor. As
+ * handlers run one at a time, neither can ever continue.
  */
 record DeadlockDetector(Script script) {
 

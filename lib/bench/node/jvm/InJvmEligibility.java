@@ -40,6 +40,8 @@ public final class InJvmEligibility {
         List<Path> libraries = classpath.subList(1, classpath.size());
         List<String> reasons = new ArrayList<>(Purity.impureCalls(jar));
 
+        // The helper, lib/Maelstrom.java, used to have more classes. A class of the script that has the name of one of
+        // those would be mistaken for the helper's, and so be loaded once for all nodes.
         for (String helperClass : ClassFiles.namedHelperExtras(jar)) {
             boolean isInCurrentHelper = Script.class.getClassLoader().getResource(helperClass + ".class") != null;
             if (!isInCurrentHelper) {
@@ -53,7 +55,7 @@ public final class InJvmEligibility {
         }
 
         for (Path library : libraries) {
-            if (isObstacle(library, jar)) {
+            if (mayEscapeSimulator(library, jar)) {
                 reasons.add(library.getFileName() + " has threads, waits or native code of its own");
                 break; // One library is reason enough, and scanning the others takes time.
             }
@@ -61,13 +63,13 @@ public final class InJvmEligibility {
         return List.copyOf(reasons);
     }
 
-    /** Whether a library of the script in this jar may do something that the simulator does not control. */
-    private static boolean isObstacle(Path library, Path jar) {
+    /** Whether a library may do something that the simulator does not control, when this script uses it. */
+    private static boolean mayEscapeSimulator(Path library, Path scriptJar) {
         if (ClassFiles.belongToBench(library)) {
-            return false;
+            return false; // The script gets the bench's own copy of this library.
         }
         // The logging libraries have code for threads and sockets, but run it only if their configuration asks for it.
-        if (isLoggingLibrary(library) && !configuresBackgroundLogging(jar)) {
+        if (isLoggingLibrary(library) && !configuresBackgroundLogging(scriptJar)) {
             return false;
         }
         return Purity.isImpure(library);

@@ -48,7 +48,10 @@ public record JavaOptions(List<String> words) {
         return ENABLE_ASSERTIONS.contains(option) || NODE_PROPERTY.matcher(option).matches();
     }
 
-    /** Returns the options that a program with simulated threads does not get. Such a program obeys {@code -ea:...}. */
+    /**
+     * Returns the options that a program with simulated threads does not get. They are the {@link #ignored} ones,
+     * except for the option that enables assertions in the unnamed package.
+     */
     public List<String> ignoredWithThreads() {
         return ignored().stream().filter(option -> !option.equals(JavaCommand.SCRIPT_ASSERTIONS)).toList();
     }
@@ -59,8 +62,8 @@ public record JavaOptions(List<String> words) {
     }
 
     /**
-     * Returns the ignored options if they keep a script from running as a {@link ScriptNode}, and otherwise an empty
-     * list. Options that begin with {@code -X}, such as {@code -Xmx1g}, are not enough by themselves.
+     * Returns the options that keep a script from running as a {@link ScriptNode}. The list is empty if all
+     * {@link #ignored} options begin with {@code -X}, such as {@code -Xmx1g}. Otherwise it has all ignored options.
      */
     List<String> requiringProcess() {
         List<String> ignored = ignored();

@@ -19,9 +19,10 @@ public final class LongSleepDetector {
     /** Limits a sleep such as {@code Thread.sleep(Long.MAX_VALUE)}, so that adding it up does not overflow. */
     private static final long MAX_SLEEP_NANOS = Long.MAX_VALUE / 2;
 
-    /** The total length of all sleeps since the last one that began with an empty inbox, including that one. */
+    /** How long the node has slept in total. The sum restarts with each sleep that begins with an empty inbox. */
     private long sleptNanos;
 
+    /** The earliest time at which a sleep is reported again. */
     private long nextReportNanos;
 
     /**

@@ -14,8 +14,9 @@ import bench.program.java.HelperInternals;
 /**
  * Tells a {@link StackListener} where in its source an in-process script is, during the replay of a failure.
  *
- * <p>There are two sources for that. Probes in the script's rewritten code report each executed line to this class,
- * which forwards it. And when the script sends a message or is killed, this class takes stack traces.
+ * <p>Probes in the script's rewritten code report each executed line to this class, which forwards it. This class also
+ * takes stack traces when the script sends a message or is killed. The <i>helper</i> is {@code lib/Maelstrom.java}, the
+ * library that runs the script's handlers and timers.
  */
 final class ScriptStacks implements LineListener {
     private final StackListener listener;

@@ -62,12 +62,13 @@ final class ScriptTasks {
     /**
      * Creates a task that the current task schedules.
      *
-     * @param isDue true if the task is to run at once, as in {@code node.together}, and false for a timer
+     * @param runsAtOnce true if the task is already due, as in {@code node.together}, and false for a timer
      * @return a token that the helper later passes to {@link #run} or {@link #cancel}
      */
-    Object plan(boolean isDue) {
-        if (isDue) {
-            return new PlannedTask(newTask(current, current.origin(), List.of()), cause);
+    Object plan(boolean runsAtOnce) {
+        if (runsAtOnce) {
+            Task child = newTask(current, current.origin(), List.of());
+            return new PlannedTask(child, cause);
         }
 
         List<Frame> setAt = stacks.isPresent() ? ScriptStacks.ofCurrentTask() : List.of();
@@ -77,9 +78,11 @@ final class ScriptTasks {
         } else {
             stacks.get().setsTimer();
         }
-        return new PlannedTask(newTask(current, Cause.TIMER, setAt), Cause.TIMER);
+        Task timer = newTask(current, Cause.TIMER, setAt);
+        return new PlannedTask(timer, Cause.TIMER);
     }
 
+    /** @param setAt where the script has set the task's timer. Empty for other tasks, and outside a replay */
     private Task newTask(Task parent, Cause origin, List<Frame> setAt) {
         lastTaskNumber++;
         return new Task(lastTaskNumber, parent.number(), origin, setAt);

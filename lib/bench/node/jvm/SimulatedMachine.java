@@ -15,8 +15,9 @@ import bench.node.jvm.rewrite.SyncReports;
  */
 public abstract class SimulatedMachine extends Machine {
     /**
-     * Converts the timeout for computing into a number of loop iterations, which does not depend on the machine's
-     * speed. An empty loop runs about ten times as fast as this.
+     * How many loop iterations count as one millisecond of computing. A node that never waits is stopped after a number
+     * of iterations, because a real timeout would depend on the computer's speed. An empty loop is about ten times as
+     * fast as this rate.
      */
     private static final long ITERATIONS_PER_MILLI = 110_000;
 

@@ -68,7 +68,7 @@ final class CallRewriter implements CodeTransform {
         } else if (element instanceof NewObjectInstruction creation) {
             code.new_(redirector.instantiated(creation.className().asSymbol()));
         } else if (element instanceof MonitorInstruction monitor && monitor.opcode() == Opcode.MONITORENTER) {
-            code.dup().invokestatic(KILL_HOOKS, "locks", TAKES_MONITOR);
+            code.dup().invokestatic(KILL_HOOKS, "locks", TAKES_MONITOR); // KillHooks.locks(monitor)
             code.with(monitor);
         } else {
             code.with(element);
@@ -92,10 +92,14 @@ final class CallRewriter implements CodeTransform {
     private Optional<Consumer<CodeBuilder>> replacement(
             ClassDesc owner, String name, MethodTypeDesc type, Consumer<CodeBuilder> original) {
         Optional<Consumer<CodeBuilder>> withFileHooks = FileCalls.withHooks(owner, name, type, original);
+
+        // A call that is redirected needs neither the redirector's guard nor the file hooks.
         Optional<Consumer<CodeBuilder>> replacement = redirector.find(owner, name, type);
         if (replacement.isEmpty()) {
             replacement = prepend(redirector.guard(owner, name, type), withFileHooks, original);
         }
+
+        // Redirected or not, a call that may sync a file unnoticed is reported first.
         return prepend(SyncReports.guard(owner, name, type), replacement, original);
     }
 

@@ -29,11 +29,11 @@ public final class ClassRewriter implements ClassTransform {
 
     /** How much of a class is rewritten. */
     private enum Scope {
-        /** Only redirects calls. */
+        /** Only redirects calls. For the libraries of a script. */
         CALLS_ONLY,
-        /** Also counts loops, reports all {@code synchronized} blocks, and replaces the default hash code. */
+        /** Redirects calls, counts loops, reports {@code synchronized} blocks, and replaces the default hash code. */
         FULL,
-        /** Does all that, and adds probes. */
+        /** Like {@link #FULL}, and adds the probes for the replay of a failure. */
         FULL_WITH_PROBES
     }
 

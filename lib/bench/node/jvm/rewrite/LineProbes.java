@@ -31,6 +31,7 @@ public final class LineProbes implements CodeTransform {
      */
     private boolean isAtConstructorHead;
 
+    /** The source line of the next instruction. */
     private int line;
 
     // Whether the next instruction is the first of a line, or of a catch block.
@@ -77,7 +78,7 @@ public final class LineProbes implements CodeTransform {
     public void accept(CodeBuilder code, CodeElement element) {
         switch (element) {
             case NewObjectInstruction creation -> {
-                // Stack maps identify an uninitialized object by the label of its "new", so no probe may come between.
+                // Stack maps identify an uninitialized object by the label of its "new", so probes go after the "new".
                 code.with(creation);
                 emitPendingProbes(code, creation);
             }

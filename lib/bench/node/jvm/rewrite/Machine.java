@@ -41,7 +41,11 @@ public class Machine {
         return isBound ? binding.machine.get() : REAL;
     }
 
-    /** Runs code with this machine as the current one, also in the virtual threads that the code starts. */
+    /**
+     * Runs code with this machine as the current one, also in the virtual threads that the code starts.
+     *
+     * @param machine is asked whenever the code needs a machine. It may throw, to detect code that needs one
+     */
     public static <T, X extends Throwable> T call(Supplier<Machine> machine, ScopedValue.CallableOp<T, X> code)
             throws X {
         BINDING.set(new Binding(Thread.currentThread(), machine));

@@ -39,8 +39,8 @@ public final class SyncReports {
     private final LossyDisk disk;
 
     /**
-     * Maps each handle to the name by which the disk {@linkplain LossyDisk#find tracks} its file. The value is empty
-     * for a folder, and for a file that cannot get onto the disk.
+     * Maps each handle to its file's <i>pin</i>: the name by which the disk {@linkplain LossyDisk#find tracks} the
+     * file. The value is empty for a folder, and for a file that cannot get onto the disk.
      */
     private final Map<Object, Optional<Path>> openFiles = new WeakHashMap<>();
 

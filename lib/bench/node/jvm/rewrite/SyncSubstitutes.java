@@ -5,9 +5,9 @@ import module java.base;
 /**
  * Substitutes for the JDK's ways to sync a file, which report the sync instead of waiting for the real disk.
  *
- * <p>A search makes some 100,000 writes, and a node that really synced each of them would wait for minutes. No node can
- * tell the difference, because what a simulated power failure loses depends only on the {@link SyncReports}. A call
- * that would fail, such as a sync of a closed file, still fails.
+ * <p>The randomized runs of one test make some 100,000 writes, and really syncing each of them would take minutes. No
+ * node can tell the difference, because what a simulated power failure loses depends only on the {@link SyncReports}. A
+ * call that would fail, such as a sync of a closed file, still fails.
  */
 public final class SyncSubstitutes {
 
