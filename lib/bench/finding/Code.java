@@ -7,6 +7,11 @@ import bench.finding.Finding.Severity;
  * The catalogue of everything that the bench can report about a test, apart from the anomalies that checkers find in a
  * history. Each code gives a {@link Finding} its kind and its default severity.
  *
+ * <p>Some terms recur below. <em>Upstream Maelstrom</em> is Jepsen's original test tool. <em>The helper</em> is the
+ * library {@code Maelstrom.java}, on which the JBang scripts are built. A <em>search</em> is a series of randomized
+ * runs. An <em>audit</em> reads the nodes' state after a run. A <em>remembered</em> failure is a failing run that an
+ * earlier test has stored, so that later tests replay it.
+ *
  * <p>The sentences for each code are in {@code report/explain/findings.txt}. The names of the constants appear in
  * stored results, where other programs read them, so they must not change.
  */
@@ -31,7 +36,7 @@ public enum Code {
 
     // ---- found in the log of a node ----
 
-    /** A script uses Java in a way that does not fit the helper library. */
+    /** A script uses Java in a way that does not fit the helper. */
     MISUSE(Kind.MISUSE, Severity.WARNING),
     /** {@code Thread.sleep} has blocked a whole node, so that its messages stayed unread. */
     BLOCKING_SLEEP(Kind.MISUSE, Severity.WARNING),
@@ -70,17 +75,18 @@ public enum Code {
     /** A node sent a service a request that the service does not know. */
     UNKNOWN_REQUEST(Kind.PROTOCOL, Severity.WARNING),
 
-    // ---- found by a search (a series of randomized runs), or by a user's JUnit test ----
+    // ---- found by a search, or by a user's JUnit test ----
 
+    /** A user's JUnit test has failed. */
     FAILED_TEST(Kind.VIOLATION, Severity.ERROR),
     RANDOMIZED_RUN_FAILS(Kind.SEARCH, Severity.ERROR),
-    /** A run has failed, but its replay is valid. */
+    /** A run has failed, but passes when it is replayed. */
     VALID_REPLAY(Kind.SEARCH, Severity.ERROR),
     /** The generated ids are so short that a collision is too likely. */
     SHORT_IDS(Kind.SEARCH, Severity.WARNING),
-    /** A randomized run has failed in a way that can be chance. */
+    /** A randomized run has failed, but that may be bad luck and not a bug. */
     SUSPECT_RUN(Kind.SEARCH, Severity.WARNING),
-    /** A randomized run has failed that is larger than the test asks for. */
+    /** A randomized run has failed, but it is larger than the test asks for. */
     WIDE_RUN_FAILS(Kind.SEARCH, Severity.WARNING),
     /** Simulated runs have failed, in a test whose verdict does not depend on them. */
     FAILS_IN_SIMULATION(Kind.SEARCH, Severity.WARNING),
@@ -89,7 +95,7 @@ public enum Code {
     MAP_RACE(Kind.DATA_RACE, Severity.ERROR),
     /** A run fails when goroutines are stalled at a data race. */
     HARMFUL_RACE(Kind.DATA_RACE, Severity.ERROR),
-    /** A failing run that an earlier test has stored ("remembered") still fails. */
+    /** The replay of a remembered failure still fails. */
     REMEMBERED_RUN_FAILS(Kind.SEARCH, Severity.NOTE),
     REMEMBERED_FAILURE_FIXED(Kind.SEARCH, Severity.NOTE),
     REMEMBERED_SCENARIO_FAILS(Kind.SEARCH, Severity.WARNING),
@@ -108,7 +114,7 @@ public enum Code {
     FAULT_MISSED(Kind.UNTESTED, Severity.NOTE),
     /** No transaction depended on another. */
     NO_DEPENDENCIES(Kind.UNTESTED, Severity.NOTE),
-    /** Tells how large a run had to be to show the failure. */
+    /** The failure shows only in a run of a certain size, which the finding states. */
     NEEDED_SIZES(Kind.CAVEAT, Severity.NOTE),
     /** The nodes have left files behind, which a later run could read. */
     LEFTOVER_FILES(Kind.CAVEAT, Severity.NOTE),
@@ -124,13 +130,15 @@ public enum Code {
     NODE_NOT_ENDED(Kind.CAVEAT, Severity.NOTE),
     /** The recovery phase ran out of time before it had repeated all failed requests. */
     RECOVERY_CUT_SHORT(Kind.CAVEAT, Severity.NOTE),
-    /** The audit, which reads the nodes' state after a run, could not be checked. */
+    /** The audit could not be checked. */
     AUDIT_FAILED(Kind.CAVEAT, Severity.NOTE),
+    /** Some nodes did not answer all requests of the audit. */
     AUDIT_UNANSWERED(Kind.CAVEAT, Severity.NOTE),
     /** Polls named a key without ever returning a message, for which upstream Maelstrom gives no verdict. */
     EMPTY_POLLS(Kind.CAVEAT, Severity.NOTE),
     /** Upstream Maelstrom accepts the run, but the level asks for more. */
     UPSTREAM_OVERRULED(Kind.CAVEAT, Severity.NOTE),
+    /** A stored history is not valid EDN, so the bench cannot explain its run. */
     UNREADABLE_HISTORY(Kind.CAVEAT, Severity.NOTE),
     /** The test requires more than fly.io's test of the same level. */
     BEYOND_FLY_IO(Kind.CAVEAT, Severity.NOTE),
@@ -144,6 +152,7 @@ public enum Code {
     NEEDLESS_ELECTIONS(Kind.CAVEAT, Severity.WARNING),
     /** Upstream Maelstrom would not have reported this failure. */
     STRICTER_THAN_UPSTREAM(Kind.CAVEAT, Severity.NOTE),
+    /** The journal lacks some events, so the report may lack messages. */
     INCOMPLETE_JOURNAL(Kind.CAVEAT, Severity.NOTE),
     /** Some files of the run could not be written. */
     NOT_STORED(Kind.CAVEAT, Severity.NOTE),
@@ -155,46 +164,46 @@ public enum Code {
     NO_SOURCE_LINES(Kind.CAVEAT, Severity.NOTE),
     /** The trace may lack some source lines and fields. */
     SOURCE_LINES_MISSING(Kind.CAVEAT, Severity.NOTE),
-    /** Only carries the trace of a scenario that passes. It is never among the findings of a test. */
+    /** A scenario has passed. This finding only carries the trace, and is never among the findings of a test. */
     SCENARIO_PASSES(Kind.CAVEAT, Severity.NOTE),
 
     // ---- what a passing test has not checked ----
 
-    /** Other timings, because no search ran. */
+    /** No search ran, so other timings are unchecked. */
     NO_SEARCH(Kind.UNCHECKED, Severity.NOTE),
-    /** Rare timings, because few randomized runs were possible. */
+    /** Only a few randomized runs were possible, so rare timings are unchecked. */
     FEW_RUNS(Kind.UNCHECKED, Severity.NOTE),
-    /** The runs that were left out because large messages had used up the search's budget. */
+    /** Some runs were left out, because large messages had used up the search's budget. */
     LARGE_MESSAGES(Kind.UNCHECKED, Severity.NOTE),
-    /** The runs in which a node did something that the simulator does not support. */
+    /** Some runs were abandoned, because a node did something that the simulator does not support. */
     RUNS_GIVEN_UP(Kind.UNCHECKED, Severity.NOTE),
-    /** The larger runs that the nodes did not complete within the search's budget. */
+    /** The nodes did not complete some of the larger runs within the search's budget. */
     SIZES_NOT_REACHED(Kind.UNCHECKED, Severity.NOTE),
-    /** Larger runs, which some options turn off. */
+    /** The test's options have turned off the runs that are larger than the test itself. */
     NO_LARGER_RUNS(Kind.UNCHECKED, Severity.NOTE),
-    /** Replies against the workload's model, because no fault-free ("quiet") run was completed. */
+    /** No fault-free ("quiet") run was completed, so replies were not compared with the workload's model. */
     NO_QUIET_RUN(Kind.UNCHECKED, Severity.NOTE),
-    /** Races between the threads of a node that runs as a separate process. */
+    /** The node runs as a separate process, so races between its threads are unchecked. */
     THREADS(Kind.UNCHECKED, Severity.NOTE),
-    /** A missing {@code volatile}, and races inside one call of the JDK or a library. */
+    /** The simulator cannot detect a missing {@code volatile}, or a race inside one call of the JDK or a library. */
     MEMORY_MODEL(Kind.UNCHECKED, Severity.NOTE),
-    /** Lost commits, because a node did not list its committed offsets after the run. */
+    /** A node did not list its committed offsets after the run, so lost commits are unchecked. */
     COMMITS_UNAUDITED(Kind.UNCHECKED, Severity.NOTE),
-    /** Consensus bugs that clients rarely see, because the test had no {@code --invariants}. */
+    /** The test had no {@code --invariants}, so it may have missed consensus bugs that clients rarely see. */
     NO_INVARIANTS(Kind.UNCHECKED, Severity.NOTE),
-    /** Those of Raft's invariants whose checks had to be suspended. */
+    /** The checks of some Raft invariants had to be suspended. */
     RAFT_RULES_SUSPENDED(Kind.UNCHECKED, Severity.NOTE),
-    /** Those of Raft's invariants that need a field which the messages lack. */
+    /** Some Raft invariants are unchecked, because the messages lack a field that they need. */
     RAFT_FIELD_MISSING(Kind.UNCHECKED, Severity.NOTE),
-    /** Torn writes and missing syncs, because the test had no {@code --power-loss}. */
+    /** The test had no {@code --power-loss}, so torn writes and missing syncs are unchecked. */
     POWER_LOSS(Kind.UNCHECKED, Severity.NOTE),
-    /** Torn writes only. */
+    /** Torn writes are unchecked. Unlike {@link #POWER_LOSS}, this says nothing about missing syncs. */
     TORN_WRITES(Kind.UNCHECKED, Severity.NOTE),
-    /** Some missing syncs, because the bench could not tell which of a node's files were synced. */
+    /** The bench could not tell which of a node's files were synced, so it may have overlooked a missing sync. */
     SYNCS_GUESSED(Kind.UNCHECKED, Severity.NOTE),
-    /** Kills inside a handler, because nodes could be killed only while they waited. */
+    /** Nodes could be killed only while they waited, so kills inside a handler are unchecked. */
     KILLS_INSIDE_STEPS(Kind.UNCHECKED, Severity.NOTE),
-    /** Whether the program behaves the same in-process and as a separate process. */
+    /** The bench has not checked that the program behaves the same in-process and as a separate process. */
     NO_PARITY(Kind.UNCHECKED, Severity.NOTE),
 
     // ---- the nodes ran in a weaker or slower way than the bench prefers ----

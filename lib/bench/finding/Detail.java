@@ -13,7 +13,10 @@ public interface Detail {
     /** The details that carry no values. */
     enum Plain implements Detail {
         NONE,
-        /** The helper has logged that a handler returned no reply to a client, or has replaced an earlier handler. */
+        /**
+         * The helper library has logged that a handler returned no reply to a client, or that a handler replaced an
+         * earlier one.
+         */
         HANDLER_WARNING,
         /** The exception has ended a thread or a periodic task of the node. */
         ENDED_THREAD
@@ -27,7 +30,7 @@ public interface Detail {
      */
     record Deafness(NodeError mistake, boolean namesClient) implements Detail {}
 
-    /** An rpc has waited this long, and then threw a timeout that the node did not catch. */
+    /** An rpc has thrown a timeout that the node did not catch, after waiting for {@code millis} milliseconds. */
     record Timeout(long millis) implements Detail {}
 
     /**

@@ -35,7 +35,9 @@ public record NodeError(Type type, List<Object> values) {
         BAD_CHARACTER,
         /** The line is JSON, but not an object with src, dest and body. */
         NOT_A_MESSAGE,
+        /** The message has a field that does not belong beside {@code src}, {@code dest} and {@code body}. */
         UNKNOWN_FIELD,
+        /** The message's {@code id} is not an integer. */
         BAD_ID,
         BAD_SRC,
         BAD_DEST,
@@ -63,11 +65,14 @@ public record NodeError(Type type, List<Object> values) {
         /** The program cannot be started, probably because the interpreter in its shebang is missing. */
         NO_INTERPRETER,
         EXITED,
+        /** The type of the answer is not the request's type followed by {@code _ok}. */
         WRONG_TYPE,
+        /** The answer has fields that are not in the protocol. */
         EXTRA_FIELDS,
         ERROR_REPLY,
         /** The node answered that it does not support the request. */
         NOT_SUPPORTED,
+        /** The node went deaf before it had answered. */
         DEAF_BEFORE_ANSWER,
         /** The node printed something in time, but that was not an answer. */
         UNUSABLE_ANSWER,
@@ -80,7 +85,9 @@ public record NodeError(Type type, List<Object> values) {
 
         // ---- the node is stuck, or causes work without end ----
 
+        /** A handler needs a lock that another handler holds while it waits. */
         DEADLOCK,
+        /** The node waits for something that never comes. */
         ENDLESS_WAIT,
         /** The node has used too much processor time without waiting for input. */
         LONG_TURN,
@@ -102,6 +109,7 @@ public record NodeError(Type type, List<Object> values) {
         MESSAGE_GROWTH,
         /** The messages to clients and services no longer fit into memory. */
         TOO_MUCH_KEPT,
+        /** Too many messages are waiting for a node that does not read them. */
         UNREAD_MESSAGES,
         /** Too many messages are in flight. */
         MANY_IN_FLIGHT,

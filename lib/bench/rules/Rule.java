@@ -12,7 +12,8 @@ import module java.base;
  *
  * <p>Some terms recur below. The <em>official run</em> is a level's test as fly.io defines it, and a <em>search</em> is
  * the series of randomized runs that follows. The <em>quiet run</em> has no faults, and compares each reply with a
- * model. An <em>audit</em> reads the state of all nodes after a run.
+ * model. An <em>audit</em> reads the state of all nodes after a run. A <em>stressed</em> run is one with
+ * {@code --stress}, and a <em>soak test</em> continues a search for as many runs as the user asks.
  */
 public enum Rule {
 
@@ -43,7 +44,8 @@ public enum Rule {
      */
     SPARE_SOME_FILE_NAMES,
 
-    // ---- Java programs with their own threads, in-process. OF_THREADED_JVM depends on the order of this section ----
+    // ---- Java programs that run in-process with their own threads ----
+    // OF_THREADED_JVM is the range from the first to the last rule of this section.
 
     /** A shell script that only starts Java is treated as its {@code java} command, which may set headless mode. */
     START_SCRIPTS_IN_JVM,
@@ -114,7 +116,10 @@ public enum Rule {
     /** After a Kafka run that requires safety, each node must list the committed offsets that it has acknowledged. */
     AUDIT_COMMITS,
 
-    /** Under stress, the polls before {@link #AUDIT_COMMITS} commit nothing, since that would restore lost commits. */
+    /**
+     * In a stressed Kafka run, the final polls commit nothing. Their commits would otherwise restore the lost commits
+     * that {@link #AUDIT_COMMITS} looks for.
+     */
     READ_ONLY_FINAL_POLLS,
 
     /** Under {@code --chaos}, clients of registers write many keys, and mostly read the keys written most recently. */
@@ -144,30 +149,45 @@ public enum Rule {
     /** The quiet run of the Kafka workload rejects a listed offset that is not a number, as its clients do. */
     CHECK_LISTED_OFFSETS,
 
-    /** The limit on a run's traffic does not count {@code "in_reply_to": null} as a reply, nor does any other code. */
+    /**
+     * The check for message storms does not take a message with {@code "in_reply_to": null} for a reply, just as the
+     * rest of the bench does not. Without this rule, a storm of such messages is stopped later.
+     */
     NULL_IS_NO_REPLY,
 
     // ---- searching and shrinking ----
 
-    /** A search keeps to a maximum number of runs for each kind of randomized run that has one. */
+    /** A kind of randomized run can have a cap: the maximum number of its runs in one search. */
     CAP_RUNS,
 
-    /** A search spends little of its budget on repeating an official run that has no limits on messages or latency. */
+    /**
+     * If a test has no limits on messages or latency, its search spends little on repeating the official run. Such
+     * repeats detect nothing that denser runs miss, except for an exceeded limit.
+     */
     FEW_OFFICIAL_REPEATS,
 
-    /** A search for a workload without state, such as echo, also has a maximum number of runs. */
+    /** The kinds of run for a workload without state, such as echo, also have caps. */
     CAP_STATELESS_RUNS,
 
-    /** Once large messages have used up their part of a search's budget, each kind of run is guaranteed only once. */
+    /**
+     * Large messages may use only a part of a search's budget. Once that part is used up, the search guarantees only
+     * the first run of each kind.
+     */
     COUNT_BYTES,
 
     /** A search includes runs that are larger than the official run, for example with more writes or clients. */
     LARGER_RUNS,
 
-    /** A search includes runs with {@code --aim}, in place of some others. */
+    /**
+     * A search replaces some of its runs by runs with {@code --aim}, which begins faults at critical moments, and not
+     * at random times.
+     */
     AIMED_FAULTS,
 
-    /** In Go nodes, goroutines are also stalled at the lines of a data race in larger runs, which have more clients. */
+    /**
+     * To show that a data race in a Go node is harmful, the bench stalls goroutines at the racing lines. With this rule
+     * it also does so in the {@link #LARGER_RUNS}, because some races appear only with more clients.
+     */
     PROVOKE_RACES_IN_LARGER_RUNS,
 
     /** The runs of a soak test that have additional faults use {@code --allow-starvation}. */
