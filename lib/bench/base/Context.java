@@ -217,11 +217,19 @@ public record Context(
 
     /** Searches this context's {@code PATH}, and returns the executable that a shell would start for the command. */
     public Optional<Path> onPath(String command) {
-        return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
-                .filter(entry -> Platform.isPath(entry + "/" + command))
-                .flatMap(entry -> Platform.fileNames(command).map(resolve(entry)::resolve))
-                .filter(file -> Files.isExecutable(file) && !Files.isDirectory(file))
-                .findFirst();
+        for (String entry : environment.getOrDefault("PATH", "").split(File.pathSeparator)) {
+            if (!Platform.isPath(entry + "/" + command)) {
+                continue;
+            }
+            Path searchedFolder = resolve(entry);
+            for (String fileName : Platform.fileNames(command).toList()) {
+                Path file = searchedFolder.resolve(fileName);
+                if (Files.isExecutable(file) && !Files.isDirectory(file)) {
+                    return Optional.of(file);
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /**

@@ -37,7 +37,8 @@ final class BackgroundWriter {
 
     BackgroundWriter(Path file) {
         this.file = file;
-        // An empty task starts the thread now. If the simulator's thread started it, it would inherit the CPU affinity.
+        // An empty task starts the background thread now. Started later by the simulator's thread, which is pinned to
+        // one processor, the background thread would inherit that processor.
         this.lastTask = CompletableFuture.runAsync(() -> {}, executor);
     }
 

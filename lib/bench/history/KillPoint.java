@@ -8,7 +8,7 @@ import module java.base;
  *
  * @param place {@link #BEFORE_SEND}, or one of the prefixes {@link #BEFORE}, {@link #INSIDE} and {@link #AFTER}
  *     followed by a file operation, as in {@code before Files.move}
- * @param occurrence the node is killed when it reaches the place for this time, counted from 1 since the fault began
+ * @param occurrence which visit to the place kills the node: 1 for the first since the fault began, and so on
  */
 public record KillPoint(String node, String place, int occurrence) implements FaultTarget {
 
@@ -21,6 +21,7 @@ public record KillPoint(String node, String place, int occurrence) implements Fa
     /** The call has finished, and has left its file empty or missing. */
     public static final String AFTER = "after ";
 
+    /** The node is about to send a message. */
     public static final String BEFORE_SEND = BEFORE + "send";
 
     /** The move has deleted the file that it replaces, but has not renamed the new file yet. */

@@ -17,6 +17,9 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
     /** The shape of a partition that a scenario spells out. */
     private static final String SCENARIO_SHAPE = "cut";
 
+    /** Jepsen's name for the shape that separates one node from all others. */
+    private static final String ISOLATING_SHAPE = "one";
+
     /** If more nodes than this miss messages, {@link #describe} shows only the first of them, as an example. */
     private static final int MAX_DESCRIBED_NODES = 6;
 
@@ -26,8 +29,8 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
         for (String node : nodes) {
             drops.put(node, node.equals(isolated) ? new LinkedHashSet<>(nodes) : Set.of(isolated));
         }
-        drops.get(isolated).remove(isolated);
-        return new Partition("one", drops);
+        drops.get(isolated).remove(isolated); // the node still hears itself
+        return new Partition(ISOLATING_SHAPE, drops);
     }
 
     /**
@@ -155,6 +158,7 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
      * nobody else. The list is empty if the nodes do not fall into such groups, as in a ring.
      */
     public List<List<String>> sides(List<String> nodes) {
+        // Groups the nodes by the senders that they hear. A group is a side if those senders are exactly its members.
         Map<List<String>, List<String>> receiversBySenders =
                 nodes.stream().collect(Collectors.groupingBy(node -> heardBy(node, nodes)));
         boolean hasSides =

@@ -82,6 +82,7 @@ final class PastedLines {
         return SEGMENT.matcher(line).replaceAll(segment -> Matcher.quoteReplacement(plainSegment(segment.group())));
     }
 
+    /** Converts a match of {@link #SEGMENT}. If it is in typographic quotes, only those quotes change. */
     private static String plainSegment(String segment) {
         if (isInAsciiQuotes(segment)) {
             return segment;
@@ -108,6 +109,7 @@ final class PastedLines {
         return Character.getType(c) == Character.FORMAT;
     }
 
+    /** Replaces typographic dashes with hyphens, and an arrow with {@code ->}. */
     private static String plainDashes(String text) {
         String plain = text.replace(RIGHT_ARROW, "->");
         plain = LEADING_DASHES.matcher(plain).replaceAll(dashes -> originalDashes(dashes.group("next")));
@@ -137,7 +139,8 @@ final class PastedLines {
                     "One argument is only a space: is there a space after the backslash at the end of a line? "
                             + "Delete it");
         }
-        if (argument.matches("-*[" + DASHES + "].*")) {
+        boolean beginsWithDash = argument.matches("-*[" + DASHES + "].*");
+        if (beginsWithDash) {
             return Optional.of("'" + argument + "' begins with a typographic dash, as on web pages: type " + plain);
         }
         boolean beginsOrEndsWithQuote = argument.matches("[%1$s].*|.*[%1$s]".formatted(QUOTES));
@@ -151,6 +154,15 @@ final class PastedLines {
             String cause = "because its file has Windows line endings: save it with Unix line endings";
             return Optional.of(shown + " ends with a carriage return, " + cause);
         }
+        return findHiddenCharacter(argument, shown);
+    }
+
+    /**
+     * Returns a hint for the first character that is invisible, or that only looks like a space.
+     *
+     * @param shown how the hint quotes the argument
+     */
+    private static Optional<String> findHiddenCharacter(String argument, String shown) {
         for (char c : argument.toCharArray()) {
             boolean isUnusualSpace = c != ' ' && Character.isSpaceChar(c);
             if (isUnusualSpace || isInvisible(c)) {

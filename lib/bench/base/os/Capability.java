@@ -17,6 +17,7 @@ public enum Capability {
     /** Running Jepsen's original Maelstrom. */
     UPSTREAM_MAELSTROM(!Platform.IS_WINDOWS, "install", "build", "compare"),
 
+    /** Running {@code maelstrom scorecard}. */
     SCORECARD(!Platform.IS_WINDOWS, "scorecard"),
 
     /** Running the tests in {@code tests/}, which start shell scripts. */

@@ -26,8 +26,8 @@ public final class Platform {
     private static final int MAX_MOVE_ATTEMPTS = IS_WINDOWS ? 1_200 : 1;
 
     /**
-     * The lower limit that applies if the target exists. These attempts take a second, in which a reader may close the
-     * target. After that, it may well stay blocked for ever.
+     * A move onto an existing target gives up sooner. These attempts take a second, in which a reader may close the
+     * target. A target that is still open after that may well stay open for ever.
      */
     private static final int MAX_REPLACE_ATTEMPTS = 20;
 

@@ -9,6 +9,7 @@ import module java.base;
  */
 public final class ShellSplitter {
 
+    // Text in quotes. Inside double quotes, a backslash escapes the next character, so \" does not end the text.
     private static final String SINGLE_QUOTED = "'(?<singleQuoted>[^']*)'";
     private static final String DOUBLE_QUOTED = "\"(?<doubleQuoted>[^\"\\\\]*(?:\\\\.[^\"\\\\]*)*)\"";
     private static final String QUOTED = SINGLE_QUOTED + "|" + DOUBLE_QUOTED;
@@ -17,7 +18,10 @@ public final class ShellSplitter {
     private static final Pattern WORD = Pattern.compile("(?s)(?:\\\\.|" + QUOTED + "|[^\\s'\"\\\\]+|\\S)+");
 
     private static final String ESCAPED = "\\\\(?<escaped>.)";
+
+    /** Matches a tilde that stands for the home folder, as in {@code ~} or {@code ~/bin}. */
     private static final String HOME = "(?<home>^~(?=/|$))";
+
     private static final String ORDINARY_TEXT = "[\\w./-]+";
 
     /** Matches one part of an argument. The last alternative takes any single character that the others have left. */

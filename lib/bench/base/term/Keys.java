@@ -6,6 +6,7 @@ import bench.base.os.ShutdownHook;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Attributes.ControlChar;
 import org.jline.terminal.Attributes.LocalFlag;
+import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.terminal.impl.AbstractWindowsTerminal;
@@ -39,7 +40,15 @@ public final class Keys implements AutoCloseable {
 
     /** The key for each escape sequence, without its prefix {@code ESC [} or {@code ESC O}. */
     private static final Map<String, Character> KEYS_BY_SEQUENCE =
-            Map.of("A", UP, "B", DOWN, "5~", PAGE_UP, "6~", PAGE_DOWN, "H", HOME, "1~", HOME, "F", END, "4~", END);
+            Map.ofEntries(
+                    Map.entry("A", UP),
+                    Map.entry("B", DOWN),
+                    Map.entry("5~", PAGE_UP),
+                    Map.entry("6~", PAGE_DOWN),
+                    Map.entry("H", HOME),
+                    Map.entry("1~", HOME),
+                    Map.entry("F", END),
+                    Map.entry("4~", END));
 
     private final InputStream in;
 
@@ -103,9 +112,9 @@ public final class Keys implements AutoCloseable {
 
     /** Returns the size of the terminal's window. Empty if the terminal does not know it. */
     Optional<Tty.Size> windowSize() {
-        return Optional.of(terminal.getSize())
-                .map(size -> new Tty.Size(size.getRows(), size.getColumns()))
-                .filter(size -> size.rows() > 0 && size.columns() > 0);
+        Size size = terminal.getSize();
+        boolean isKnown = size.getRows() > 0 && size.getColumns() > 0;
+        return isKnown ? Optional.of(new Tty.Size(size.getRows(), size.getColumns())) : Optional.empty();
     }
 
     /** Calls the listener whenever the window is resized. */

@@ -246,6 +246,7 @@ public final class Screen implements AutoCloseable {
         resize();
     }
 
+    /** Returns to the normal screen, and prints the final page there. Further calls do nothing. */
     private synchronized void leaveForGood() {
         if (!isClosed) {
             write(LEAVE_ALTERNATE_SCREEN);

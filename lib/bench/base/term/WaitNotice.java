@@ -64,12 +64,11 @@ public final class WaitNotice implements AutoCloseable {
             return;
         }
         String text = out.timed(activity);
-        if (out.isTerminal()) {
-            if (!isPostponed) {
-                statusLine.show(() -> text);
-                hasShownStatusLine = true;
-            }
-        } else if (tick % TICKS_PER_LINE_IN_PIPE == 1) {
+        boolean isDueInPipe = tick % TICKS_PER_LINE_IN_PIPE == 1; // at the ticks 1, 11, 21 and so on
+        if (out.isTerminal() && !isPostponed) {
+            statusLine.show(() -> text);
+            hasShownStatusLine = true;
+        } else if (!out.isTerminal() && isDueInPipe) {
             out.println(text);
         }
         isPostponed = false;

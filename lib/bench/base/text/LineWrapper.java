@@ -96,19 +96,21 @@ public final class LineWrapper {
      */
     public static String reflow(String text, int columns) {
         List<String> rows = new ArrayList<>();
-        String overflowMargin = null; // the margin of the last row if that row is the overflow of prose
+        String overflowMargin = null; // the last row's margin if that row is the overflow of prose; otherwise null
         for (String line : text.lines().toList()) {
             MatchResult parts = MARGIN_AND_TEXT.matcher(line).results().findFirst().orElseThrow();
-            boolean isProse = PROSE.matcher(parts.group("text")).matches();
+            String margin = parts.group("margin");
+            String content = parts.group("text");
+            boolean isProse = PROSE.matcher(content).matches();
 
             String joined = line;
-            if (isProse && parts.group("margin").equals(overflowMargin)) {
+            if (isProse && margin.equals(overflowMargin)) {
                 String overflow = rows.removeLast();
-                joined = overflow + " " + parts.group("text");
+                joined = overflow + " " + content;
             }
 
             // Further rows repeat a comment's slashes, but have spaces in place of a label.
-            String nextMargin = parts.group("margin").replaceAll("[^/]", " ");
+            String nextMargin = margin.replaceAll("[^/]", " ");
             int extraIndent = isProse ? 0 : CONTINUATION_INDENT;
             rows.addAll(wrapWithMargin(joined, nextMargin, extraIndent, columns));
 

@@ -58,6 +58,7 @@ public final class PlainTrees {
         return haveSameNames && haveSameItems(copy.values(), json.values());
     }
 
+    /** Whether both collections have the same text item by item. An int in a copy may stand for a long. */
     private static boolean haveSameItems(Collection<JsonNode> copies, Collection<JsonNode> originals) {
         if (copies.size() != originals.size()) {
             return false;
