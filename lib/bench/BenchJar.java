@@ -83,6 +83,7 @@ boolean compile(Path lib, List<Path> sources, List<Path> libraries, Path classes
         // With -implicit:none, this compiler writes no classes for the files of other batches.
         List<String> options = List.of("-g", "-parameters", "-proc:none", "-nowarn", "-implicit:none");
         Iterable<? extends JavaFileObject> units = files.getJavaFileObjectsFromPaths(sources);
+        // The nulls choose javac's defaults: errors go to stderr, and no classes get annotation processing.
         return compiler.getTask(null, benchFiles, null, options, null, units).call();
     } catch (IOException e) {
         throw new UncheckedIOException(e);

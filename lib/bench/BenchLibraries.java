@@ -102,7 +102,7 @@ record BenchLibraries(Path lib, Path repository) {
     }
 
     /**
-     * Downloads the libraries into the local repository, in the way in which {@code lib/bin/jbang} downloads JBang.
+     * Downloads the libraries into the local repository, just as {@code lib/bin/jbang} downloads JBang.
      * Going through JBang would start a further JVM. A failure is only printed, because the caller tries JBang next.
      */
     private void downloadWithMaven(List<Library> libraries, Path work) throws IOException, InterruptedException {
@@ -112,6 +112,7 @@ record BenchLibraries(Path lib, Path repository) {
         ProcessBuilder builder = new ProcessBuilder("mvn", "--batch-mode", "--quiet", "--update-snapshots");
         builder.command().addAll(List.of("--file", pom.toString()));
         builder.command().addAll(List.of("-Dmaven.repo.local=" + repository, "-Daether.connector.basic.threads=1"));
+        // Maven also gets the JVM options that are meant for JBang's downloads, such as the settings of a proxy.
         String downloadOptions = System.getenv().getOrDefault("JBANG_JAVA_OPTIONS", "");
         builder.environment().merge("JAVA_TOOL_OPTIONS", downloadOptions, (given, added) -> given + " " + added);
 
@@ -135,7 +136,7 @@ record BenchLibraries(Path lib, Path repository) {
 
     /** Lets JBang download the libraries, and returns the jars on the class path that it prints. */
     private List<Path> resolveWithJBang(List<Library> libraries) throws IOException, InterruptedException {
-        // On other systems, lib/bin/jbang downloads JBang itself.
+        // Only on Windows must JBang be installed. On other systems, lib/bin/jbang downloads it.
         if (IS_WINDOWS && !isOnPath("jbang.exe", "jbang.cmd", "jbang.bat")) {
             exitWithError(
                     "on Windows, a clone needs JBang to download its libraries. Install JBang (https://www.jbang.dev), "

@@ -29,7 +29,10 @@ public final class AotArchiveBuilder {
     /** The system property by which {@link Launcher} names the folder that lacks an archive. */
     static final String UNTRAINED_FOLDER_PROPERTY = "bench.untrained";
 
-    /** A system property that is true if the build will hardly be used again, as for one test class after an edit. */
+    /**
+     * The system property that turns training off. The project's test runner sets it for a build that is unlikely to be
+     * used again, as when a single test class runs after an edit.
+     */
     private static final String SKIP_PROPERTY = "bench.skip-training";
 
     /** The file that a failed training run leaves in place of the archive. Its age is the time since the failure. */

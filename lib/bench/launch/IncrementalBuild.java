@@ -63,6 +63,7 @@ record IncrementalBuild(Path lib, Path earlier, List<String> edited) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
             Iterable<? extends JavaFileObject> units = files.getJavaFileObjectsFromPaths(sources);
+            // The nulls choose javac's defaults: errors go to stderr, and no classes get annotation processing.
             boolean hasCompiled = compiler.getTask(null, files, null, options, null, units).call();
             if (!hasCompiled) {
                 throw new IOException("cannot build the bench");
@@ -136,6 +137,7 @@ record IncrementalBuild(Path lib, Path earlier, List<String> edited) {
         return type.elementStream().anyMatch(EnclosingMethodAttribute.class::isInstance);
     }
 
+    /** Returns a transform that removes from this class everything that depends on the bodies of its methods. */
     private static ClassTransform withoutBodies(ClassModel type) {
         return (builder, element) -> {
             switch (element) {

@@ -9,7 +9,7 @@ import bench.launch.BenchJvm.Lifetime;
  * {@code lib/bin} call this class in one of two ways:
  *
  * <pre>
- * Launcher options LIB FOLDER [COMMAND]   prints the options as a Java argument file, for a shell that can exec
+ * Launcher options LIB FOLDER [COMMAND]   prints the options as a Java argument file; the shell then starts the JVM
  * Launcher run LIB ARGUMENT...            runs the bench as a child process
  * </pre>
  *
