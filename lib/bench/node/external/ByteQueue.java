@@ -5,21 +5,32 @@ import module java.base;
 /** A first-in, first-out buffer of bytes that grows as needed. Reading never blocks. It is not thread-safe. */
 public final class ByteQueue extends InputStream {
 
-    private byte[] bytes = new byte[1 << 10];
+    private static final int INITIAL_CAPACITY_BYTES = 1 << 10;
+
+    /** The queued bytes are those from {@code begin}, inclusive, to {@code end}, exclusive. */
+    private byte[] bytes = new byte[INITIAL_CAPACITY_BYTES];
+
     private int begin;
     private int end;
 
-    public void add(byte[] from, int at, int size) {
-        if (end + size > bytes.length) {
-            int kept = end - begin;
-            byte[] larger = kept + size > bytes.length ? new byte[2 * (kept + size)] : bytes;
-            System.arraycopy(bytes, begin, larger, 0, kept);
-            bytes = larger;
-            begin = 0;
-            end = kept;
+    /** Appends {@code length} bytes of the source, starting at {@code offset}. */
+    public void add(byte[] source, int offset, int length) {
+        if (end + length > bytes.length) {
+            makeRoomFor(length);
         }
-        System.arraycopy(from, at, bytes, end, size);
-        end += size;
+        System.arraycopy(source, offset, bytes, end, length);
+        end += length;
+    }
+
+    /** Moves the queued bytes to the front of the array, or into a larger array if that would not free enough room. */
+    private void makeRoomFor(int length) {
+        int queued = end - begin;
+        int needed = queued + length;
+        byte[] target = needed > bytes.length ? new byte[2 * needed] : bytes;
+        System.arraycopy(bytes, begin, target, 0, queued);
+        bytes = target;
+        begin = 0;
+        end = queued;
     }
 
     @Override
@@ -27,16 +38,18 @@ public final class ByteQueue extends InputStream {
         return end - begin;
     }
 
+    /** Removes and returns the first byte, or returns -1 if the queue is empty. */
     @Override
     public int read() {
-        return begin == end ? -1 : bytes[begin++] & 0xff;
+        return begin == end ? -1 : Byte.toUnsignedInt(bytes[begin++]);
     }
 
+    /** Removes up to {@code maxLength} bytes. Returns 0 if the queue is empty, not -1, because more may be added. */
     @Override
-    public int read(byte[] to, int at, int most) {
-        int size = Math.min(most, end - begin);
-        System.arraycopy(bytes, begin, to, at, size);
-        begin += size;
-        return size;
+    public int read(byte[] target, int offset, int maxLength) {
+        int length = Math.min(maxLength, end - begin);
+        System.arraycopy(bytes, begin, target, offset, length);
+        begin += length;
+        return length;
     }
 }

@@ -3,56 +3,85 @@ package bench.node.external;
 import module java.base;
 import bench.base.os.CpuActivityProbe;
 
-/** The programs that a node has started. They run in real time, so the simulation waits for them, within limits. */
+/**
+ * Holds up the simulation while the child processes of a node are working.
+ *
+ * <p>A node runs in virtual time, but its children run in real time. If the simulation went on at once, a node that
+ * calls {@code date} might wait for minutes of virtual time. So the simulator waits in real time until the children
+ * have ended or are idle. The total wait is limited, because a child may compute forever.
+ */
 final class ChildProcessWaiter {
 
-    /** How long, all in all: while the node starts, when it may be compiled, and later. */
-    private static final long START_PATIENCE_NANOS = 60_000_000_000L;
+    /** The limit on the total wait while the node starts. It is long, because {@code make run} may compile first. */
+    private static final long MAX_STARTUP_WAIT_NANOS = 60_000_000_000L;
 
-    private static final long PATIENCE_NANOS = 1_000_000_000;
+    /** The limit on the total wait after the node has read its first message. */
+    private static final long MAX_LATER_WAIT_NANOS = 1_000_000_000;
 
-    /** If they compute nothing whenever we look, so many times in a row, they wait for the node. */
-    private static final int MAX_LOOKS = 50;
+    private static final long POLL_INTERVAL_MILLIS = 1;
 
-    private final long bornNanos = System.nanoTime();
-    private final CpuActivityProbe looks = new CpuActivityProbe();
-    private volatile boolean hasStarted;
-    private volatile boolean isAwaited;
+    /** Children that are idle in this many consecutive polls are assumed to be waiting for the node. */
+    private static final int MAX_IDLE_POLLS = 50;
+
+    private final long createdNanos = System.nanoTime();
+    private final CpuActivityProbe cpuProbe = new CpuActivityProbe();
+
+    /** These two are volatile because the watchdog's thread, which looks for stuck nodes, reads them. */
+    private volatile boolean hasFinishedStartup;
+
+    private volatile boolean isWaiting;
+
+    /** The real time spent waiting in the current phase: during the startup, or since its end. */
     private long waitedNanos;
-    private int looksAtRest;
 
-    /** The node has got a message, which may be for them. */
-    void mayHaveWork() {
-        looksAtRest = 0;
+    private int idlePolls;
+
+    /** Notes that the node was given a message. It may pass that on, so idle children are worth waiting for again. */
+    void noteMessage() {
+        idlePolls = 0;
     }
 
-    /** Waits a moment for them if they run, and may still do something. Returns whether it did. */
-    boolean await(boolean areRunning, boolean isStarting, Supplier<ProcessHandle> program) throws InterruptedException {
-        if (!isStarting && !hasStarted) {
-            hasStarted = true;
+    /**
+     * Waits for one poll interval, unless the children have ended, are idle, or have used up the time limit.
+     *
+     * @param areChildrenRunning whether the node reports that its children are still running
+     * @param isStarting         whether the node has yet to read its first message
+     * @param parent             supplies the node's process; it is called only if there is a wait
+     * @return whether this call waited
+     */
+    boolean waitBriefly(boolean areChildrenRunning, boolean isStarting, Supplier<ProcessHandle> parent)
+            throws InterruptedException {
+        if (!isStarting && !hasFinishedStartup) {
+            hasFinishedStartup = true;
             waitedNanos = 0;
         }
-        if (!areRunning
-                || looksAtRest >= MAX_LOOKS
-                || waitedNanos >= (isStarting ? START_PATIENCE_NANOS : PATIENCE_NANOS)) {
+
+        long limitNanos = isStarting ? MAX_STARTUP_WAIT_NANOS : MAX_LATER_WAIT_NANOS;
+        boolean areChildrenIdle = idlePolls >= MAX_IDLE_POLLS;
+        if (!areChildrenRunning || areChildrenIdle || waitedNanos >= limitNanos) {
             return false;
         }
-        long before = System.nanoTime();
-        isAwaited = true;
-        Thread.sleep(1);
-        looksAtRest = program.get().descendants().anyMatch(looks::computes) ? 0 : looksAtRest + 1;
-        isAwaited = false;
-        waitedNanos += System.nanoTime() - before; // to look can take much longer than to sleep
+
+        long beginNanos = System.nanoTime();
+        isWaiting = true;
+        Thread.sleep(POLL_INTERVAL_MILLIS);
+        boolean isAnyChildBusy = parent.get().descendants().anyMatch(cpuProbe::computes);
+        idlePolls = isAnyChildBusy ? 0 : idlePolls + 1;
+        isWaiting = false;
+        waitedNanos += System.nanoTime() - beginNanos; // the poll can take much longer than the sleep
         return true;
     }
 
-    /** Whether we wait for them now. The node then waits for us, which can take seconds on a busy machine. */
-    boolean isAwaited() {
-        return isAwaited;
+    /**
+     * Whether the simulator is in {@link #waitBriefly} now. The node is then waiting for the simulator and is not
+     * stuck, although a poll can take seconds on a busy machine.
+     */
+    boolean isWaiting() {
+        return isWaiting;
     }
 
-    /** Whether the node may still be compiled, as by {@code make run}. */
-    boolean mayBeBuilding() {
-        return !hasStarted && System.nanoTime() - bornNanos < START_PATIENCE_NANOS;
+    /** Whether the node's program may still be being compiled, as by {@code make run}. */
+    boolean mayBeCompiling() {
+        return !hasFinishedStartup && System.nanoTime() - createdNanos < MAX_STARTUP_WAIT_NANOS;
     }
 }

@@ -21,95 +21,128 @@ import bench.node.preload.hook.StackHook;
 import bench.node.stack.Task;
 
 /**
- * A node that is a process in virtual time: any program in any language. The nemesis kills it only while it waits, so a
- * crash between two writes of one handler needs {@code --engine live}.
+ * A node that runs in virtual time as a separate process, so it can be any program in any language.
+ *
+ * <p>In each turn, this class writes the node's messages to its stdin, tells the process the time, waits until all its
+ * threads wait again, and forwards its output. The process ends each turn with a {@link Question}, which says when it
+ * wants the next one.
+ *
+ * <p>The nemesis kills the process only between turns, so a crash between two writes of one handler needs
+ * {@code --engine live}.
  */
 public final class ExternalSimNode extends SimulatedNode {
 
-    /** After so many turns at the same time, some time passes: a program that floods must not stop the clock. */
-    private static final int MAX_TURNS_AT_ONCE = 100;
+    /**
+     * A turn that leaves input or output to be handled is followed by another at the same virtual time. After this many
+     * in a row, each further one is delayed, because a node that floods the network must not stop the clock.
+     */
+    private static final int MAX_IMMEDIATE_TURNS = 100;
 
-    private static final long REST_NANOS = 10_000_000;
+    private static final long FLOOD_DELAY_NANOS = 10_000_000;
 
-    /** How long a program may wait before it reads its first message, by its own clock. Some runtimes take seconds. */
-    private static final long LONGEST_START_NANOS = 100_000_000_000L;
+    /** How long a program may sleep before it reads its first message, by its own clock. Some runtimes take seconds. */
+    private static final long MAX_STARTUP_NANOS = 100_000_000_000L;
 
-    /** After so many turns, the 2 ms pay off that it takes to keep the program on the simulator's processor. */
-    private static final int TURNS_TO_SHARE = 200;
+    /** The rate of a clock that runs neither fast nor slow. */
+    private static final int NORMAL_RATE_PERCENT = 100;
+
+    /** Pinning the process to the simulator's processor makes turns faster. Its cost of 2 ms pays off from here on. */
+    private static final int TURNS_BEFORE_PINNING = 200;
+
+    /** The wake-up time of a node that needs no further turn. */
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final Starter starter;
-    private final Optional<StackHook> hook;
-    private final NodeContext around;
-    private final LivelockGuard overload;
+    private final Optional<StackHook> stackHook;
+    private final NodeContext context;
+    private final LivelockGuard livelockGuard;
     private final StdinWriter input = new StdinWriter();
-    private OutputReader output;
-    private ChildProcessWaiter offspring;
-    private SteppedProcess process;
-    private final Supplier<ProcessHandle> handle = () -> process.program();
-    private final Supplier<String> lines = this::nextLine;
-    private Optional<StackHook.Trace> trace = Optional.empty();
 
-    /** Why the program waits now; null once it has ended. */
+    // Set by prepare(), which starts the process.
+    private SteppedProcess process;
+    private OutputReader output;
+    private ChildProcessWaiter childWaiter;
+    private Optional<StackHook.Trace> trace = Optional.empty();
+    private long startNanos;
+
+    // These are fields so that a turn does not allocate them.
+    private final Supplier<ProcessHandle> processHandle = () -> process.program();
+    private final Supplier<String> inboxLines = this::takeNextMessage;
+
+    /** What the process reported when it last waited; null once it has exited. */
     private Question question = Question.UNASKED;
 
-    private long startNanos;
-    private long turns;
-    private int turnsAtOnce;
+    private long turnCount;
 
-    /** Whether the last turn has left work, such as more output than a pipe holds. */
-    private boolean goesOnAtOnce;
+    /** How many turns in a row have left input or output to be handled. */
+    private int unfinishedTurns;
 
-    /** At any time of the current turn. */
+    /** Whether the last turn asked for the next one at the same time, as after more output than a pipe holds. */
+    private boolean continuesLastTurn;
+
+    /** Whether the process had children at any time during the current turn. */
     private boolean hadChildren;
 
-    /** Those of the watchdog's thread. */
-    private final CpuActivityProbe watchdogsLooks = new CpuActivityProbe();
+    // For the watchdog, a thread that calls activity() to find stuck nodes.
+    private final CpuActivityProbe watchdogProbe = new CpuActivityProbe();
+    private volatile boolean isInTurn;
 
-    private volatile boolean isRunning;
-    private volatile String handling = "";
+    /** The text of the last message that the process was given; empty before the first. */
+    private volatile String lastMessage = "";
 
-    /** Starts a node's process at a moment of its clock. */
+    /** Starts a node's process, whose clock begins at {@code startNanos}. */
     private interface Starter {
-        SteppedProcess start(NodeContext around, long nanos, Optional<StackHook.Trace> trace) throws IOException;
+        SteppedProcess start(NodeContext context, long startNanos, Optional<StackHook.Trace> trace) throws IOException;
     }
 
-    private ExternalSimNode(Starter starter, Optional<StackHook> hook, NodeContext around) {
-        super(around.loop());
+    private ExternalSimNode(Starter starter, Optional<StackHook> stackHook, NodeContext context) {
+        super(context.loop());
         this.starter = starter;
-        this.hook = hook;
-        this.around = around;
-        this.overload = new LivelockGuard(around.id(), around.loop(), around.patience());
+        this.stackHook = stackHook;
+        this.context = context;
+        this.livelockGuard = new LivelockGuard(context.id(), context.loop(), context.patience());
     }
 
-    /** Makes nodes of a Go program that was built with the patched runtime. */
+    /** Returns a factory for nodes that run a Go program which was built with the patched runtime. */
     public static NodeFactory patchedGo(LaunchSpec launch) {
-        return factory((around, nanos, _) -> new GoRuntimeProcess(around, launch, nanos), Optional.empty());
+        Starter starter = (context, startNanos, _) -> new GoRuntimeProcess(context, launch, startNanos);
+        return factory(starter, Optional.empty());
     }
 
-    /** Makes nodes of a program that gets virtual time from this library. */
+    /** Returns a factory for nodes that get virtual time from a library in {@code LD_PRELOAD}. */
     public static NodeFactory preloaded(LaunchSpec launch, Path library) {
         return preloaded(launch, library, Optional.empty());
     }
 
-    /** @param hook records the program's stacks; its nodes must then have a stack listener */
-    public static NodeFactory preloaded(LaunchSpec launch, Path library, Optional<StackHook> hook) {
-        return factory(
-                (around, nanos, trace) ->
-                        new PreloadProcess(
-                                around,
-                                launch,
-                                library,
-                                nanos,
-                                environment -> trace.ifPresent(own -> own.install(environment))),
-                hook);
+    /**
+     * Returns a factory for nodes that get virtual time from a library in {@code LD_PRELOAD}.
+     *
+     * @param stackHook records the program's stacks. If it is present, each node's context must have a stack listener
+     */
+    public static NodeFactory preloaded(LaunchSpec launch, Path library, Optional<StackHook> stackHook) {
+        Starter starter =
+                (context, startNanos, trace) -> {
+                    Consumer<Map<String, String>> installHook = environment -> installHook(trace, environment);
+                    return new PreloadProcess(context, launch, library, startNanos, installHook);
+                };
+        return factory(starter, stackHook);
     }
 
-    private static NodeFactory factory(Starter starter, Optional<StackHook> hook) {
-        // A virtual thread would need another one to wait for a socket.
-        return NodeFactory.of(around -> new ExternalSimNode(starter, hook, around), Thread::ofPlatform);
+    private static void installHook(Optional<StackHook.Trace> trace, Map<String, String> environment) {
+        if (trace.isPresent()) {
+            trace.get().install(environment);
+        }
     }
 
-    /** Only starts the process. It has its first turn when it gets its first message, so all nodes boot together. */
+    private static NodeFactory factory(Starter starter, Optional<StackHook> stackHook) {
+        // The simulator runs on a platform thread, because a virtual thread needs a second thread to wait for a socket.
+        return NodeFactory.of(context -> new ExternalSimNode(starter, stackHook, context), Thread::ofPlatform);
+    }
+
+    /**
+     * Starts the process, unless {@link #prepare} has done so. Its first turn comes only with its first message, so the
+     * processes of all nodes boot in parallel.
+     */
     @Override
     public void start() {
         if (process == null) {
@@ -124,182 +157,242 @@ public final class ExternalSimNode extends SimulatedNode {
 
     @Override
     public void prepare(long delayNanos) {
-        clock.setApart(around.id());
+        clock.setApart(context.id());
         startNanos = clock.now() + delayNanos;
-        offspring = new ChildProcessWaiter();
+        childWaiter = new ChildProcessWaiter();
         try {
-            if (hook.isPresent()) {
-                trace = Optional.of(hook.get().newTrace(around.stacks().orElseThrow()));
+            if (stackHook.isPresent()) {
+                trace = Optional.of(stackHook.get().newTrace(context.stacks().orElseThrow()));
             }
-            process = starter.start(around, startNanos, trace);
+            process = starter.start(context, startNanos, trace);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        output = new OutputReader(process, around);
+        output = new OutputReader(process, context);
     }
 
     @Override
     public void receive(Message message) {
-        overload.note(message);
+        livelockGuard.countMessage(message);
         super.receive(message);
     }
 
     @Override
     protected long run() {
         switchTo(causeOfTurn(), Task.UNKNOWN);
-        long untilNanos = runProcess();
-        goesOnAtOnce = untilNanos <= clock.now();
-        return untilNanos;
+        long wakeUpNanos = runTurn();
+        continuesLastTurn = wakeUpNanos <= clock.now();
+        return wakeUpNanos;
     }
 
-    /** A process does not say what it works on. So the cause is known only if one thing alone can have woken it. */
+    /**
+     * Returns why the process gets the coming turn. A process does not report what it works on, so the cause is known
+     * only if exactly one thing can have woken it.
+     */
     private Cause causeOfTurn() {
         boolean hasRun = question != Question.UNASKED;
-        boolean hasOldInput = hasRun && question.unread() > 0 || input.hasRest();
+        boolean hasOldInput = (hasRun && question.unreadBytes() > 0) || input.hasPartialMessage();
+
         if (peek() == null) {
-            return goesOnAtOnce ? attribution().cause() : hasOldInput ? Cause.UNKNOWN : Cause.TIMER;
+            if (continuesLastTurn) {
+                return attribution().cause();
+            }
+            return hasOldInput ? Cause.UNKNOWN : Cause.TIMER;
         }
+
         boolean isTimerDue = hasRun && question.untilNanos() <= clock.now();
-        return hasOldInput || isTimerDue || goesOnAtOnce || backlog().messages() > 1
-                ? Cause.UNKNOWN
-                : new Cause.Arrival(peek().message().id());
+        boolean hasOtherWork = hasOldInput || isTimerDue || continuesLastTurn;
+        if (hasOtherWork || backlog().messages() > 1) {
+            return Cause.UNKNOWN;
+        }
+        return new Cause.Arrival(peek().message().id());
     }
 
-    private long runProcess() {
-        isRunning = true;
-        overload.noteTurn(handle);
+    /** Gives the process a turn. Returns when it needs the next one, by the node's clock. */
+    private long runTurn() {
+        isInTurn = true;
+        livelockGuard.checkCpuTime(processHandle);
         try {
-            if (++turns == TURNS_TO_SHARE) {
+            turnCount++;
+            if (turnCount == TURNS_BEFORE_PINNING) {
                 CpuAffinity.shareWith(process.program());
             }
-            if (question == Question.UNASKED) { // one that waits before its first message gets it at the same moment
-                settle();
-                output.buffer();
-                if (trace.isPresent()) {
-                    trace.get().skipLines();
-                }
+
+            if (question == Question.UNASKED) {
+                awaitBoot();
             }
-            if (question != null) {
-                input.write(process.stdin(), question.unread(), lines);
+            if (!hasExited()) {
+                input.write(process.stdin(), question.unreadBytes(), inboxLines);
                 answer();
-                settle();
+                runUntilIdle();
             }
-            around.lossyDisk().ifPresent(this::readSyncs);
-            if (trace.isPresent()) {
-                trace.get().reportLines();
-            }
-            boolean hasMore = output.hear(question == null) || peek() != null || input.hasRest();
-            if (question == null) {
-                crash(process.exitValue(), output.hasSpoken(), Optional.empty());
-                return Long.MAX_VALUE;
-            }
-            turnsAtOnce = hasMore ? turnsAtOnce + 1 : 0;
-            return !hasMore ? question.untilNanos() : clock.now() + (turnsAtOnce > MAX_TURNS_AT_ONCE ? REST_NANOS : 0);
+            return finishTurn();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // which ends the event loop
-            return Long.MAX_VALUE;
+            Thread.currentThread().interrupt(); // this ends the event loop
+            return NEVER;
         } finally {
-            isRunning = false;
+            isInTurn = false;
         }
     }
 
-    /** The programs that it has started report no syncs. */
+    /** Blocks until the new process waits for the first time. It then gets its first message in the same turn. */
+    private void awaitBoot() throws IOException, InterruptedException {
+        runUntilIdle();
+        output.drainPipes();
+        if (trace.isPresent()) {
+            trace.get().skipLines();
+        }
+    }
+
+    /** Forwards what the process has done in its turn. Returns when it needs the next one, by the node's clock. */
+    private long finishTurn() throws IOException {
+        context.lossyDisk().ifPresent(this::readSyncs);
+        if (trace.isPresent()) {
+            trace.get().reportLines();
+        }
+
+        boolean mayHaveMoreOutput = output.forward(hasExited());
+        if (hasExited()) {
+            crash(process.exitValue(), output.hasPrintedLine(), Optional.empty());
+            return NEVER;
+        }
+
+        boolean hasMoreInput = peek() != null || input.hasPartialMessage();
+        if (!mayHaveMoreOutput && !hasMoreInput) {
+            unfinishedTurns = 0;
+            return question.untilNanos();
+        }
+        unfinishedTurns++;
+        long delayNanos = unfinishedTurns > MAX_IMMEDIATE_TURNS ? FLOOD_DELAY_NANOS : 0;
+        return clock.now() + delayNanos;
+    }
+
+    private boolean hasExited() {
+        return question == null;
+    }
+
+    /** Tells the disk, which simulates power failures, which files the process has synced in this turn. */
     private void readSyncs(LossyDisk disk) {
         disk.readReports();
         if (hadChildren) {
-            disk.syncUnknownFile();
+            disk.syncUnknownFile(); // child processes do not report their syncs
         }
-        hadChildren = question != null && question.hasChildren();
-        if (question != null) { // otherwise the process has ended
+
+        hadChildren = !hasExited() && question.hasChildren();
+        if (!hasExited()) {
             disk.releaseDeletedFiles(Optional.of(process.program()));
         }
     }
 
-    /** The next message for the program; null if there is none. */
-    private String nextLine() {
+    /** Removes the next message from the inbox, and returns it as a line for stdin. Returns null if there is none. */
+    private String takeNextMessage() {
         Arrival next = poll();
         if (next == null) {
             return null;
         }
-        offspring.mayHaveWork();
-        handling = next.message().text();
+        childWaiter.noteMessage();
+        lastMessage = next.message().text();
         return next.message().line();
     }
 
-    @Override
-    public Optional<Code> unseenRaces() {
-        return process != null && process.hasThreads() ? Optional.of(Code.THREADS) : Optional.empty();
-    }
-
+    /** Tells the process the time, which lets it continue. */
     private void answer() {
-        process.answer(clock.now(), around.random().seed());
+        process.answer(clock.now(), context.random().seed());
     }
 
-    /** Waits until the program waits for what the simulation brings, or has ended. */
-    private void settle() throws IOException, InterruptedException {
-        listen();
-        while (question != null && isBusyElsewhere() && !output.isBacklogged()) {
-            output.buffer();
+    /** Blocks until the process has exited, waits for a message or a timer, or has a large backlog of output. */
+    private void runUntilIdle() throws IOException, InterruptedException {
+        awaitQuestion();
+        while (!hasExited()) {
+            checkStaysInVirtualTime();
+            boolean canContinue = waitOutsideSimulation();
+            if (!canContinue || output.isBacklogged()) {
+                return;
+            }
+            output.drainPipes();
             answer();
-            listen();
+            awaitQuestion();
         }
     }
 
-    private void listen() throws IOException, InterruptedException {
+    private void awaitQuestion() throws IOException, InterruptedException {
         question = process.listen();
-        if (question != null) {
+        if (!hasExited()) {
             output.note(question);
             hadChildren |= question.hasChildren();
         }
     }
 
+    /** Aborts the simulation if the node's messages come from, or pass through, a program that runs in real time. */
+    private void checkStaysInVirtualTime() throws IOException {
+        if (question.hasChildren() && output.hasStdoutFromChild()) {
+            throw notSimulatable("has started another program that answers for it, and that program runs in real time");
+        }
+        if (!isStarting() && process.isInPipeline()) {
+            throw notSimulatable("passes its messages through a pipeline, which runs in real time");
+        }
+    }
+
+    private SimulationAbortedException notSimulatable(String reason) {
+        LaunchSpec unknownReader = null;
+        return new SimulationAbortedException(context.id(), reason, unknownReader);
+    }
+
     /**
-     * Whether the program waits for something that takes no time in the simulation. Programs that it has started run in
-     * real time. And as long as it has not read its first message, it still starts: then only its own clock goes on.
+     * Handles the two kinds of waits during which the simulation's clock stands still. If the process waits for its
+     * children, this waits a moment in real time. If it sleeps while it starts, this advances only the node's clock.
+     *
+     * @return whether it was such a wait, so that the process should continue in the same turn
      */
-    private boolean isBusyElsewhere() throws IOException, InterruptedException {
-        if (question.hasChildren() && output.isOfOthers()) {
-            throw new SimulationAbortedException(
-                    around.id(),
-                    "has started another program that answers for it, and that " + "program runs in real time",
-                    null);
-        }
-        boolean isStarting = input.isUntouched(question.unread());
-        if (!isStarting && process.isInPipeline()) {
-            throw new SimulationAbortedException(
-                    around.id(), "passes its messages through a pipeline, which runs in real time", null);
-        }
-        if (offspring.await(question.childrenRun(), isStarting, handle)) {
+    private boolean waitOutsideSimulation() throws IOException, InterruptedException {
+        boolean isStarting = isStarting();
+        boolean hasWaited = childWaiter.waitBriefly(question.areChildrenRunning(), isStarting, processHandle);
+        if (hasWaited) {
             return true;
         }
-        if (question.hasChildren() && !output.hasSpoken()) {
-            process.findOutsider();
+        if (question.hasChildren() && !output.hasPrintedLine()) {
+            process.checkForRealTimeReader();
         }
-        if (isStarting && !input.isEmpty() && question.untilNanos() < startNanos + LONGEST_START_NANOS) {
-            clock.skew(Math.max(0, question.untilNanos() - clock.now()), 100);
+
+        boolean hasUnreadFirstMessage = isStarting && input.writtenBytes() > 0;
+        boolean wakesUpInTime = question.untilNanos() < startNanos + MAX_STARTUP_NANOS;
+        if (hasUnreadFirstMessage && wakesUpInTime) {
+            long sleepNanos = Math.max(0, question.untilNanos() - clock.now());
+            clock.skew(sleepNanos, NORMAL_RATE_PERCENT);
             return true;
         }
         return false;
     }
 
-    /**
-     * How to start the process that answers, which may be another one than the one that was started. Empty if it is the
-     * same, has ended, or may not be looked at.
-     */
-    public Optional<LaunchSpec> answering() {
-        return process.answering();
+    /** Whether the process has not read a single byte of its input yet. */
+    private boolean isStarting() {
+        return question.unreadBytes() == input.writtenBytes();
     }
 
-    /** See {@link SteppedProcess#replaced}. */
+    /**
+     * Returns how to start the program that answers the messages directly, without any script around it. Empty if its
+     * process has exited or cannot be inspected, and for Go with the patched runtime.
+     */
+    public Optional<LaunchSpec> answering() {
+        return process.directLaunch();
+    }
+
+    /** Returns the programs, other than shells, that ran in the answering process until they called exec. */
     public List<LaunchSpec> replaced() {
-        return process.replaced();
+        return process.replacedPrograms();
+    }
+
+    @Override
+    public Optional<Code> unseenRaces() {
+        boolean hasThreads = process != null && process.hasThreads();
+        return hasThreads ? Optional.of(Code.THREADS) : Optional.empty();
     }
 
     @Override
     public void ignore() {
-        output.ignore();
+        output.dropMessages();
     }
 
     @Override
@@ -310,29 +403,42 @@ public final class ExternalSimNode extends SimulatedNode {
     @Override
     public void kill() {
         super.kill();
-        trace.ifPresent(own -> own.reportThreads(process.program(), isRunning));
-        process.kill(!isRunning && question != null && !question.hasChildren());
+        if (trace.isPresent()) {
+            trace.get().reportThreads(process.program(), isInTurn);
+        }
+        // During a turn, the last question is out of date: the process may have started a child since.
+        boolean hasNoChildren = !isInTurn && !hasExited() && !question.hasChildren();
+        process.kill(hasNoChildren);
     }
 
+    /** Returns what the process is doing, or null if the watchdog should not count this time against it. */
     @Override
     public Activity activity() {
-        if (!isRunning || offspring.isAwaited()) {
+        if (!isInTurn || childWaiter.isWaiting()) {
             return null;
         }
         ProcessHandle program = process.program();
-        boolean computes = watchdogsLooks.computes(program);
-        if (!computes && offspring.mayBeBuilding() && program.descendants().anyMatch(watchdogsLooks::computes)) {
-            return null; // "make run" compiles first
+        boolean isComputing = watchdogProbe.computes(program);
+        if (!isComputing && isWaitingForCompiler(program)) {
+            return null;
         }
-        if (computes
-                && !output.hasSpoken()
-                && process.scriptAtWork(!handling.isEmpty()).orElse(null) instanceof String work) {
-            return new Activity(work, false, watchdogsLooks.processorTime(program), true);
+
+        boolean isBlocked = !isComputing;
+        boolean wasSentMessage = !lastMessage.isEmpty();
+        if (isComputing && !output.hasPrintedLine()) {
+            Optional<String> scriptWork = process.describeStartScript(wasSentMessage);
+            if (scriptWork.isPresent()) {
+                boolean isOfScript = true;
+                return new Activity(scriptWork.get(), isBlocked, watchdogProbe.processorTime(program), isOfScript);
+            }
         }
-        return new Activity(
-                handling.isEmpty() ? "before its first message" : "while it handles " + Printable.brief(handling),
-                !computes,
-                watchdogsLooks.processorTime(program));
+        String work = wasSentMessage ? "while it handles " + Printable.brief(lastMessage) : "before its first message";
+        return new Activity(work, isBlocked, watchdogProbe.processorTime(program));
+    }
+
+    /** Whether a child is computing while the node starts, as when {@code make run} compiles the program first. */
+    private boolean isWaitingForCompiler(ProcessHandle program) {
+        return childWaiter.mayBeCompiling() && program.descendants().anyMatch(watchdogProbe::computes);
     }
 
     @Override

@@ -3,61 +3,72 @@ package bench.node.external;
 import module java.base;
 
 /**
- * A program's stdout or stderr, with a buffer. Reading never blocks: it returns what had been written at the last
- * call of {@link #goOn}, and then 0.
+ * Buffers the stdout or stderr of a process in virtual time, so that the simulator can read it without blocking.
+ *
+ * <p>Bytes pass through two steps. {@link #drain} moves them from the pipe into the buffer, which keeps the process
+ * from blocking on a full pipe. A background thread may do that at any time. {@link #goOn} then makes the buffered
+ * bytes readable. A read returns only what had been written by the last call of {@code goOn}, and after that 0 bytes.
  */
 public final class OutputPipe extends InputStream {
 
-    /** What a program may write in one turn. A backlog of this size must be read before the program goes on. */
-    private static final int BACKLOG_BYTES = 1 << 20;
+    /** What a process may write in one turn. A backlog of this size must be read before the process continues. */
+    private static final int MAX_BACKLOG_BYTES = 1 << 20;
 
-    private final InputStream in;
+    private final InputStream pipe;
     private final ByteQueue buffer = new ByteQueue();
-    private int readable;
-    private long count;
 
-    public OutputPipe(InputStream in) {
-        this.in = in;
+    /** How many bytes at the front of the buffer {@link #goOn} has made readable. */
+    private int readableBytes;
+
+    private long totalBytesRead;
+
+    public OutputPipe(InputStream pipe) {
+        this.pipe = pipe;
     }
 
-    public synchronized boolean hasMore() throws IOException {
-        return isBuffering() || in.available() > 0;
+    /** Whether any output is waiting, in the buffer or still in the pipe. */
+    public synchronized boolean hasUnreadBytes() throws IOException {
+        return hasBufferedBytes() || pipe.available() > 0;
     }
 
-    public synchronized boolean isBuffering() {
+    public synchronized boolean hasBufferedBytes() {
         return buffer.available() > 0;
     }
 
+    /** Whether the buffer is so large that it must be read before the process continues. */
     public synchronized boolean isBacklogged() {
-        return buffer.available() >= BACKLOG_BYTES;
+        return buffer.available() >= MAX_BACKLOG_BYTES;
     }
 
-    /** Moves what is in the pipe into the buffer. */
+    /** Moves what is in the pipe into the buffer, without making it readable. */
     public synchronized void drain() throws IOException {
-        byte[] bytes = new byte[in.available()];
-        buffer.add(bytes, 0, in.readNBytes(bytes, 0, bytes.length));
+        byte[] bytes = new byte[pipe.available()];
+        int length = pipe.readNBytes(bytes, 0, bytes.length);
+        buffer.add(bytes, 0, length);
     }
 
+    /** Makes everything readable that the process has written so far. */
     public synchronized void goOn() throws IOException {
         drain();
-        readable = buffer.available();
+        readableBytes = buffer.available();
     }
 
-    /** How many bytes have been read. */
-    public long count() {
-        return count;
+    public long totalBytesRead() {
+        return totalBytesRead;
     }
 
+    /** Not supported, because this method has no way to say that no byte is available yet. */
     @Override
     public int read() {
         throw new UnsupportedOperationException("this stream is read in pieces");
     }
 
+    /** Reads up to {@code maxLength} bytes. Returns 0 if none are readable, and never -1. */
     @Override
-    public synchronized int read(byte[] to, int from, int most) {
-        int read = buffer.read(to, from, Math.min(readable, most));
-        readable -= read;
-        count += read;
-        return read;
+    public synchronized int read(byte[] target, int offset, int maxLength) {
+        int length = buffer.read(target, offset, Math.min(readableBytes, maxLength));
+        readableBytes -= length;
+        totalBytesRead += length;
+        return length;
     }
 }

@@ -5,87 +5,114 @@ import bench.node.LineReader;
 import bench.node.NodeContext;
 import bench.node.external.SteppedProcess.Question;
 
-/** Takes what a program writes: messages on stdout, and lines for its log on stderr. */
+/**
+ * Forwards the output of a node's process after each of its turns: the messages on stdout go to the network, and the
+ * lines on stderr go to the node's log.
+ *
+ * <p>Reading a pipe takes a system call, so a stream is read only if the process has reported that it may hold output.
+ */
 final class OutputReader {
 
+    /** After more output than this in one turn, the process may have more to write, and gets another turn. */
+    private static final int LARGE_OUTPUT_BYTES = StdinWriter.PIPE_BYTES / 2;
+
     private final SteppedProcess process;
-    private final NodeContext around;
-    private final LineReader stdout;
-    private final LineReader stderr;
-    private boolean hasPrinted;
-    private boolean hasLogged;
+    private final NodeContext context;
+    private final LineReader stdoutLines;
+    private final LineReader stderrLines;
 
-    /** Whether what is on stdout came from the program itself, and not from one that it has started. */
-    private boolean speaksItself;
+    // What the process has reported since the last call of forward().
+    private boolean mayHaveStdout;
+    private boolean mayHaveStderr;
+    private boolean wroteStdoutItself;
 
-    private boolean hasSpoken;
-    private boolean isIgnored;
+    private boolean hasPrintedLine;
+    private boolean dropsMessages;
 
-    OutputReader(SteppedProcess process, NodeContext around) {
+    OutputReader(SteppedProcess process, NodeContext context) {
         this.process = process;
-        this.around = around;
-        this.stdout = LineReader.ofStdout(process.stdout());
-        this.stderr = LineReader.ofStderr(process.stderr());
+        this.context = context;
+        this.stdoutLines = LineReader.ofStdout(process.stdout());
+        this.stderrLines = LineReader.ofStderr(process.stderr());
     }
 
-    /** Notes where there may be something to hear, as the program says whenever it waits. */
+    /** Remembers which streams may hold output, as the process reports whenever it waits. */
     void note(Question question) {
-        hasPrinted |= question.hasSpoken();
-        hasLogged |= question.hasLogged();
-        speaksItself |= question.speaksItself();
+        mayHaveStdout |= question.mayHaveStdout();
+        mayHaveStderr |= question.mayHaveStderr();
+        wroteStdoutItself |= question.wroteStdoutItself();
     }
 
-    /** Whether there is something on stdout that the program has not written itself. */
-    boolean isOfOthers() throws IOException {
-        return !speaksItself && process.stdout().hasMore();
+    /** Whether stdout holds output although the process has not written any, so that a child must have written it. */
+    boolean hasStdoutFromChild() throws IOException {
+        return !wroteStdoutItself && process.stdout().hasUnreadBytes();
     }
 
-    /** Empties the pipes without handing anything on. The program counts on empty ones whenever it goes on. */
-    void buffer() throws IOException {
+    /** Moves the output from the pipes into buffers. The process relies on empty pipes whenever it continues. */
+    void drainPipes() throws IOException {
         process.stdout().drain();
         process.stderr().drain();
     }
 
-    /** Whether so much is buffered that it must be handed on before the program continues. */
+    /** Whether so much output is buffered that it must be forwarded before the process continues. */
     boolean isBacklogged() {
         return process.stdout().isBacklogged() || process.stderr().isBacklogged();
     }
 
-    /** Hands on what the program has said and logged. Returns whether that was so much that there may be more. */
-    boolean hear(boolean hasEnded) throws IOException {
-        long before = process.stdout().count() + process.stderr().count();
-        if (hasEnded || hasLogged) {
-            process.stderr().goOn();
-            for (String line = stderr.next(); line != null; line = stderr.next()) {
-                around.log().accept(line);
+    /**
+     * Forwards all complete lines, first those of the log and then the messages.
+     *
+     * @param hasExited whether the process has exited, in which case it could not report its last output
+     * @return whether there was so much output that the process may have more to write
+     */
+    boolean forward(boolean hasExited) throws IOException {
+        long bytesBefore = totalBytesRead();
+        if (hasExited || mayHaveStderr) {
+            forwardLog();
+        }
+        if (hasExited || mayHaveStdout) {
+            forwardMessages();
+        }
+
+        mayHaveStdout = false;
+        mayHaveStderr = false;
+        wroteStdoutItself = false;
+        return totalBytesRead() - bytesBefore > LARGE_OUTPUT_BYTES;
+    }
+
+    private void forwardLog() throws IOException {
+        process.stderr().goOn();
+        for (String line = stderrLines.next(); line != null; line = stderrLines.next()) {
+            context.log().accept(line);
+        }
+    }
+
+    private void forwardMessages() throws IOException {
+        process.stdout().goOn();
+        for (String line = stdoutLines.next(); line != null; line = stdoutLines.next()) {
+            hasPrintedLine = true;
+            if (!dropsMessages) {
+                context.output().hear(stdoutLines.parse(line));
             }
         }
-        if (hasEnded || hasPrinted) {
-            process.stdout().goOn();
-            for (String line = stdout.next(); line != null; line = stdout.next()) {
-                hasSpoken = true;
-                if (!isIgnored) {
-                    around.output().hear(stdout.parse(line));
-                }
-            }
-        }
-        hasPrinted = false;
-        speaksItself = false;
-        hasLogged = false;
-        return process.stdout().count() + process.stderr().count() - before > StdinWriter.PIPE_BYTES / 2;
     }
 
-    /** Whether it has ever printed a line. */
-    boolean hasSpoken() {
-        return hasSpoken;
+    private long totalBytesRead() {
+        return process.stdout().totalBytesRead() + process.stderr().totalBytesRead();
     }
 
-    /** From now on, drops messages. */
-    void ignore() {
-        isIgnored = true;
+    /** Whether the process has ever printed a complete line on stdout. */
+    boolean hasPrintedLine() {
+        return hasPrintedLine;
     }
 
+    /** Drops all further messages of the node. Its log is still forwarded. */
+    void dropMessages() {
+        dropsMessages = true;
+    }
+
+    /** Returns the beginning of a line on stdout that has no line end yet; empty if there is none. */
     String unfinishedLine() {
-        return stdout.unfinished();
+        return stdoutLines.unfinished();
     }
 }

@@ -3,9 +3,11 @@ package bench.node.external;
 import module java.base;
 
 /**
- * Empties the output pipes of programs in the background. The preloaded library asks the simulator to do that before
- * they are full, but it does not see every write: a sanitizer's report and the output of a child process bypass it.
- * Such a writer would block forever, after as little as one page.
+ * Empties the stdout and stderr pipes of node processes on a background thread, so that no writer blocks forever.
+ *
+ * <p>The library that is preloaded into a node asks the simulator to empty the pipes before they are full. But that
+ * library does not see every write: a sanitizer's report and the output of a child process bypass it. Without this
+ * class, such a writer could block after as little as one page.
  */
 public final class PipeDrainer {
 
@@ -15,12 +17,14 @@ public final class PipeDrainer {
     private static final Set<OutputPipe> PIPES = ConcurrentHashMap.newKeySet();
 
     static {
-        Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("pipe drainer").factory())
-                .scheduleWithFixedDelay(PipeDrainer::drainAll, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        ThreadFactory daemonThreads = Thread.ofPlatform().daemon().name("pipe drainer").factory();
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(daemonThreads);
+        timer.scheduleWithFixedDelay(PipeDrainer::drainAll, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private PipeDrainer() {}
 
+    /** Drains this pipe regularly, until it is removed or closed. */
     public static void add(OutputPipe pipe) {
         PIPES.add(pipe);
     }
@@ -32,11 +36,11 @@ public final class PipeDrainer {
     private static void drainAll() {
         for (OutputPipe pipe : PIPES) {
             try {
-                if (!pipe.isBacklogged()) {
+                if (!pipe.isBacklogged()) { // an endless writer must not fill the heap
                     pipe.drain();
                 }
             } catch (IOException e) {
-                remove(pipe); // it has been closed
+                remove(pipe); // the pipe has been closed
             }
         }
     }

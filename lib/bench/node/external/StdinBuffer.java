@@ -3,50 +3,59 @@ package bench.node.external;
 import module java.base;
 
 /**
- * Holds a program's input until the pipe to its stdin has room for it, so that the simulator never blocks on a write.
- * The other side is {@code virtual_time/pipes.c}.
+ * Holds the input for a process until the pipe to its stdin has room, so that the simulator never blocks on a write.
+ *
+ * <p>The simulator and the process take turns, so a blocked write would be a deadlock. Writes to this stream therefore
+ * only fill a buffer. Whenever the process has reported that the pipe is empty, {@link #refill} moves the next part
+ * into it. The process's side of this is {@code virtual_time/pipes.c}.
  */
 public final class StdinBuffer extends OutputStream {
 
     private final OutputStream pipe;
     private final ByteQueue held = new ByteQueue();
 
-    /** How many bytes can be written to the pipe without blocking. */
-    private int room;
+    /** How many bytes can certainly be written to the pipe without blocking. */
+    private int freeBytes;
 
     public StdinBuffer(OutputStream pipe) {
         this.pipe = pipe;
     }
 
     @Override
-    public void write(int single) {
-        write(new byte[] {(byte) single}, 0, 1);
+    public void write(int value) {
+        write(new byte[] {(byte) value}, 0, 1);
     }
 
     @Override
-    public void write(byte[] from, int at, int size) {
-        held.add(from, at, size);
+    public void write(byte[] source, int offset, int length) {
+        held.add(source, offset, length);
     }
 
+    /** Returns how many bytes have been written to this stream, but not yet to the pipe. */
     public int heldBytes() {
         return held.available();
     }
 
-    /** Notes what the program reports of the pipe. Only an empty one has a known room: Linux fills pages in part. */
-    public void notePipe(int unreadBytes, int capacityBytes) {
-        room = unreadBytes == 0 ? capacityBytes : 0;
+    /**
+     * Records the state of the pipe, as the process has reported it. A pipe that is not empty counts as full: Linux may
+     * fill its pages only in part, so its free space is not simply the capacity minus the unread bytes.
+     */
+    public void notePipeState(int unreadBytes, int capacityBytes) {
+        freeBytes = unreadBytes == 0 ? capacityBytes : 0;
     }
 
-    /** Moves as much as fits into the pipe. */
+    /** Moves as many held bytes into the pipe as are known to fit. */
     public void refill() {
-        if (room > 0 && heldBytes() > 0) {
-            try {
-                pipe.write(held.readNBytes(Math.min(room, heldBytes())));
-                pipe.flush();
-            } catch (IOException e) {
-                // The program has closed its stdin, or has ended.
-            }
-            room = 0;
+        int length = Math.min(freeBytes, heldBytes());
+        if (length <= 0) {
+            return;
         }
+        try {
+            pipe.write(held.readNBytes(length));
+            pipe.flush();
+        } catch (IOException e) {
+            // The process has closed its stdin, or has exited.
+        }
+        freeBytes = 0;
     }
 }

@@ -2,56 +2,65 @@ package bench.node.external;
 
 import module java.base;
 
-/** Writes messages to a program's stdin until a fixed number of bytes is unread. Later ones wait in the inbox. */
+/**
+ * Writes messages to the stdin of a node's process as if that were a pipe of a fixed size.
+ *
+ * <p>The size of a real pipe depends on the machine, and a run must not. Once the process has {@link #PIPE_BYTES} of
+ * unread input, further messages stay in the node's inbox. A message that fits only in part is continued in a later
+ * call.
+ */
 final class StdinWriter {
 
-    /** The size of stdin as a program sees it, whatever the real pipe holds. Linux usually gives one page more. */
+    /** The size of stdin as the process sees it: 15 pages of 4 KB. A real pipe on Linux usually has one page more. */
     static final int PIPE_BYTES = 15 * 4096;
 
-    /** The rest of a message that was too long for the pipe. */
-    private ByteBuffer rest = ByteBuffer.allocate(0);
+    /** The message that was taken last, with its line end. Its remaining bytes have not been written yet. */
+    private ByteBuffer message = ByteBuffer.allocate(0);
 
-    private long written;
+    private long writtenBytes;
 
     /**
-     * @param unread how many bytes the program has not read yet
-     * @param lines  gives the next message, or null if there is none
+     * Writes messages until the simulated pipe is full, or none are left.
+     *
+     * @param unreadBytes how much of the earlier input the process has not read yet
+     * @param inbox       removes and returns the next message as a line of JSON, or returns null if there is none
      */
-    void write(OutputStream stdin, int unread, Supplier<String> lines) {
-        long room = PIPE_BYTES - unread;
-        while (room > 0 && (rest.hasRemaining() || take(lines.get()))) {
-            int part = (int) Math.min(room, rest.remaining());
-            try {
-                stdin.write(rest.array(), rest.position(), part);
-                stdin.flush();
-            } catch (IOException e) {
-                // The program has closed its stdin, or has ended.
+    void write(OutputStream stdin, int unreadBytes, Supplier<String> inbox) {
+        long freeBytes = PIPE_BYTES - unreadBytes;
+        while (freeBytes > 0) {
+            if (!message.hasRemaining()) {
+                String line = inbox.get();
+                if (line == null) {
+                    return;
+                }
+                message = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));
             }
-            rest.position(rest.position() + part);
-            room -= part;
-            written += part;
+
+            int length = (int) Math.min(freeBytes, message.remaining());
+            writePart(stdin, length);
+            freeBytes -= length;
         }
     }
 
-    private boolean take(String line) {
-        if (line == null) {
-            return false;
+    /** Writes the next bytes of the current message. */
+    private void writePart(OutputStream stdin, int length) {
+        try {
+            stdin.write(message.array(), message.position(), length);
+            stdin.flush();
+        } catch (IOException e) {
+            // The process has closed its stdin, or has exited.
         }
-        rest = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));
-        return true;
+        message.position(message.position() + length);
+        writtenBytes += length;
     }
 
-    boolean hasRest() {
-        return rest.hasRemaining();
+    /** Whether a message has been written only in part. */
+    boolean hasPartialMessage() {
+        return message.hasRemaining();
     }
 
-    /** Whether nothing was written yet. */
-    boolean isEmpty() {
-        return written == 0;
-    }
-
-    /** Whether the program has read nothing yet, if it has not read so many bytes. */
-    boolean isUntouched(int unread) {
-        return unread == written;
+    /** Returns how many bytes have been written since the process started. */
+    long writtenBytes() {
+        return writtenBytes;
     }
 }

@@ -1,8 +1,12 @@
 /**
- * A node as a process in virtual time, in any language. {@link ExternalSimNode} drives a {@link SteppedProcess}, which
- * {@code preload} and {@code go} implement.
+ * Runs a node in virtual time as a separate process, which may be written in any language.
  *
- * <p>Linux shrinks the pipes of a user who has many of them, but that does not affect a run on {@code sim}. A process
- * always sees up to 60 KB of unread input, and may write 1 MB before the simulator takes its turn.
+ * <p>The process and the simulator take turns. {@link SteppedProcess} describes that protocol, and the packages
+ * {@code preload} and {@code go} implement it. {@link ExternalSimNode} is the simulator's side: it delivers messages,
+ * collects output, and decides when the process gets its next turn.
+ *
+ * <p>Linux shrinks the pipes of a user who has many of them, but that does not affect a run on {@code sim}, because the
+ * bench buffers both directions. A process always sees up to 60 KB of unread input, and may write 1 MB before the
+ * simulator takes its turn.
  */
 package bench.node.external;

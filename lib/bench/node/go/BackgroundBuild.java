@@ -6,13 +6,18 @@ import bench.base.os.Children;
 import bench.program.go.GoCommand;
 
 /**
- * A {@code go} command that runs at low priority and outlives the bench, to fill Go's build cache for a later command.
+ * Runs a slow {@code go} command in the background, to fill Go's build cache for a later test. The command has low
+ * priority and outlives the bench, so its state is kept in files, where a later bench can find it.
  *
- * @param folder keeps the ID of its process, and its errors if it has failed
+ * @param folder holds the file {@code process}, which identifies the last command's process, and the file
+ *               {@code failure}, which has the errors of the last command if that failed
  */
 record BackgroundBuild(Path folder) {
 
-    /** Its arguments are the folder and the command. A shell that is killed with the command records no failure. */
+    /**
+     * A shell script that runs a command, and then creates or removes the file {@code failure}. Its arguments are the
+     * folder and the command. If the shell is killed together with the command, it records no failure.
+     */
     private static final String SCRIPT =
             """
             folder=$1
@@ -21,37 +26,41 @@ record BackgroundBuild(Path folder) {
             if "$@" 2>"$folder/log"; then rm -f "$folder/failure"; else mv "$folder/log" "$folder/failure"; fi
             """;
 
-    /** Starts the command, unless an earlier one is still running. */
+    /** Starts {@code go} with these arguments, unless an earlier command is still running. */
     void start(GoCommand go, List<String> arguments) throws IOException {
-        Path running = Files.createDirectories(folder).resolve("process");
-        if (Files.exists(running) && isAlive(Files.readString(running))) {
+        Files.createDirectories(folder);
+        Path processFile = folder.resolve("process");
+        if (Files.exists(processFile) && isAlive(Files.readString(processFile))) {
             return;
         }
+
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", SCRIPT, "sh", folder.toString()));
         command.addAll(go.words(arguments));
         Process process = Children.startDetached(go.process(command));
-        AtomicFile.write(running, identity(process.toHandle()));
+        AtomicFile.write(processFile, identityOf(process.toHandle()));
     }
 
-    /** The first error of the last command that has ended; empty if it succeeded. */
+    /** Returns the first error of the last command that has ended; empty if that succeeded, or none has ended. */
     Optional<String> failure() throws IOException {
+        String errors;
         try {
-            return Optional.of(
-                    new GoCommand.Result(false, "", Files.readString(folder.resolve("failure"))).firstError());
+            errors = Files.readString(folder.resolve("failure"));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
+        boolean isSuccess = false;
+        return Optional.of(new GoCommand.Result(isSuccess, "", errors).firstError());
     }
 
     private static boolean isAlive(String identity) {
-        return ProcessHandle.of(Long.parseLong(identity.split(" ")[0]))
-                .map(BackgroundBuild::identity)
-                .filter(identity::equals)
-                .isPresent();
+        long pid = Long.parseLong(identity.split(" ")[0]);
+        Optional<ProcessHandle> process = ProcessHandle.of(pid);
+        return process.isPresent() && identityOf(process.get()).equals(identity);
     }
 
-    /** Process IDs are reused, so this includes the start time. */
-    private static String identity(ProcessHandle process) {
-        return process.pid() + " " + process.info().startInstant().map(Instant::toString).orElse("");
+    /** Returns the ID and the start time of a process. The ID alone would not do, because IDs are reused. */
+    private static String identityOf(ProcessHandle process) {
+        String startTime = process.info().startInstant().map(Instant::toString).orElse("");
+        return process.pid() + " " + startTime;
     }
 }

@@ -7,36 +7,47 @@ import bench.program.Program;
 import bench.program.go.GoCommand;
 
 /**
- * Builds a Go program that reports the lines which the user's code executes. It has other addresses and other stack
- * frames, so it may behave differently from the ordinary build, and must decide no verdict.
+ * Builds a Go program so that it reports each line of the user's code that it executes, for the trace of a failure.
+ * Before each statement, the build inserts a probe, which is a call into the patched runtime.
  *
- * <p>The user's code is the program's module, or all modules of its {@code go.work}. Other modules are left out, also
- * those that are vendored or replaced. If this build fails, or sends other messages than the ordinary one, a trace
- * shows only the stacks of sends and waits. If a node handles several messages at once, as after a pause, those steps
- * have only the lines that send.
+ * <p>The probes change the program's addresses and stack frames, so it may behave differently from the ordinary build,
+ * and must never decide a verdict. If this build fails, or sends other messages than the ordinary one, a trace shows
+ * only the stacks of sends and waits. If a node handles several messages at once, as after a pause, those steps of the
+ * trace have only the lines that send.
+ *
+ * <p>The user's code is the program's module, or all modules of its {@code go.work}. Other modules get no probes, even
+ * if they are vendored or replaced.
  */
 public record CoverageBuild(Context context, Cache cache, Program.GoPackage source) {
 
-    /** Prints the files of the main package, which may have no module, and of the user's other packages. */
-    private static final String OWN_FILES =
+    /**
+     * A template for {@code go list} that prints the paths of the user's files, one per line. These are the files of
+     * the main package, which may have no module, and of all packages in a main module.
+     */
+    private static final String USER_FILES_TEMPLATE =
             "{{if or (not .DepOnly) (and .Module .Module.Main)}}"
                     + "{{range .GoFiles}}{{$.Dir}}/{{println .}}{{end}}{{end}}";
 
-    /** Empty if the parser does not build, or the program does not build with the probes. */
+    /**
+     * Builds the program and returns its executable. Empty if the parser that inserts the probes does not build, or if
+     * the program does not build with them.
+     *
+     * @param reportsSyncs whether the program also reports the files that it syncs, for {@code --power-loss}
+     */
     public Optional<Path> build(boolean reportsSyncs) throws IOException {
         try {
-            PatchedGoBuild patched = PatchedGoBuild.onPath(context, cache);
-            GoCommand go = patched.command(source.folder()).with("CGO_ENABLED", "0");
-            List<Path> files =
-                    GoToolchain.output(go, PatchedGoBuild.listing(source, OWN_FILES))
-                            .lines()
-                            .filter(line -> !line.isBlank())
-                            .map(Path::of)
-                            .toList();
-            Map<Path, String> probed = new GoParser(context, cache, source.folder()).withProbes(files);
-            return Optional.of(patched.buildRewritten(source, "clock-lines", probed, reportsSyncs));
+            PatchedGoBuild patchedBuild = PatchedGoBuild.onPath(context, cache);
+            List<Path> files = listUserFiles(patchedBuild);
+            Map<Path, String> probedSources = new GoParser(context, cache, source.folder()).withProbes(files);
+            return Optional.of(patchedBuild.buildRewritten(source, "clock-lines", probedSources, reportsSyncs));
         } catch (GoPatchException e) {
             return Optional.empty();
         }
+    }
+
+    private List<Path> listUserFiles(PatchedGoBuild patchedBuild) throws IOException {
+        GoCommand go = patchedBuild.commandIn(source.folder()).with("CGO_ENABLED", "0");
+        String listing = GoToolchain.output(go, GoArguments.listPackages(source, USER_FILES_TEMPLATE));
+        return listing.lines().filter(line -> !line.isBlank()).map(Path::of).toList();
     }
 }

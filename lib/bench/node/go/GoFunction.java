@@ -3,79 +3,94 @@ package bench.node.go;
 import module java.base;
 
 /**
- * A top-level function in a Go source file. It is found without a parser, so the file must be formatted by gofmt, as
- * the standard library is.
+ * The position of a top-level function in the text of a Go source file, with methods that edit the function.
  *
- * @param name       {@code Func}, or {@code Type.Method}
- * @param parameters their names
- * @param start      the offset of {@code func} in the file
+ * <p>Functions are found without a parser, so the file must be formatted by gofmt, as the standard library is. The
+ * offsets are valid only for the text in which the function was found.
+ *
+ * @param name       {@code Func} for a function, or {@code Type.Method} for a method
+ * @param parameters the names of the parameters, without the receiver
+ * @param start      the offset of the keyword {@code func}
  * @param nameStart  the offset of the name, after any receiver
  * @param bodyStart  the offset after the opening brace
  * @param bodyEnd    the offset of the closing brace
  */
 record GoFunction(String name, List<String> parameters, int start, int nameStart, int bodyStart, int bodyEnd) {
 
+    /**
+     * Matches a function's first line, up to its opening brace. For {@code func (m *Mutex) lock(n int) bool}, the type
+     * is "Mutex", the name is "lock", and the parameters are "n int".
+     */
     private static final Pattern HEADER =
             Pattern.compile(
                     "(?m)^func (?:\\((?:\\w+ )?\\*?(?<type>\\w+)\\) )?(?<name>\\w+)\\((?<parameters>[^)\n]*).*? \\{");
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$(\\d)");
 
-    /** The functions of a file that have a body, in order. */
+    /** Matches a reference to a parameter by its position, such as {@code $1}. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$(?<position>\\d)");
+
+    /** Returns the functions of a file that have a body, in order. */
     static List<GoFunction> allIn(String source) {
-        return HEADER.matcher(source)
-                .results()
-                .map(header -> {
-                    String rest = source.substring(header.end(), source.indexOf('\n', header.end()));
-                    int end =
-                            rest.endsWith("}") && !rest.startsWith(" //")
-                                    ? header.end() + rest.length() - 1
-                                    : source.indexOf("\n}", header.end()) + 1;
-                    String type = header.group("type") == null ? "" : header.group("type") + ".";
-                    List<String> parameters =
-                            Stream.of(header.group("parameters").split(", "))
-                                    .map(parameter -> parameter.split(" ")[0])
-                                    .toList();
-                    return new GoFunction(
-                            type + header.group("name"),
-                            parameters,
-                            header.start(),
-                            header.start("name"),
-                            header.end(),
-                            end);
-                })
-                .toList();
+        return HEADER.matcher(source).results().map(header -> fromHeader(source, header)).toList();
     }
 
+    private static GoFunction fromHeader(String source, MatchResult header) {
+        String type = header.group("type");
+        String name = type == null ? header.group("name") : type + "." + header.group("name");
+        List<String> parameters = parameterNames(header.group("parameters"));
+        int bodyStart = header.end();
+        int bodyEnd = findClosingBrace(source, bodyStart);
+        return new GoFunction(name, parameters, header.start(), header.start("name"), bodyStart, bodyEnd);
+    }
+
+    /** Returns the names in a parameter list, for example "fd" and "p" for {@code fd int, p []byte}. */
+    private static List<String> parameterNames(String parameterList) {
+        return Stream.of(parameterList.split(", ")).map(parameter -> parameter.split(" ")[0]).toList();
+    }
+
+    /** Returns the offset of the brace that ends a body. Gofmt puts it on the first line, or at the start of a line. */
+    private static int findClosingBrace(String source, int bodyStart) {
+        int lineEnd = source.indexOf('\n', bodyStart);
+        String restOfLine = source.substring(bodyStart, lineEnd);
+        boolean isOneLiner = restOfLine.endsWith("}") && !restOfLine.startsWith(" //");
+        return isOneLiner ? lineEnd - 1 : source.indexOf("\n}", bodyStart) + 1;
+    }
+
+    /** Returns the text between the function's braces. */
     String body(String source) {
         return source.substring(bodyStart, bodyEnd);
     }
 
-    /** The source with another body for this function. */
+    /** Returns the source with another text between the function's braces. */
     String withBody(String source, String body) {
         return source.substring(0, bodyStart) + body + source.substring(bodyEnd);
     }
 
-    /** The source with another body for this function. The original stays under a new name, and so do its imports. */
-    String replacedBy(String source, String body) {
-        return source.substring(0, bodyStart)
-                + "\n"
-                + body
-                + "\n}\n\n"
-                + source.substring(start, nameStart)
-                + "virtualOriginal"
-                + source.substring(nameStart);
+    /**
+     * Returns the source with a new function of this name and signature, followed by the original under another name.
+     * The original stays because Go would reject the file if one of its imports were no longer used.
+     */
+    String withReplacement(String source, String body) {
+        String throughReplacement = source.substring(0, bodyStart) + "\n" + body + "\n}\n\n";
+        String renamedOriginal = source.substring(start, nameStart) + "virtualOriginal" + source.substring(nameStart);
+        return throughReplacement + renamedOriginal;
     }
 
-    /** The code with the names of the parameters in place of {@code $1}, {@code $2} and so on. */
-    String withParameters(String code) {
-        return PLACEHOLDER
-                .matcher(code)
-                .replaceAll(placeholder -> {
-                    int index = Integer.parseInt(placeholder.group(1)) - 1;
-                    if (index >= parameters.size() || parameters.get(index).isEmpty()) {
-                        throw new GoPatchException(name + " has no parameter " + (index + 1));
-                    }
-                    return parameters.get(index);
-                });
+    /**
+     * Returns the code with the names of the function's parameters in place of {@code $1}, {@code $2} and so on.
+     *
+     * @throws GoPatchException if the function lacks such a parameter
+     */
+    String substituteParameters(String code) {
+        Matcher placeholders = PLACEHOLDER.matcher(code);
+        return placeholders.replaceAll(placeholder -> parameterAt(Integer.parseInt(placeholder.group("position"))));
+    }
+
+    /** Returns the name of the parameter at this position, counted from 1. */
+    private String parameterAt(int position) {
+        // An empty parameter list has been split into one empty name.
+        if (position > parameters.size() || parameters.get(position - 1).isEmpty()) {
+            throw new GoPatchException(name + " has no parameter " + position);
+        }
+        return parameters.get(position - 1);
     }
 }

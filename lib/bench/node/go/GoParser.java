@@ -11,17 +11,18 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the user's Go files with {@code go/parser}, by running {@code parse_source.go}. The toolchain that builds the
- * user's program builds that one too, once, so both accept the same syntax.
+ * Analyzes the user's Go files with Go's own parser, by building and running the small program {@code parse_source.go}.
+ * That program is built once, by the same toolchain as the user's program, so both accept the same syntax.
  *
- * @param folder selects the toolchain
+ * @param folder the folder of the user's program, whose {@code go.mod} may select the toolchain
  */
 public record GoParser(Context context, Cache cache, Path folder) {
 
-    private static final String SOURCE = Resource.text("bench/node/go/parse_source.go");
+    private static final String PARSER_SOURCE = Resource.text("bench/node/go/parse_source.go");
 
     /**
-     * The text of each file with probes, which report the executed lines to the patched runtime.
+     * Returns the text of each file with a probe before each statement. A probe is a call that reports its line to the
+     * patched runtime. A file that cannot be parsed is left out.
      *
      * @throws GoPatchException if the parser cannot be built
      */
@@ -29,43 +30,58 @@ public record GoParser(Context context, Cache cache, Path folder) {
         return run("probes", files, new TypeReference<>() {});
     }
 
-    /** The outlines of each file's lines, in order. A file that could not be parsed has none. */
+    /**
+     * Returns for each file the outlines of its lines, in order. A file that cannot be parsed is left out, and the
+     * result is empty if the parser cannot be built or run.
+     */
     public Map<Path, List<LineOutline>> outlines(List<Path> files) {
+        if (files.isEmpty()) {
+            return Map.of();
+        }
         try {
-            return files.isEmpty() ? Map.of() : run("outlines", files, new TypeReference<>() {});
+            return run("outlines", files, new TypeReference<>() {});
         } catch (GoPatchException | BuildException | IOException e) {
-            return Map.of(); // the listing then has plain excerpts
+            return Map.of(); // a code listing then shows plain excerpts
         }
     }
 
     /**
-     * Builds the parser, unless it is in the cache. It cannot use the patched library, which needs a simulator.
+     * Returns the parser's executable, and builds it unless it is in the cache.
      *
-     * @throws GoPatchException if that fails
+     * @throws GoPatchException if the build fails
      */
     public Path build() {
-        return cache.exclusively(() -> {
-            GoToolchain toolchain = GoToolchain.patched(PatchedGoBuild.onPath(context, cache).command(folder), cache);
-            Path program = toolchain.overlay().resolveSibling("parser-" + Cache.key(List.of(SOURCE)));
-            if (Files.exists(program)) {
-                return program;
-            }
-            Path source = Files.writeString(program.resolveSibling("parse_source.go"), SOURCE);
-            Path unfinished = program.resolveSibling("parser-unfinished");
-            Files.deleteIfExists(unfinished);
-            try (var _ = context.activities().begin("building a parser for Go's source (once)")) {
-                GoToolchain.output(toolchain.go(), List.of("build", "-o", unfinished.toString(), source.toString()));
-            }
-            return Platform.move(unfinished, program);
-        });
+        return cache.exclusively(this::buildIfMissing);
     }
 
-    private <T> Map<Path, T> run(String command, List<Path> files, TypeReference<Map<String, T>> type)
+    private Path buildIfMissing() throws IOException {
+        GoCommand go = PatchedGoBuild.onPath(context, cache).commandIn(folder);
+        GoToolchain toolchain = GoToolchain.patched(go, cache);
+        Path parser = toolchain.overlay().resolveSibling("parser-" + Cache.key(List.of(PARSER_SOURCE)));
+        if (Files.exists(parser)) {
+            return parser;
+        }
+
+        Path source = Files.writeString(parser.resolveSibling("parse_source.go"), PARSER_SOURCE);
+        Path unfinished = parser.resolveSibling("parser-unfinished");
+        Files.deleteIfExists(unfinished);
+        try (var _ = context.activities().begin("building a parser for Go's source (once)")) {
+            // Without the toolchain's overlay, because a program with the patched runtime needs a simulator.
+            GoToolchain.output(toolchain.go(), List.of("build", "-o", unfinished.toString(), source.toString()));
+        }
+        return Platform.move(unfinished, parser);
+    }
+
+    /** Runs a subcommand of the parser, which prints a JSON object with one result per file name. */
+    private <T> Map<Path, T> run(String subcommand, List<Path> files, TypeReference<Map<String, T>> outputType)
             throws IOException {
-        List<String> arguments = Stream.concat(Stream.of(command), files.stream().map(Path::toString)).toList();
-        String json = GoToolchain.output(new GoCommand(context, build(), Map.of()), arguments);
+        List<String> arguments = Stream.concat(Stream.of(subcommand), files.stream().map(Path::toString)).toList();
+        GoCommand parser = new GoCommand(context, build(), Map.of()); // a GoCommand can run any executable
+        String json = GoToolchain.output(parser, arguments);
+
+        Map<String, T> resultsByName = JsonMapper.shared().readValue(json, outputType);
         Map<Path, T> results = new TreeMap<>();
-        JsonMapper.shared().readValue(json, type).forEach((file, result) -> results.put(Path.of(file), result));
+        resultsByName.forEach((name, result) -> results.put(Path.of(name), result));
         return results;
     }
 }

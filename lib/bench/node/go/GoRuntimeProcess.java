@@ -13,89 +13,123 @@ import bench.node.external.SteppedProcess;
 import bench.node.preload.PreloadProcess;
 
 /**
- * A program in Go with the simulator's clock inside: {@code virtual_time.go} is the other side. What we write
- * to its stdin says what time it is, and has the messages that it can read. What it writes to its stdout says until
- * when it waits, and has all that it has printed.
+ * A running Go program that was built with the patched runtime, and so takes its time from the simulator. The program's
+ * side of the protocol is {@code virtual_time.go}.
+ *
+ * <p>The protocol uses the program's real stdin and stdout. The simulator starts a turn by writing an answer, which has
+ * the current time and the bytes that the program will see as its input. The program then writes a series of packets,
+ * each of which begins with a 4-byte header. They carry what it has printed to stdout and stderr, and trace events if
+ * stacks are being recorded. The last packet of a turn is a question, which says until when the program wants to wait.
  */
 public final class GoRuntimeProcess implements SteppedProcess {
 
-    private static final int ANSWER_BYTES = 40;
+    /** The size of the program's buffers ({@code virtualRoom}), which limits the payload of an answer or a packet. */
+    private static final int MAX_PAYLOAD_BYTES = 1 << 16;
 
-    /** Without the mark that stands before it. */
+    // The layout of the struct virtualAnswer. The bytes for the program's stdin follow it.
+    private static final int NOW_OFFSET = 0;
+    private static final int SEED_OFFSET = 8;
+    private static final int INPUT_SIZE_OFFSET = 16;
+    private static final int STALLS_OFFSET = 24;
+    private static final int WALL_CLOCK_OFFSET = 32;
+    private static final int ANSWER_HEADER_BYTES = 40;
+
+    // The command byte that precedes the first answer, and every answer while stacks are being recorded.
+    private static final int COMMAND_STAY_QUIET = 0;
+    private static final int COMMAND_REPORT_EVENTS = 1;
+    private static final int COMMAND_LIST_GOROUTINES = 2; // no answer follows
+
+    // A packet's header has its kind in the highest byte. For output, the other three bytes are the payload's size.
+    private static final int PACKET_HEADER_BYTES = Integer.BYTES;
+    private static final int KIND_SHIFT = 24;
+    private static final int SIZE_MASK = (1 << KIND_SHIFT) - 1;
+
+    private static final int KIND_QUESTION = 0x80;
+    private static final int KIND_STDOUT = 0x81;
+    private static final int KIND_STDERR = 0x82;
+    private static final int KIND_TRACE_EVENT = 0x83;
+
+    /** The size of the struct {@code virtualQuestion}, without the packet's header. */
     private static final int QUESTION_BYTES = 20;
 
-    private static final int MAX_BYTES = 1 << 16;
+    // Values of a question's field "children". It is 1 if the program has started children, but none is running.
+    private static final int NO_CHILDREN = 0;
+    private static final int CHILDREN_RUNNING = 2;
 
-    /** What stands before a question, and before a piece of what the program has printed, with its size. */
-    private static final int ASKS = 0x80;
-
-    private static final int SPEAKS = 0x81;
-    private static final int LOGS = 0x82;
-    private static final int TRACES = 0x83;
-    private static final int SIZE = (1 << 24) - 1;
-
-    /** The byte before the first answer, and before every answer if the program reports events. */
-    private static final int STAY_QUIET = 0;
-
-    private static final int REPORT_EVENTS = 1;
-    private static final int LIST_GOROUTINES = 2;
-
-    /** A program prints its stacks within milliseconds of SIGQUIT, unless it handles that signal itself. */
-    private static final Duration TRACEBACK_PATIENCE = Duration.ofSeconds(5);
-
-    /** What the program finds out, in the order of its numbers. */
-    private static final List<String> MISFITS =
+    /** Why a program cannot be simulated, in the order of the codes in a question, which begin at 1. */
+    private static final List<String> ABORT_REASONS =
             List.of(
                     "has connected to another program, which does not run in virtual time",
                     "has started another program that answers for it, and that program runs in real time",
                     "starts another program in its place, and that program runs in real time");
 
-    private final String node;
-    private final boolean stalls;
+    /** A program prints its stacks within milliseconds of SIGQUIT, unless it handles that signal itself. */
+    private static final Duration TRACEBACK_TIMEOUT = Duration.ofSeconds(5);
+
+    private final String nodeId;
+    private final boolean stallsGoroutines;
+
+    /** How far the node's wall clock is behind, in nanoseconds. */
     private final LongSupplier wallLag;
-    private final LongSupplier runTime;
-    private final Process process;
-    private final InputStream questions;
-    private final ByteQueue spoken = new ByteQueue();
-    private final ByteQueue logged = new ByteQueue();
-    private final OutputPipe stdout = new OutputPipe(spoken);
-    private final OutputPipe stderr = new OutputPipe(logged);
 
-    /** An answer, as far as it is written. */
-    private final ByteBuffer answer = ByteBuffer.allocate(ANSWER_BYTES + MAX_BYTES).order(ByteOrder.nativeOrder());
+    /** The event loop's time in nanoseconds, from which the node's own clock may differ. */
+    private final LongSupplier loopTime;
 
-    /** What was read last. */
-    private final ByteBuffer heard = ByteBuffer.allocate(MAX_BYTES).order(ByteOrder.nativeOrder());
-
+    /** Reads the trace events; empty unless stacks are being recorded. */
     private final Optional<GoTrace> trace;
 
-    /** What the program has logged since SIGQUIT, and all of that once it has ended. */
-    private final ByteArrayOutputStream lastWords = new ByteArrayOutputStream();
+    private final Process process;
 
-    private final CompletableFuture<String> traceback = new CompletableFuture<>();
-    private final CountDownLatch killed = new CountDownLatch(1);
-    private volatile boolean isQuitting;
+    /** The real stdout of the process. */
+    private final InputStream packets;
+
+    /** The part of a packet that was read last. */
+    private final ByteBuffer received = ByteBuffer.allocate(MAX_PAYLOAD_BYTES).order(ByteOrder.nativeOrder());
+
+    /** The next answer. Input collects behind its header, which is filled in when the answer is sent. */
+    private final ByteBuffer answer =
+            ByteBuffer.allocate(ANSWER_HEADER_BYTES + MAX_PAYLOAD_BYTES).order(ByteOrder.nativeOrder());
+
+    // What the program has printed, unpacked from the packets.
+    private final ByteQueue stdoutBytes = new ByteQueue();
+    private final ByteQueue stderrBytes = new ByteQueue();
+    private final OutputPipe stdout = new OutputPipe(stdoutBytes);
+    private final OutputPipe stderr = new OutputPipe(stderrBytes);
+
+    /** Whether the program has asked a question, and is blocked until the simulator writes to it. */
     private volatile boolean awaitsAnswer;
 
-    /** Starts it at some moment of its clock. */
-    public GoRuntimeProcess(NodeContext around, LaunchSpec launch, long nanos) throws IOException {
-        node = around.id();
-        stalls = around.stalls();
-        wallLag = around.wallLag();
-        trace = around.stacks().map(listener -> new GoTrace(node, listener));
-        runTime = around.loop()::now;
-        ProcessBuilder builder = launch.builder(around);
-        PreloadProcess.calmGo(builder.environment());
+    // After interrupt() has sent SIGQUIT, listen() collects stderr, and completes the future when the program exits.
+    private volatile boolean isQuitting;
+    private final ByteArrayOutputStream tracebackBytes = new ByteArrayOutputStream();
+    private final CompletableFuture<String> traceback = new CompletableFuture<>();
+    private final CountDownLatch killed = new CountDownLatch(1);
+
+    /** Starts the program with its clock at {@code startNanos}, and lets it run until its first question. */
+    public GoRuntimeProcess(NodeContext context, LaunchSpec launch, long startNanos) throws IOException {
+        nodeId = context.id();
+        stallsGoroutines = context.stalls();
+        wallLag = context.wallLag();
+        trace = context.stacks().map(listener -> new GoTrace(nodeId, listener));
+        loopTime = context.loop()::now;
+
+        ProcessBuilder builder = launch.builder(context);
+        PreloadProcess.disableGoPreemption(builder.environment());
         process = Children.start(builder);
-        questions = process.getInputStream();
+        packets = process.getInputStream();
+
         if (trace.isEmpty()) {
-            process.getOutputStream().write(STAY_QUIET); // into a buffer, which the answer flushes
+            process.getOutputStream().write(COMMAND_STAY_QUIET); // buffered until the answer is flushed
         }
-        answer.position(ANSWER_BYTES);
-        answer(nanos, around.random().seed());
+        answer.position(ANSWER_HEADER_BYTES);
+        answer(startNanos, context.random().seed());
     }
 
-    /** Fixes the variables by which Go itself would give a seed another run. Loading a time zone changes the heap. */
+    /**
+     * Returns the launch with fixed values for the environment variables that would give a seed another run. The
+     * settings of the garbage collector and of the runtime are removed. The time zone is UTC, because loading another
+     * one changes the heap.
+     */
     public static LaunchSpec withFixedSettings(LaunchSpec launch) {
         Map<String, String> environment = new HashMap<>(launch.environment());
         environment.keySet().removeAll(Set.of("GOGC", "GOMEMLIMIT", "GODEBUG"));
@@ -103,17 +137,18 @@ public final class GoRuntimeProcess implements SteppedProcess {
         return new LaunchSpec(launch.words(), launch.folder(), environment);
     }
 
+    /** Returns a stream that appends to the next answer. */
     @Override
     public OutputStream stdin() {
         return new OutputStream() {
             @Override
-            public void write(int single) {
-                answer.put((byte) single);
+            public void write(int value) {
+                answer.put((byte) value);
             }
 
             @Override
-            public void write(byte[] from, int at, int size) {
-                answer.put(from, at, size);
+            public void write(byte[] source, int offset, int length) {
+                answer.put(source, offset, length);
             }
         };
     }
@@ -130,95 +165,139 @@ public final class GoRuntimeProcess implements SteppedProcess {
 
     @Override
     public void answer(long nanos, long seed) {
-        int size = answer.position();
-        answer.putLong(0, nanos)
-                .putLong(Long.BYTES, seed)
-                .putLong(2 * Long.BYTES, size - ANSWER_BYTES)
-                .putLong(3 * Long.BYTES, stalls ? 1 : 0)
-                .putLong(4 * Long.BYTES, NodeClock.WALL_EPOCH_NANOS - wallLag.getAsLong());
+        int totalBytes = answer.position();
+        answer.putLong(NOW_OFFSET, nanos)
+                .putLong(SEED_OFFSET, seed)
+                .putLong(INPUT_SIZE_OFFSET, totalBytes - ANSWER_HEADER_BYTES)
+                .putLong(STALLS_OFFSET, stallsGoroutines ? 1 : 0)
+                .putLong(WALL_CLOCK_OFFSET, NodeClock.WALL_EPOCH_NANOS - wallLag.getAsLong());
         awaitsAnswer = false;
+
+        OutputStream toProgram = process.getOutputStream();
         try {
             if (trace.isPresent()) {
-                trace.get().beginTurn(runTime.getAsLong());
-                process.getOutputStream().write(REPORT_EVENTS);
+                trace.get().beginTurn(loopTime.getAsLong());
+                toProgram.write(COMMAND_REPORT_EVENTS);
             }
-            process.getOutputStream().write(answer.array(), 0, size);
-            process.getOutputStream().flush();
+            toProgram.write(answer.array(), 0, totalBytes);
+            toProgram.flush();
         } catch (IOException e) {
-            // It has ended, and asks no more.
+            // The program has exited, which listen() will notice.
         }
-        answer.position(ANSWER_BYTES);
+        answer.position(ANSWER_HEADER_BYTES);
     }
 
     @Override
     public Question listen() throws IOException, InterruptedException {
-        boolean hasSpoken = false;
-        boolean hasLogged = false;
-        while (hears(Integer.BYTES)) {
-            int mark = heard.getInt(0);
-            int kind = mark >>> 24;
-            int size = mark & SIZE;
-            if (kind == ASKS) {
-                return hears(QUESTION_BYTES) ? question(hasSpoken, hasLogged) : end();
-            } else if (kind == TRACES && trace.isPresent()) {
-                trace.get().read(questions);
-                continue;
-            } else if (kind != SPEAKS && kind != LOGS || size > MAX_BYTES) {
-                throw new SimulationAbortedException(
-                        node,
-                        "writes to stdout in a way that is unusual for " + "Go, or lets another program do so",
-                        null);
-            } else if (!hears(size)) {
-                return end();
+        Question question = readUntilQuestion();
+        if (question == null) {
+            awaitExit();
+        }
+        return question;
+    }
+
+    /** Handles the packets of one turn, and returns the question that ends it. Returns null at end of stream. */
+    private Question readUntilQuestion() throws IOException {
+        boolean hasStdout = false;
+        boolean hasStderr = false;
+        while (readExactly(PACKET_HEADER_BYTES)) {
+            int header = received.getInt(0);
+            int kind = header >>> KIND_SHIFT;
+            if (kind == KIND_QUESTION) {
+                return readQuestion(hasStdout, hasStderr);
             }
-            if (isQuitting && kind == LOGS) {
-                lastWords.write(heard.array(), 0, size);
+            if (kind == KIND_TRACE_EVENT && trace.isPresent()) {
+                trace.get().readEvent(packets);
                 continue;
             }
-            (kind == SPEAKS ? spoken : logged).add(heard.array(), 0, size);
-            hasSpoken |= kind == SPEAKS;
-            hasLogged |= kind == LOGS;
-        }
-        return end();
-    }
 
-    /**
-     * Reads so many bytes; false if the program has ended before. To ask for more would take two more system calls,
-     * because Java then looks whether they are there.
-     */
-    private boolean hears(int bytes) throws IOException {
-        return questions.readNBytes(heard.array(), 0, bytes) == bytes;
-    }
+            int size = header & SIZE_MASK;
+            checkIsOutputPacket(kind, size);
+            boolean isComplete = readExactly(size);
+            if (!isComplete) {
+                return null;
+            }
 
-    private Question question(boolean hasSpoken, boolean hasLogged) throws IOException {
-        heard.clear();
-        int unread = heard.getInt();
-        long until = heard.getLong();
-        int children = heard.getInt();
-        int misfit = heard.getInt();
-        if (misfit != 0) {
-            throw new SimulationAbortedException(node, MISFITS.get(misfit - 1), null);
+            if (kind == KIND_STDOUT) {
+                stdoutBytes.add(received.array(), 0, size);
+                hasStdout = true;
+            } else if (isQuitting) {
+                tracebackBytes.write(received.array(), 0, size);
+            } else {
+                stderrBytes.add(received.array(), 0, size);
+                hasStderr = true;
+            }
         }
-        awaitsAnswer = true;
-        boolean childrenLog = children > 0 && takeRest();
-        return new Question(until, unread, children > 0, children > 1, hasSpoken, hasLogged || childrenLog, hasSpoken);
-    }
-
-    private Question end() throws IOException, InterruptedException {
-        if (isQuitting) {
-            traceback.complete(lastWords.toString(StandardCharsets.UTF_8));
-            killed.await(); // its end is our doing, and must not look like a crash
-        }
-        process.waitFor();
-        takeRest();
         return null;
     }
 
-    /** Takes what others than the program itself have written to its stderr. */
-    private boolean takeRest() throws IOException {
-        byte[] rest = process.getErrorStream().readNBytes(process.getErrorStream().available());
-        logged.add(rest, 0, rest.length);
-        return rest.length > 0;
+    /** Aborts the simulation unless a header is that of output. Other bytes on stdout have bypassed the runtime. */
+    private void checkIsOutputPacket(int kind, int size) {
+        boolean isOutput = kind == KIND_STDOUT || kind == KIND_STDERR;
+        if (!isOutput || size > MAX_PAYLOAD_BYTES) {
+            throw notSimulatable("writes to stdout in a way that is unusual for Go, or lets another program do so");
+        }
+    }
+
+    /**
+     * Reads exactly this many bytes into {@link #received}. Returns false at end of stream. Asking for more than is
+     * needed would cost two more system calls, with which Java checks whether further bytes are available.
+     */
+    private boolean readExactly(int length) throws IOException {
+        return packets.readNBytes(received.array(), 0, length) == length;
+    }
+
+    /** Reads the question that follows its header. Returns null at end of stream. */
+    private Question readQuestion(boolean hasStdout, boolean hasStderr) throws IOException {
+        boolean isComplete = readExactly(QUESTION_BYTES);
+        if (!isComplete) {
+            return null;
+        }
+        received.clear();
+        int unreadBytes = received.getInt();
+        long untilNanos = received.getLong();
+        int children = received.getInt();
+        int abortCode = received.getInt();
+        if (abortCode != 0) {
+            throw notSimulatable(ABORT_REASONS.get(abortCode - 1));
+        }
+        awaitsAnswer = true;
+
+        boolean hasChildren = children > NO_CHILDREN;
+        boolean areChildrenRunning = children >= CHILDREN_RUNNING;
+        boolean mayHaveStderr = hasStderr;
+        if (hasChildren) {
+            mayHaveStderr |= collectRealStderr() > 0;
+        }
+        boolean wroteStdoutItself = hasStdout; // only the program itself sends packets
+        return new Question(
+                untilNanos, unreadBytes, hasChildren, areChildrenRunning, hasStdout, mayHaveStderr, wroteStdoutItself);
+    }
+
+    private SimulationAbortedException notSimulatable(String reason) {
+        LaunchSpec unknownReader = null;
+        return new SimulationAbortedException(nodeId, reason, unknownReader);
+    }
+
+    /** Waits for the exit of a program whose stdout has ended. */
+    private void awaitExit() throws IOException, InterruptedException {
+        if (isQuitting) {
+            traceback.complete(tracebackBytes.toString(StandardCharsets.UTF_8));
+            killed.await(); // the bench has caused this exit, so it must not be reported as a crash
+        }
+        process.waitFor();
+        collectRealStderr();
+    }
+
+    /**
+     * Adds to the node's stderr what has reached the real stderr of the process, such as the output of its children.
+     * Returns the number of bytes.
+     */
+    private int collectRealStderr() throws IOException {
+        InputStream realStderr = process.getErrorStream();
+        byte[] bytes = realStderr.readNBytes(realStderr.available());
+        stderrBytes.add(bytes, 0, bytes.length);
+        return bytes.length;
     }
 
     @Override
@@ -231,41 +310,49 @@ public final class GoRuntimeProcess implements SteppedProcess {
         return process.toHandle();
     }
 
+    /** Sends SIGQUIT, on which Go prints the stacks of its goroutines and exits. */
     @Override
     public List<Frame> interrupt() throws InterruptedException {
         isQuitting = true;
         try {
             Children.complaint(new ProcessBuilder("/bin/sh", "-c", "kill -s QUIT " + process.pid()));
-            return GoTraceback.running(traceback.get(TRACEBACK_PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
+            return GoTraceback.runningFrames(traceback.get(TRACEBACK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (IOException | ExecutionException | TimeoutException e) {
             return List.of(); // the failure is then reported without a line
         }
     }
 
-    /** Has the program report all its goroutines, which ends it. */
-    private void listGoroutines(GoTrace reader) {
-        try {
-            process.getOutputStream().write(LIST_GOROUTINES);
-            process.getOutputStream().flush();
-            for (boolean hasMore = true; hasMore; ) {
-                hasMore = hears(Integer.BYTES) && heard.getInt(0) >>> 24 == TRACES && reader.read(questions);
-            }
-        } catch (IOException e) {
-            // Somebody else has ended it, so it has no goroutines.
-        }
-    }
-
     @Override
-    public void kill(boolean isAlone) {
+    public void kill(boolean hasNoChildren) {
         if (awaitsAnswer) {
             awaitsAnswer = false;
             trace.ifPresent(this::listGoroutines);
         }
-        if (isAlone) {
+
+        if (hasNoChildren) {
             Children.killAlone(process);
         } else {
             Children.kill(process);
         }
         killed.countDown();
+    }
+
+    /** Makes the waiting program send a trace event for each of its goroutines, after which it exits. */
+    private void listGoroutines(GoTrace reader) {
+        try {
+            process.getOutputStream().write(COMMAND_LIST_GOROUTINES);
+            process.getOutputStream().flush();
+
+            boolean hasMore = true;
+            while (hasMore && readExactly(PACKET_HEADER_BYTES)) {
+                int kind = received.getInt(0) >>> KIND_SHIFT;
+                if (kind != KIND_TRACE_EVENT) {
+                    return;
+                }
+                hasMore = reader.readEvent(packets);
+            }
+        } catch (IOException e) {
+            // The program has already been killed from outside, so there are no goroutines to list.
+        }
     }
 }

@@ -10,132 +10,144 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The Go toolchain that a folder selects, with the patched files of its standard library in the cache.
+ * An installed Go toolchain, together with a patched version of its standard library.
  *
- * @param go      runs this toolchain without cgo
+ * <p>The installation itself is never changed. The patched files are copies in the bench's cache. An overlay, which is
+ * a JSON file for {@code go build -overlay}, maps each original path to its copy.
+ *
+ * @param go      runs this toolchain, with cgo turned off except in race builds
  * @param version such as {@code go1.26.3}
- * @param system  the operating system that it builds for
- * @param flags   the value of {@code GOFLAGS}
- * @param overlay the file for {@code go build -overlay}
+ * @param system  the operating system that it builds for, which is the value of {@code GOOS}
+ * @param goFlags the value of {@code GOFLAGS}
+ * @param overlay the overlay file. Its folder has the copies, and other files that belong to this toolchain
  */
-record GoToolchain(GoCommand go, String version, String system, String flags, Path overlay) {
+record GoToolchain(GoCommand go, String version, String system, String goFlags, Path overlay) {
 
-    /** The build tag that leaves the real clock out of the runtime. */
-    static final String TAG = "faketime";
+    /** The build tag that leaves the real clock out of Go's runtime. */
+    static final String BUILD_TAG = "faketime";
 
-    /** The key of the files in an overlay. */
-    static final String REPLACE = "Replace";
+    /** The field of an overlay file that maps paths to their replacements. */
+    static final String REPLACE_FIELD = "Replace";
 
-    /** {@code virtual_time.go} uses the built-in functions {@code min} and {@code max}. */
+    /** {@code virtual_time.go} uses the built-in functions {@code min} and {@code max}, which came with Go 1.21. */
     private static final int OLDEST_MINOR_VERSION = 21;
 
-    private static final Pattern VERSION = Pattern.compile("go1\\.(\\d+)");
+    private static final Pattern VERSION = Pattern.compile("go1\\.(?<minor>\\d+)");
+
+    /** The settings that identify a toolchain. Their values are part of the cache key of its patched library. */
+    private static final List<String> SETTINGS =
+            List.of("GOVERSION", "GOROOT", "GOOS", "GOARCH", "GOFLAGS", "GOCACHE", "GOMODCACHE", "GOEXPERIMENT");
+
+    /** A template for {@code go list} that prints each file of a package, such as {@code sync/mutex.go}. */
+    private static final String FILES_TEMPLATE = "{{range .GoFiles}}{{$.ImportPath}}/{{println .}}{{end}}";
+
     private static final JsonMapper JSON = new JsonMapper();
 
     /**
-     * Asks Go about itself, and patches its library unless that is in the cache. Compiles nothing.
+     * Returns the toolchain that a command uses, with the patch for virtual time. This writes the patched files unless
+     * they are in the cache, but compiles nothing.
      *
      * @throws GoPatchException if the patch does not support this toolchain
      */
     static GoToolchain patched(GoCommand command, Cache cache) throws IOException {
         GoCommand go = command.with("CGO_ENABLED", "0");
-        String answer =
-                output(
-                        go,
-                        List.of(
-                                "env",
-                                "-json",
-                                "GOVERSION",
-                                "GOROOT",
-                                "GOOS",
-                                "GOARCH",
-                                "GOFLAGS",
-                                "GOCACHE",
-                                "GOMODCACHE",
-                                "GOEXPERIMENT"));
-        JsonNode settings = JSON.readTree(answer);
+        String settingsJson = output(go, GoArguments.concat(List.of("env", "-json"), SETTINGS));
+        JsonNode settings = JSON.readTree(settingsJson);
         String version = settings.path("GOVERSION").asString();
         String system = settings.path("GOOS").asString();
-        Matcher minor = VERSION.matcher(version);
-        if (!minor.find() || Integer.parseInt(minor.group(1)) < OLDEST_MINOR_VERSION) {
-            throw new GoPatchException(
-                    "the patch needs Go 1.%d or newer, and this is %s. Update Go: https://go.dev/dl"
-                            .formatted(OLDEST_MINOR_VERSION, version.isEmpty() ? "older" : version));
-        } else if (!GoOverlay.SYSTEMS.contains(system)) {
-            throw new GoPatchException("the patch supports Linux and macOS, and GOOS is " + system);
+        checkIsSupported(version, system);
+
+        String key = Cache.key(List.of(GoOverlay.VIRTUAL_TIME_INPUTS, settingsJson));
+        Path folder = Files.createDirectories(cache.place("go", "library-" + key));
+
+        Path goRoot = Path.of(settings.path("GOROOT").asString());
+        boolean wasDownloadedByGo = goRoot.startsWith(settings.path("GOMODCACHE").asString());
+        if (wasDownloadedByGo) {
+            // Go refuses to overlay files below GOMODCACHE. It only compares paths, so a symbolic link avoids that.
+            goRoot = createLinkIfMissing(folder.resolve("goroot"), goRoot);
+            go = commandOfInstallation(goRoot, go);
         }
-        Path folder =
-                Files.createDirectories(cache.place("go", "library-" + Cache.key(List.of(GoOverlay.TEXTS, answer))));
-        Path root = Path.of(settings.path("GOROOT").asString());
-        if (root.startsWith(settings.path("GOMODCACHE").asString())) {
-            // Go has downloaded this toolchain. It refuses to overlay files below GOMODCACHE, but only compares paths.
-            root = link(folder.resolve("goroot"), root);
-            go =
-                    new GoCommand(go.context(), root.resolve("bin/go"), go.environment())
-                            .with("GOROOT", root.toString())
-                            .with("GOTOOLCHAIN", "local");
-        }
-        GoToolchain toolchain =
-                new GoToolchain(
-                        go, version, system, settings.path("GOFLAGS").asString(), folder.resolve("overlay.json"));
+
+        String goFlags = settings.path("GOFLAGS").asString();
+        GoToolchain toolchain = new GoToolchain(go, version, system, goFlags, folder.resolve("overlay.json"));
         if (!Files.exists(toolchain.overlay)) {
-            Path library = root.resolve("src");
-            toolchain.patchLibrary(
-                    library, GoOverlay.virtualTime(), GoOverlay.clock(library), List.of(), JSON.createObjectNode());
+            toolchain.writeVirtualTimeOverlay(goRoot.resolve("src"));
         }
         return toolchain;
     }
 
+    private static void checkIsSupported(String version, String system) {
+        Matcher number = VERSION.matcher(version);
+        boolean isNewEnough = number.find() && Integer.parseInt(number.group("minor")) >= OLDEST_MINOR_VERSION;
+        if (!isNewEnough) {
+            String message = "the patch needs Go 1.%d or newer, and this is %s. Update Go: https://go.dev/dl";
+            throw new GoPatchException(message.formatted(OLDEST_MINOR_VERSION, version.isEmpty() ? "older" : version));
+        }
+        if (!GoOverlay.SYSTEMS.contains(system)) {
+            throw new GoPatchException("the patch supports Linux and macOS, and GOOS is " + system);
+        }
+    }
+
+    private static Path createLinkIfMissing(Path link, Path target) throws IOException {
+        return Files.isSymbolicLink(link) ? link : Files.createSymbolicLink(link, target);
+    }
+
+    /** Returns a command like the original that runs the Go in this folder, and never switches to another version. */
+    private static GoCommand commandOfInstallation(Path goRoot, GoCommand original) {
+        GoCommand go = new GoCommand(original.context(), goRoot.resolve("bin/go"), original.environment());
+        return go.with("GOROOT", goRoot.toString()).with("GOTOOLCHAIN", "local");
+    }
+
     /**
-     * This toolchain with {@code sync_changes.txt} on top of its patch.
+     * Returns a variant of this toolchain whose programs report the files that they sync, for {@code --power-loss}.
      *
-     * @throws GoPatchException if that patch does not support it
+     * @throws GoPatchException if the further patch, {@code sync_changes.txt}, does not support this toolchain
      */
     GoToolchain reportingSyncs() throws IOException {
-        if (!system.equals("linux")) {
+        if (!isLinux()) {
             throw new GoPatchException("a Go program reports its syncs only on Linux");
         }
-        String changes = Resource.text("bench/node/go/sync_changes.txt");
-        Path folder = Files.createDirectories(overlay.resolveSibling("syncs-" + Cache.key(List.of(changes))));
-        GoToolchain reporting = new GoToolchain(go, version, system, flags, folder.resolve("overlay.json"));
+        String patch = Resource.text("bench/node/go/sync_changes.txt");
+        GoToolchain reporting = variant(go, "syncs-" + Cache.key(List.of(patch)));
         if (!Files.exists(reporting.overlay)) {
-            reporting.patchOnTopOf(overlay, changes, Map.of(), List.of());
+            reporting.writeOverlayOnTopOf(overlay, patch, Map.of(), List.of());
         }
         return reporting;
     }
 
-    /** The folder with the source of the standard library, as stack traces name it. */
+    /** Returns a copy of this toolchain whose overlay is in a subfolder. The caller must write that overlay. */
+    GoToolchain variant(GoCommand command, String folderName) throws IOException {
+        Path folder = Files.createDirectories(overlay.resolveSibling(folderName));
+        return new GoToolchain(command, version, system, goFlags, folder.resolve("overlay.json"));
+    }
+
+    boolean isLinux() {
+        return system.equals("linux");
+    }
+
+    /** Returns the folder with the source of the standard library, as stack traces name it. */
     Path library() throws IOException {
         return Path.of(output(go, List.of("env", "GOROOT")).strip(), "src");
     }
 
-    /** Writes this toolchain's overlay: an earlier one with further changes and files. */
-    void patchOnTopOf(Path earlier, String changes, Map<Path, String> added, List<String> buildFlags)
-            throws IOException {
-        ObjectNode replaced = (ObjectNode) JSON.readTree(Files.readString(earlier)).get(REPLACE);
-        patchLibrary(
-                library(),
-                new GoOverlay(changes),
-                added,
-                Stream.concat(buildFlags.stream(), Stream.of("-overlay", earlier.toString())).toList(),
-                replaced);
-    }
-
-    /** The flags that compile the library as the build of a program does, so that Go's cache serves that build. */
+    /** Returns the flags that compile the library as a program's build does, so that Go's cache serves that build. */
     List<String> libraryFlags() {
-        return Stream.concat(compilerFlags().stream(), Stream.of("-tags", TAG, "-overlay", overlay.toString()))
-                .toList();
+        return GoArguments.concat(compilerFlags(), List.of("-tags", BUILD_TAG, "-overlay", overlay.toString()));
     }
 
-    /** The library compiles a tenth faster without DWARF. This flag would replace the user's in {@code GOFLAGS}. */
+    /**
+     * Returns the flag that turns off DWARF debug information for the library, which then compiles a tenth faster. The
+     * list is empty if the user has compiler flags in {@code GOFLAGS}, because this flag would replace them.
+     */
     List<String> compilerFlags() {
-        return flags.contains("-gcflags") ? List.of() : List.of("-gcflags=std=-dwarf=false");
+        return goFlags.contains("-gcflags") ? List.of() : List.of("-gcflags=std=-dwarf=false");
     }
 
-    private static Path link(Path link, Path target) throws IOException {
-        return Files.isSymbolicLink(link) ? link : Files.createSymbolicLink(link, target);
-    }
-
+    /**
+     * Runs a command and returns its stdout.
+     *
+     * @throws GoPatchException with the first error if the command fails
+     */
     static String output(GoCommand go, List<String> arguments) throws IOException {
         GoCommand.Result result = go.run(arguments);
         if (!result.isSuccess()) {
@@ -144,65 +156,89 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
         return result.out();
     }
 
-    /**
-     * Applies a patch to the library, adds files to it, and writes the overlay.
-     *
-     * @param buildFlags decide which files Go compiles
-     * @param earlier    the replacements of an overlay that this patch comes on top of
-     */
-    private void patchLibrary(
-            Path library, GoOverlay patch, Map<Path, String> added, List<String> buildFlags, ObjectNode earlier)
-            throws IOException {
-        Map<Path, String> sources = sources(library, patch.packages(), buildFlags, earlier);
-        Map<Path, String> files = new TreeMap<>(added);
-        try {
-            files.putAll(patch.apply(library, sources));
-        } catch (GoPatchException e) {
-            throw unsupported("apply to", e.getMessage());
-        }
-        writeOverlay(library, files, earlier);
+    private void writeVirtualTimeOverlay(Path library) throws IOException {
+        GoOverlay patch = GoOverlay.virtualTime();
+        ObjectNode noReplacements = JSON.createObjectNode();
+        Map<Path, String> sources = readSources(library, patch.packages(), List.of(), noReplacements);
+
+        Map<Path, String> files = new TreeMap<>(GoOverlay.virtualTimeFiles(library));
+        files.putAll(apply(patch, library, sources));
+        writeOverlay(library, files, noReplacements);
     }
 
     /**
-     * Writes patched files of the library, and an overlay with them and the earlier replacements.
+     * Writes this toolchain's overlay, by applying a further patch to the library of another overlay.
      *
-     * <p>Go compiles the full path into a replaced file, but its cache ignores where the library is. So each copy ends
-     * with that path. Otherwise, stacks would name the files of another installation of the same Go.
+     * @param patchText  a patch in the format of {@code go_changes.txt}
+     * @param addedFiles the text of whole files to add to the library, by their paths
+     * @param buildFlags flags that affect which files Go compiles, such as {@code -race}
      */
-    private void writeOverlay(Path library, Map<Path, String> files, ObjectNode earlier) throws IOException {
-        ObjectNode replace = earlier.deepCopy();
-        for (Map.Entry<Path, String> file : files.entrySet()) {
-            Path copy = overlay.resolveSibling(library.relativize(file.getKey()).toString().replace('/', '_'));
-            Files.writeString(copy, file.getValue() + "\n// Replaces " + file.getKey().toUri() + "\n");
-            replace.put(file.getKey().toString(), copy.toString());
-        }
-        AtomicFile.write(overlay, JSON.createObjectNode().set(REPLACE, replace).toString());
+    void writeOverlayOnTopOf(Path baseOverlay, String patchText, Map<Path, String> addedFiles, List<String> buildFlags)
+            throws IOException {
+        ObjectNode baseReplacements = (ObjectNode) JSON.readTree(Files.readString(baseOverlay)).get(REPLACE_FIELD);
+        Path library = library();
+        GoOverlay patch = new GoOverlay(patchText);
+        List<String> listFlags = GoArguments.concat(buildFlags, List.of("-overlay", baseOverlay.toString()));
+        Map<Path, String> sources = readSources(library, patch.packages(), listFlags, baseReplacements);
+
+        Map<Path, String> files = new TreeMap<>(addedFiles);
+        files.putAll(apply(patch, library, sources));
+        writeOverlay(library, files, baseReplacements);
     }
 
-    /** The files of these packages that Go compiles for this system. Packages that it lacks have none. */
-    private Map<Path, String> sources(Path library, List<String> packages, List<String> buildFlags, ObjectNode earlier)
-            throws IOException {
-        List<String> arguments =
-                new ArrayList<>(
-                        List.of(
-                                "list",
-                                "-e",
-                                "-tags",
-                                TAG,
-                                "-f",
-                                "{{range .GoFiles}}{{$.ImportPath}}/{{println .}}{{end}}"));
+    /**
+     * Returns the text of each file that Go compiles for these packages on this system. A package that this version of
+     * Go lacks has no files.
+     *
+     * @param replacements maps the paths of files that are already patched to their copies, which are read instead
+     */
+    private Map<Path, String> readSources(
+            Path library, List<String> packages, List<String> buildFlags, ObjectNode replacements) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("list", "-e", "-tags", BUILD_TAG, "-f", FILES_TEMPLATE));
         arguments.addAll(buildFlags);
         arguments.addAll(packages);
+        List<String> names = output(go, arguments).lines().filter(line -> !line.isBlank()).toList();
+
         Map<Path, String> sources = new HashMap<>();
-        for (String name : output(go, arguments).lines().filter(line -> !line.isBlank()).toList()) {
-            String file = library.resolve(name).toString();
-            sources.put(Path.of(file), Files.readString(Path.of(earlier.path(file).asString(file))));
+        for (String name : names) {
+            String original = library.resolve(name).toString();
+            String copyOrOriginal = replacements.path(original).asString(original);
+            sources.put(Path.of(original), Files.readString(Path.of(copyOrOriginal)));
         }
         return sources;
     }
 
-    /** @param verb what the patch does not do, such as "apply to" */
-    GoPatchException unsupported(String verb, String detail) {
+    private Map<Path, String> apply(GoOverlay patch, Path library, Map<Path, String> sources) {
+        try {
+            return patch.apply(library, sources);
+        } catch (GoPatchException e) {
+            throw unsupported("apply to", e.getMessage());
+        }
+    }
+
+    /**
+     * Writes a copy of each patched file, and an overlay that lists these copies in addition to earlier replacements.
+     *
+     * <p>Go compiles the full path into a replaced file, but its cache ignores where the library is. So each copy ends
+     * with a comment that has this path. Otherwise, stacks would name the files of another installation of the same Go.
+     */
+    private void writeOverlay(Path library, Map<Path, String> files, ObjectNode baseReplacements) throws IOException {
+        ObjectNode replacements = baseReplacements.deepCopy();
+        for (Map.Entry<Path, String> file : files.entrySet()) {
+            Path original = file.getKey();
+            Path copy = overlay.resolveSibling(library.relativize(original).toString().replace('/', '_'));
+            Files.writeString(copy, file.getValue() + "\n// Replaces " + original.toUri() + "\n");
+            replacements.put(original.toString(), copy.toString());
+        }
+        AtomicFile.write(overlay, JSON.createObjectNode().set(REPLACE_FIELD, replacements).toString());
+    }
+
+    /** Returns the exception for a patched library that this toolchain fails to compile. */
+    GoPatchException patchDoesNotCompile(String compilerError) {
+        return unsupported("compile with", compilerError);
+    }
+
+    private GoPatchException unsupported(String verb, String detail) {
         return new GoPatchException(
                 "the patch does not %s %s: %s. Update maelstrom, or use an older Go".formatted(verb, version, detail));
     }

@@ -3,35 +3,69 @@ package bench.node.go;
 import module java.base;
 import bench.finding.Frame;
 
-/** Reads the stacks that a Go program prints when it gets SIGQUIT. */
+/**
+ * Finds the user's source lines in the traceback that a Go program prints when it gets SIGQUIT. The bench sends that
+ * signal to a node that is stuck in a loop.
+ *
+ * <p>A traceback has a paragraph for each goroutine, in which each frame takes two lines:
+ *
+ * <pre>
+ * goroutine 7 [running]:
+ * main.spin(...)
+ *     /home/ann/node/main.go:12 +0x1d
+ * </pre>
+ */
 public final class GoTraceback {
 
-    /** The stack of a goroutine, up to the next empty line. The runtime's own stack is goroutine 0. */
-    private static final Pattern RUNNING = Pattern.compile("(?m)^goroutine [1-9].*\\[running.*\n(?:.+\n)+");
+    /** Matches the paragraph of a running goroutine, except for goroutine 0, which is the runtime's own stack. */
+    private static final Pattern RUNNING_GOROUTINE = Pattern.compile("(?m)^goroutine [1-9].*\\[running.*\n(?:.+\n)+");
 
+    /** Matches a frame. The entry "created by" looks like one, but is the statement that started the goroutine. */
     private static final Pattern FRAME =
-            Pattern.compile("(?m)^(?!created by )(?<function>.+)\n\t(?<file>.+):" + "(?<line>\\d+)(?: |$)");
-    private static final Pattern LIBRARY = Pattern.compile("(?m)^\t(.*/)runtime/\\w+\\.s:\\d+");
-    private static final Pattern DEPENDENCY = Pattern.compile("/(pkg/mod|vendor)/");
+            Pattern.compile("(?m)^(?!created by )(?<function>.+)\n\t(?<file>.+):(?<line>\\d+)(?: |$)");
+
+    /** Matches a frame in the runtime's assembly code, whose path shows where Go's standard library is. */
+    private static final Pattern RUNTIME_ASSEMBLY = Pattern.compile("(?m)^\t(?<library>.*/)runtime/\\w+\\.s:\\d+");
+
+    /** Matches a folder with third-party modules: the module cache, or vendored copies. */
+    private static final Pattern DEPENDENCY_FOLDER = Pattern.compile("/(pkg/mod|vendor)/");
 
     private GoTraceback() {}
 
-    /** The frames of the running goroutine, innermost first, without those of Go's library and of other modules. */
-    public static List<Frame> running(String traceback) {
-        Optional<String> library = LIBRARY.matcher(traceback).results().map(file -> file.group(1)).findFirst();
-        return RUNNING.matcher(traceback)
+    /**
+     * Returns the frames of the running goroutine, innermost first, without those of Go's library and of other modules.
+     * The list is empty if no goroutine is running.
+     */
+    public static List<Frame> runningFrames(String traceback) {
+        Matcher goroutine = RUNNING_GOROUTINE.matcher(traceback);
+        if (!goroutine.find()) {
+            return List.of();
+        }
+
+        Optional<String> library = findLibrary(traceback);
+        return FRAME.matcher(goroutine.group())
                 .results()
-                .limit(1)
-                .flatMap(stack -> FRAME.matcher(stack.group()).results())
-                .filter(frame -> isOwn(frame.group("function"), frame.group("file"), library))
+                .filter(frame -> isUserCode(frame.group("function"), frame.group("file"), library))
                 .map(frame -> new Frame(frame.group("file"), Integer.parseInt(frame.group("line"))))
                 .toList();
     }
 
-    /** @param library the folder {@code src} of Go; empty if the program was built with {@code -trimpath} */
-    private static boolean isOwn(String function, String file, Optional<String> library) {
-        return file.endsWith(".go")
-                && (function.startsWith("main.")
-                        || library.isPresent() && !file.startsWith(library.get()) && !DEPENDENCY.matcher(file).find());
+    /** Returns the folder {@code src} of Go; empty if the program was built with {@code -trimpath}. */
+    private static Optional<String> findLibrary(String traceback) {
+        Matcher frame = RUNTIME_ASSEMBLY.matcher(traceback);
+        return frame.find() ? Optional.of(frame.group("library")) : Optional.empty();
+    }
+
+    private static boolean isUserCode(String function, String file, Optional<String> library) {
+        if (!file.endsWith(".go")) {
+            return false;
+        }
+        if (function.startsWith("main.")) {
+            return true;
+        }
+        if (library.isEmpty()) {
+            return false; // without full paths, the user's other packages look like any dependency
+        }
+        return !file.startsWith(library.get()) && !DEPENDENCY_FOLDER.matcher(file).find();
     }
 }

@@ -3,18 +3,20 @@ package bench.node.go;
 import module java.base;
 
 /**
- * Where a line of a Go file stands in the program, as {@link GoParser} has found. With it, a listing can show the lines
- * that a reader needs beside a recorded one.
+ * The function and the statement around one line of a Go file. A code listing uses them to show a recorded line with
+ * the context that a reader needs. {@link GoParser} reads this record from the JSON that {@code parse_source.go}
+ * prints.
  *
- * @param function  the outermost function around the line, except that each handler within {@code main} is one of its
- *                  own. Outside of functions, it is only the line itself
- * @param inMain    whether the line is in no other function than {@code main}. The line that registers a handler is
- * @param statement all lines of its statement, without the blocks, but with the cases of a switch. Empty if that is
- *                  only the line itself
- * @param defines   the constants and variables to which the line gives a value outside of all functions
+ * @param function  the lines of the outermost function around this line. A function literal within {@code main}, such
+ *                  as a message handler, counts as a function of its own. Outside of functions, this is the line itself
+ * @param inMain    whether the line is in no function other than {@code main}. The first line of a function literal,
+ *                  which usually registers a handler, counts as part of {@code main}
+ * @param statement all lines of the statement around this line, without its blocks, but with the cases of a switch.
+ *                  Empty if the statement has only this line
+ * @param defines   the names of the package-level constants and variables to which this line gives a value
  */
 public record LineOutline(Span function, boolean inMain, List<Span> statement, List<String> defines) {
 
-    /** A range of lines, including both ends. */
+    /** A range of line numbers, including both ends. */
     public record Span(int first, int last) {}
 }

@@ -7,33 +7,33 @@ import bench.program.Cache;
 import bench.program.Program;
 import bench.program.go.GoBuild;
 import bench.program.go.GoCommand;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Builds programs in Go with a simulator's clock inside: see {@code virtual_time.go}. That needs no C compiler, and no
- * right that a container may lack.
+ * Builds Go programs with a patched runtime, which takes its time from the simulator: see {@code virtual_time.go}.
+ * Unlike a preloaded library, this needs no C compiler, and no permission that a container may lack.
  *
- * @param go          the command
- * @param environment more variables for it
+ * @param go          the executable of the {@code go} command
+ * @param environment additional environment variables for that command
  */
 public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, String> environment) {
 
     private static final JsonMapper JSON = new JsonMapper();
-    private static final Pattern FLAG = Pattern.compile("--?(tags|overlay)(?:=(.*))?", Pattern.DOTALL);
 
-    /** Tells an error in the source from a failure of the go command, such as a bad flag or a full disk. */
+    /**
+     * Matches a source position such as {@code proc.go:12:}. It tells a compiler error from another failure of the go
+     * command, such as a bad flag or a full disk.
+     */
     private static final Pattern COMPILER_ERROR = Pattern.compile("\\.go:\\d+:");
 
-    /** Prints the packages with C in them. Those of Go's own library also come without it. */
-    private static final String HAS_C = "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}";
+    /** A template for {@code go list} that prints the packages that need cgo. The standard library works without it. */
+    private static final String CGO_PACKAGES_TEMPLATE = "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}";
 
-    /** Otherwise Go asks Git about the folder, which takes time, and links the program again after each commit. */
-    private static final String WITHOUT_GIT = "-buildvcs=false";
+    /** The name of {@code unix.Sync} as it appears in the function table of an executable. */
+    private static final String UNIX_SYNC_SYMBOL = "golang.org/x/sys/unix.Sync\0";
 
-    /** What nodes mostly include, directly or through others. */
-    static final List<String> USUAL =
+    /** The packages that nodes commonly import, directly or through others. They are worth compiling in advance. */
+    static final List<String> COMMON_PACKAGES =
             List.of(
                     "container/heap",
                     "crypto/sha256",
@@ -48,128 +48,156 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
                     "slices",
                     "text/template");
 
-    /** Files beside the overlay: the patched library has compiled, or the error with which it last failed to. */
-    private static final String READY = "ready";
-
-    private static final String FAILURE = "failure";
-
-    /** @throws GoPatchException if there is no Go */
+    /**
+     * Returns a builder that uses the {@code go} on the PATH.
+     *
+     * @throws GoPatchException if there is none
+     */
     public static PatchedGoBuild onPath(Context context, Cache cache) {
-        return new PatchedGoBuild(
-                context,
-                cache,
-                context.onPath("go")
-                        .orElseThrow(() ->
-                                new GoPatchException("there is no go on the PATH. Install it: https://go.dev/dl")),
-                Map.of());
+        Optional<Path> go = context.onPath("go");
+        if (go.isEmpty()) {
+            throw new GoPatchException("there is no go on the PATH. Install it: https://go.dev/dl");
+        }
+        return new PatchedGoBuild(context, cache, go.get(), Map.of());
     }
 
     /**
-     * Builds a program with the patched runtime.
+     * Builds a program into the cache, and returns its executable.
      *
-     * @throws GoPatchException if it needs C, does not compile, or the patch does not support this Go
+     * @throws GoPatchException if the program needs cgo or does not compile, or if the patch does not support this Go
      */
     public Path build(Program.GoPackage source) {
-        return cache.memo()
-                .get(
-                        List.of(source, environment),
-                        Path.class,
-                        () -> cache.exclusively(() -> build(source, new GoBuild(context, cache).patchedFile(source))));
+        return cache.memo().get(List.of(source, environment), Path.class, () -> buildIntoCache(source));
+    }
+
+    private Path buildIntoCache(Program.GoPackage source) {
+        return cache.exclusively(() -> build(source, cachedExecutable(source)));
+    }
+
+    /** Returns where the ordinary patched build of a program goes. */
+    private Path cachedExecutable(Program.GoPackage source) throws IOException {
+        return new GoBuild(context, cache).patchedFile(source);
     }
 
     /**
-     * Builds a program into a file of the caller's choice, without the cache's lock.
+     * Builds a program into a file of the caller's choice, and returns that file. This does not take the cache's lock.
      *
-     * @param overlays further replacements of source files
+     * @param overlays further files for {@code go build -overlay}, which replace source files
      */
-    public Path build(Program.GoPackage source, Path node, Path... overlays) throws IOException {
-        return build(GoToolchain.patched(command(source.folder()), cache), source, node, overlays);
+    public Path build(Program.GoPackage source, Path executable, Path... overlays) throws IOException {
+        return build(toolchainFor(source.folder()), source, executable, overlays);
     }
 
-    private Path build(GoToolchain toolchain, Program.GoPackage source, Path node, Path... overlays)
+    private Path build(GoToolchain toolchain, Program.GoPackage source, Path executable, Path... overlays)
             throws IOException {
-        BackgroundTask<GoCommand.Result> cgoPackages =
-                BackgroundTask.start(() -> command(source.folder()).run(listing(source, HAS_C)));
-        if (!Files.exists(marker(toolchain, READY)) && !Files.exists(marker(toolchain, FAILURE))) {
+        BackgroundTask<GoCommand.Result> cgoPackages = BackgroundTask.start(() -> listCgoPackages(source));
+        boolean isFirstBuild = !Files.exists(readyMarker(toolchain)) && !Files.exists(failureMarker(toolchain));
+        if (isFirstBuild) {
             context.activities()
                     .note("maelstrom: compiling Go's standard library for virtual time (once; it takes some seconds)");
         }
-        List<String> command = new ArrayList<>(List.of("build", "-o", node.toString()));
-        command.addAll(flags(source, toolchain, node.resolveSibling("overlay.json"), overlays));
-        command.addAll(source.targets());
+
+        Path mergedOverlay = executable.resolveSibling("overlay.json");
+        List<String> arguments = new ArrayList<>(List.of("build", "-o", executable.toString()));
+        arguments.addAll(GoArguments.buildFlags(source, toolchain, mergedOverlay, overlays));
+        arguments.addAll(source.targets());
         GoCommand.Result result;
         try (var _ = context.activities().begin("building the program")) {
-            result = toolchain.go().run(command);
+            result = toolchain.go().run(arguments);
         }
-        refuseCgo(cgoPackages.await());
+
+        checkHasNoCgo(cgoPackages.await());
         if (!result.isSuccess()) {
-            compileLibrary(toolchain, List.of("os")); // imports all patched packages, and fails if they are the cause
+            // The package os imports all patched packages, so this throws if the patch is to blame for the failure.
+            compileLibrary(toolchain, List.of("os"));
             throw new GoPatchException("the build with that runtime, and without cgo, fails: " + result.firstError());
-        } else if (!Files.isExecutable(node)) {
+        }
+        if (!Files.isExecutable(executable)) {
             throw new GoPatchException("it has no package main");
         }
         markReady(toolchain);
-        return node;
+        return executable;
+    }
+
+    private GoCommand.Result listCgoPackages(Program.GoPackage source) throws IOException {
+        return commandIn(source.folder()).run(GoArguments.listPackages(source, CGO_PACKAGES_TEMPLATE));
+    }
+
+    /** Throws if the listing names a package. A failed listing is ignored, because the build reports the same error. */
+    private static void checkHasNoCgo(GoCommand.Result listing) {
+        if (listing.isSuccess() && !listing.out().isBlank()) {
+            String[] packages = listing.out().strip().split("\\s+");
+            throw new GoPatchException("it uses cgo, in " + String.join(", ", packages));
+        }
     }
 
     /**
-     * Builds a program with other texts for some of its files. They are an overlay, so the source stays as it is.
+     * Builds a program with other texts for some of its files, and returns its executable. The texts are passed to Go
+     * in an overlay, so the user's files stay as they are.
      *
-     * @param variant names the folder of this build, beside that of the ordinary one
-     * @param reportsSyncs whether it is for {@code --power-loss}
+     * @param variant      names the folder of this build, beside that of the ordinary one
+     * @param newTexts     the text to compile in place of each of these files
+     * @param reportsSyncs whether the program reports the files that it syncs, for {@code --power-loss}
      */
-    Path buildRewritten(Program.GoPackage source, String variant, Map<Path, String> texts, boolean reportsSyncs) {
+    Path buildRewritten(Program.GoPackage source, String variant, Map<Path, String> newTexts, boolean reportsSyncs) {
+        String folderName = reportsSyncs ? variant + "-syncs" : variant;
         return cache.exclusively(() -> {
-            Path patched = new GoBuild(context, cache).patchedFile(source);
-            Path work =
-                    Files.createDirectories(
-                            patched.getParent().resolveSibling(variant + (reportsSyncs ? "-syncs" : "")));
-            Map<String, String> copies = new TreeMap<>();
-            for (Map.Entry<Path, String> file : texts.entrySet()) {
-                copies.put(
-                        file.getKey().toString(),
-                        Files.writeString(work.resolve(copies.size() + ".go"), file.getValue()).toString());
-            }
-            Path overlay =
-                    Files.writeString(
-                            work.resolve("copies.json"), JSON.writeValueAsString(Map.of(GoToolchain.REPLACE, copies)));
-            GoToolchain usual = GoToolchain.patched(command(source.folder()), cache);
-            return build(
-                    reportsSyncs ? usual.reportingSyncs() : usual,
-                    source,
-                    work.resolve(patched.getFileName()),
-                    overlay);
+            Path ordinaryExecutable = cachedExecutable(source);
+            Path folder = Files.createDirectories(ordinaryExecutable.getParent().resolveSibling(folderName));
+            Path overlay = writeOverlay(folder, newTexts);
+
+            GoToolchain ordinaryToolchain = toolchainFor(source.folder());
+            GoToolchain toolchain = reportsSyncs ? ordinaryToolchain.reportingSyncs() : ordinaryToolchain;
+            return build(toolchain, source, folder.resolve(ordinaryExecutable.getFileName()), overlay);
         });
     }
 
-    /**
-     * Builds a program for {@code --power-loss}. The patch sees the calls that pass through the package syscall. The
-     * module x/sys makes those that cannot fail in its own assembly code, and one of them is a sync.
-     *
-     * @throws GoPatchException if the program has that function
-     */
-    public Path buildReportingSyncs(Program.GoPackage source) {
-        Path program = buildRewritten(source, "clock", Map.of(), true);
-        try {
-            if (Files.readString(program, StandardCharsets.ISO_8859_1).contains("golang.org/x/sys/unix.Sync\0")) {
-                throw new GoPatchException(
-                        "the program calls unix.Sync, which bypasses Go's runtime. Call " + "syscall.Sync instead");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** Writes the texts into a folder as 0.go, 1.go and so on, and returns an overlay that maps their paths to them. */
+    private static Path writeOverlay(Path folder, Map<Path, String> newTexts) throws IOException {
+        Map<String, String> replacements = new TreeMap<>();
+        for (Map.Entry<Path, String> file : newTexts.entrySet()) {
+            Path copy = Files.writeString(folder.resolve(replacements.size() + ".go"), file.getValue());
+            replacements.put(file.getKey().toString(), copy.toString());
         }
-        return program;
+        String json = JSON.writeValueAsString(Map.of(GoToolchain.REPLACE_FIELD, replacements));
+        return Files.writeString(folder.resolve("copies.json"), json);
     }
 
     /**
-     * Compiles Go's own library, so that the first program builds fast.
+     * Builds a program that reports the files that it syncs, for {@code --power-loss}, and returns its executable.
      *
-     * @throws GoPatchException if the patch does not support this Go
+     * <p>The patch sees only system calls that pass through the package {@code syscall}. The module {@code x/sys} makes
+     * those that cannot fail in its own assembly code, and {@code unix.Sync} is one of them.
+     *
+     * @throws GoPatchException if the program contains {@code unix.Sync}
+     */
+    public Path buildReportingSyncs(Program.GoPackage source) {
+        boolean reportsSyncs = true;
+        Path executable = buildRewritten(source, "clock", Map.of(), reportsSyncs);
+        if (containsUnixSync(executable)) {
+            throw new GoPatchException(
+                    "the program calls unix.Sync, which bypasses Go's runtime. Call syscall.Sync instead");
+        }
+        return executable;
+    }
+
+    private static boolean containsUnixSync(Path executable) {
+        try {
+            return Files.readString(executable, StandardCharsets.ISO_8859_1).contains(UNIX_SYNC_SYMBOL);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Compiles the common packages of the patched library in advance, so that the first program builds fast.
+     *
+     * @throws GoPatchException if the patch does not support the Go that this folder selects
      */
     public void prepare(Path folder) {
         cache.exclusively(() -> {
-            compileLibrary(GoToolchain.patched(command(folder), cache), USUAL);
-            return folder;
+            compileLibrary(toolchainFor(folder), COMMON_PACKAGES);
+            return folder; // ignored, but the action must have a result
         });
     }
 
@@ -180,110 +208,58 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      */
     public String check(Path folder) {
         return cache.exclusively(() -> {
-            GoToolchain toolchain = GoToolchain.patched(command(folder), cache);
-            if (Files.exists(marker(toolchain, FAILURE))) {
-                throw toolchain.unsupported("compile with", Files.readString(marker(toolchain, FAILURE)));
+            GoToolchain toolchain = toolchainFor(folder);
+            if (Files.exists(failureMarker(toolchain))) {
+                throw toolchain.patchDoesNotCompile(Files.readString(failureMarker(toolchain)));
             }
             return toolchain.version();
         });
     }
 
-    GoCommand command(Path folder) {
+    /** Returns the {@code go} command in a folder, whose {@code go.mod} may select another toolchain. */
+    GoCommand commandIn(Path folder) {
         return new GoCommand(context.in(folder), go, environment);
     }
 
+    private GoToolchain toolchainFor(Path folder) throws IOException {
+        return GoToolchain.patched(commandIn(folder), cache);
+    }
+
+    /**
+     * Compiles packages of the patched library into Go's build cache, and records whether they compile.
+     *
+     * @throws GoPatchException if the go command fails
+     */
     private static void compileLibrary(GoToolchain toolchain, List<String> packages) throws IOException {
-        // Without -buildmode=exe, with which Go ignores all packages but main.
-        List<String> command = new ArrayList<>(List.of("build"));
-        command.addAll(toolchain.libraryFlags());
-        command.addAll(packages);
-        GoCommand.Result result = toolchain.go().run(command);
+        // Unlike the build of a program, this has no -buildmode=exe, with which Go ignores all packages but main.
+        List<String> arguments = new ArrayList<>(List.of("build"));
+        arguments.addAll(toolchain.libraryFlags());
+        arguments.addAll(packages);
+        GoCommand.Result result = toolchain.go().run(arguments);
         if (result.isSuccess()) {
             markReady(toolchain);
-        } else if (COMPILER_ERROR.matcher(result.errors()).find()) {
-            Files.writeString(marker(toolchain, FAILURE), result.firstError());
-            throw toolchain.unsupported("compile with", result.firstError());
-        } else {
-            throw new GoPatchException("go build failed: " + result.firstError());
+            return;
         }
+
+        if (COMPILER_ERROR.matcher(result.errors()).find()) {
+            Files.writeString(failureMarker(toolchain), result.firstError());
+            throw toolchain.patchDoesNotCompile(result.firstError());
+        }
+        throw new GoPatchException("go build failed: " + result.firstError());
     }
 
     private static void markReady(GoToolchain toolchain) throws IOException {
-        Files.writeString(marker(toolchain, READY), "");
-        Files.deleteIfExists(marker(toolchain, FAILURE));
+        Files.writeString(readyMarker(toolchain), "");
+        Files.deleteIfExists(failureMarker(toolchain));
     }
 
-    private static Path marker(GoToolchain toolchain, String name) {
-        return toolchain.overlay().resolveSibling(name);
+    /** Returns the file that exists once the toolchain's patched library has compiled. */
+    private static Path readyMarker(GoToolchain toolchain) {
+        return toolchain.overlay().resolveSibling("ready");
     }
 
-    /** The arguments that print a template for each package of a program. */
-    static List<String> listing(Program.GoPackage source, String template) {
-        List<String> command = new ArrayList<>(List.of("list", WITHOUT_GIT, "-deps", "-f", template));
-        command.addAll(source.flags());
-        command.addAll(source.targets());
-        return command;
-    }
-
-    /** Throws if a package of the program has C in it. If Go cannot list the packages, the build says why. */
-    private static void refuseCgo(GoCommand.Result packages) {
-        if (packages.isSuccess() && !packages.out().isBlank()) {
-            throw new GoPatchException("it uses cgo, in " + String.join(", ", packages.out().strip().split("\\s+")));
-        }
-    }
-
-    /** The user's flags and ours. Of some, Go heeds only the last. */
-    static List<String> flags(Program.GoPackage source, GoToolchain toolchain, Path joined, Path... more)
-            throws IOException {
-        List<String> given = new ArrayList<>(List.of(toolchain.flags().strip().split("\\s+")));
-        given.addAll(source.flags());
-        Path overlay = toolchain.overlay();
-        for (Path other :
-                Stream.concat(last("overlay", given).map(source.folder()::resolve).stream(), Stream.of(more))
-                        .toList()) {
-            overlay = join(other, overlay, joined);
-        }
-        List<String> flags = new ArrayList<>(List.of(WITHOUT_GIT));
-        flags.addAll(toolchain.compilerFlags());
-        if (!toolchain.flags().contains("-ldflags")) {
-            flags.add("-ldflags=-w"); // links faster, and stacks need no DWARF. The program's own flags follow
-        }
-        flags.addAll(source.flags());
-        flags.addAll(
-                ours(
-                        toolchain,
-                        last("tags", given).map(tags -> tags.replaceAll("\\s+", ",") + ",").orElse(""),
-                        overlay));
-        return flags;
-    }
-
-    private static List<String> ours(GoToolchain toolchain, String tags, Path overlay) {
-        List<String> flags = new ArrayList<>(List.of("-tags", tags + GoToolchain.TAG, "-overlay", overlay.toString()));
-        if (toolchain.system().equals("linux")) {
-            flags.add("-buildmode=exe"); // its addresses are always the same, and some maps are ordered by them
-        }
-        return flags;
-    }
-
-    private static Optional<String> last(String name, List<String> flags) {
-        String value = null;
-        for (int i = 0; i < flags.size(); i++) {
-            Matcher flag = FLAG.matcher(flags.get(i));
-            if (flag.matches() && flag.group(1).equals(name)) {
-                value = flag.group(2) != null ? flag.group(2) : i + 1 < flags.size() ? flags.get(i + 1) : null;
-            }
-        }
-        return Optional.ofNullable(value).filter(text -> !text.isBlank());
-    }
-
-    private static Path join(Path users, Path ours, Path joined) throws IOException {
-        try {
-            ObjectNode all = (ObjectNode) JSON.readTree(Files.readString(users));
-            all.withObject(GoToolchain.REPLACE)
-                    .setAll((ObjectNode) JSON.readTree(Files.readString(ours)).get(GoToolchain.REPLACE));
-            return Files.writeString(joined, all.toString());
-        } catch (JacksonException | ClassCastException | NoSuchFileException e) {
-            return users; // Go says what is wrong with it
-        }
+    /** Returns the file that has the compiler's error if the patched library failed to compile the last time. */
+    private static Path failureMarker(GoToolchain toolchain) {
+        return toolchain.overlay().resolveSibling("failure");
     }
 }

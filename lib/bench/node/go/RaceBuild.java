@@ -1,6 +1,6 @@
 package bench.node.go;
 
-import static bench.node.go.GoToolchain.output;
+import static bench.node.go.GoArguments.concat;
 
 import module java.base;
 import bench.base.Context;
@@ -10,138 +10,164 @@ import bench.program.go.GoBuild;
 import bench.program.go.GoCommand;
 
 /**
- * Builds Go programs with the patched runtime and Go's race detector. Each method throws a {@link GoPatchException}
- * that says why that is not possible, and what to do.
+ * Builds Go programs with both the patched runtime, which gives them virtual time, and Go's race detector.
+ *
+ * <p>The race detector needs a separate compilation of the standard library, which is slow. A caller can wait for it,
+ * or have it done in the background for a later test. If a race build is not possible, each public method throws a
+ * {@link GoPatchException} that says why, and what to do.
  */
 public record RaceBuild(Context context, Cache cache) {
 
-    /** Set to {@code off}, this variable turns race detection off. */
+    /** The environment variable that turns race detection off if it is set to {@code off}. */
     public static final String SWITCH = "MAELSTROM_RACES";
 
-    /** A program may import a few packages that nobody has compiled yet. This many take a second or two. */
+    /**
+     * The library counts as compiled if at most this many of the needed packages are not. A program may import a few
+     * unusual packages, and this many take only a second or two.
+     */
     private static final int MAX_UNCOMPILED_PACKAGES = 5;
 
-    private static final String UNCOMPILED = "{{if and .Standard .Stale}}{{.ImportPath}}{{end}}";
+    /** A template for {@code go list} that prints the packages of the standard library that Go has yet to compile. */
+    private static final String UNCOMPILED_TEMPLATE = "{{if and .Standard .Stale}}{{.ImportPath}}{{end}}";
 
-    /** @param library the folder with the source of Go's standard library */
+    /**
+     * A program that was built with the race detector.
+     *
+     * @param file    the executable
+     * @param library the folder with the source of Go's standard library, as the program's stack traces name it
+     */
     public record Binary(Path file, Path library) {}
 
     /**
      * Builds a program. The first build also has to compile the standard library.
      *
-     * @param waitsForLibrary if false, the library is compiled in the background, and this build fails until it is
+     * @param waitsForLibrary if false, the library is compiled in the background, and this build fails until it is done
      */
     public Binary build(Program.GoPackage source, boolean waitsForLibrary) {
-        return cache.memo()
-                .get(
-                        List.of(source),
-                        Binary.class,
-                        () -> {
-                            try {
-                                return compile(source, waitsForLibrary);
-                            } catch (IOException e) {
-                                throw new UncheckedIOException(e);
-                            }
-                        });
+        Supplier<Binary> build =
+                () -> {
+                    try {
+                        return compile(source, waitsForLibrary);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                };
+        return cache.memo().get(List.of(source), Binary.class, build);
     }
 
     private Binary compile(Program.GoPackage source, boolean waitsForLibrary) throws IOException {
-        GoToolchain toolchain = toolchain(source.folder());
-        Path patched = new GoBuild(context, cache).patchedFile(source);
-        Path file =
-                Files.createDirectories(patched.getParent().resolveSibling("clock-race"))
-                        .resolve(patched.getFileName());
+        GoToolchain toolchain = toolchainFor(source.folder());
+        Path ordinaryExecutable = new GoBuild(context, cache).patchedFile(source);
+        Path folder = Files.createDirectories(ordinaryExecutable.getParent().resolveSibling("clock-race"));
+        Path executable = folder.resolve(ordinaryExecutable.getFileName());
+
+        Path mergedOverlay = executable.resolveSibling("overlay.json");
         List<String> arguments = new ArrayList<>(List.of("-race"));
-        arguments.addAll(
-                cache.exclusively(() -> PatchedGoBuild.flags(source, toolchain, file.resolveSibling("overlay.json"))));
+        arguments.addAll(cache.exclusively(() -> GoArguments.buildFlags(source, toolchain, mergedOverlay)));
         arguments.addAll(source.targets());
 
         if (!isLibraryCompiled(toolchain, arguments)) {
-            List<String> fillsCache = join(List.of("build", "-o", "/dev/null"), arguments);
-            if (!waitsForLibrary) {
-                throw compileInBackground(toolchain, fillsCache);
-            }
-            // Go commands that overlap each compile the library. The cache's lock would also hold up other builds.
-            synchronized (RaceBuild.class) {
-                run(toolchain, fillsCache);
-            }
+            compileLibrary(toolchain, arguments, waitsForLibrary);
         }
-        cache.exclusively(() -> run(toolchain, join(List.of("build", "-o", file.toString()), arguments)));
-        return new Binary(file, toolchain.library());
+        cache.exclusively(() -> run(toolchain, concat(List.of("build", "-o", executable.toString()), arguments)));
+        return new Binary(executable, toolchain.library());
     }
 
-    /** Compiles the standard library for race builds, so that the first search can use it. */
+    /**
+     * Fills Go's build cache with the packages that a program needs, by building it and discarding the executable.
+     *
+     * @throws GoPatchException always if {@code waits} is false, because the program cannot be built yet
+     */
+    private void compileLibrary(GoToolchain toolchain, List<String> programArguments, boolean waits)
+            throws IOException {
+        List<String> arguments = concat(List.of("build", "-o", "/dev/null"), programArguments);
+        if (!waits) {
+            Optional<String> earlierFailure = startInBackground(toolchain, arguments);
+            if (earlierFailure.isPresent()) {
+                throw buildFailed(earlierFailure.get());
+            }
+            throw new GoPatchException(
+                    "Go's library is still being compiled for the race detector (once, in the background). "
+                            + "Run the test again in a minute");
+        }
+
+        // Without a lock, concurrent go commands would each compile the library. The cache's lock would do, but would
+        // also hold up all other builds.
+        synchronized (RaceBuild.class) {
+            run(toolchain, arguments);
+        }
+    }
+
+    /** Starts a background build, unless one is running. Returns the error of the previous one, if that failed. */
+    private Optional<String> startInBackground(GoToolchain toolchain, List<String> arguments) {
+        BackgroundBuild build = backgroundBuild(toolchain);
+        return cache.exclusively(() -> {
+            Optional<String> earlierFailure = build.failure();
+            build.start(toolchain.go(), arguments);
+            return earlierFailure;
+        });
+    }
+
+    /** Compiles the common packages of the standard library in advance, so that the first race search can use them. */
     public void prepare(Path folder) throws IOException {
-        GoToolchain toolchain = toolchain(folder);
-        run(toolchain, join(List.of("build"), libraryArguments(toolchain, PatchedGoBuild.USUAL)));
+        GoToolchain toolchain = toolchainFor(folder);
+        run(toolchain, concat(List.of("build"), libraryArguments(toolchain, PatchedGoBuild.COMMON_PACKAGES)));
     }
 
     /** Checks, without compiling, that race builds are possible. Returns whether the library is compiled for them. */
     public boolean check(Path folder) throws IOException {
-        GoToolchain toolchain = toolchain(folder);
+        GoToolchain toolchain = toolchainFor(folder);
         if (isLibraryCompiled(toolchain, libraryArguments(toolchain, List.of("encoding/json")))) {
             return true;
         }
-        Optional<String> failure = background(toolchain).failure();
+
+        Optional<String> failure = backgroundBuild(toolchain).failure();
         if (failure.isPresent()) {
-            throw failed(failure.get());
+            throw buildFailed(failure.get());
         }
         return false;
     }
 
-    private GoToolchain toolchain(Path folder) {
+    /** Returns the toolchain for race builds in a folder, whose {@code go.mod} may select the version of Go. */
+    private GoToolchain toolchainFor(Path folder) {
         if ("off".equals(context.environment().get(SWITCH))) {
             throw new GoPatchException(SWITCH + " is off. Unset that variable to check them");
         }
-        GoCommand go = new GoCommand(context.in(folder), PatchedGoBuild.onPath(context, cache).go(), Map.of());
+        GoCommand go = PatchedGoBuild.onPath(context, cache).commandIn(folder);
         return cache.exclusively(() -> RaceToolchain.of(GoToolchain.patched(go, cache)));
     }
 
+    /** Returns the arguments that select these packages of the patched library, with the race detector. */
     private static List<String> libraryArguments(GoToolchain toolchain, List<String> packages) {
-        return join(join(List.of("-race"), toolchain.libraryFlags()), packages);
+        List<String> flags = concat(List.of("-race"), toolchain.libraryFlags());
+        return concat(flags, packages);
     }
 
-    /** Asks Go each time, because it removes unused entries from its cache after some days. */
-    private static boolean isLibraryCompiled(GoToolchain toolchain, List<String> arguments) throws IOException {
-        return output(toolchain.go(), join(List.of("list", "-deps", "-f", UNCOMPILED), arguments))
-                        .lines()
-                        .filter(line -> !line.isBlank())
-                        .count()
-                <= MAX_UNCOMPILED_PACKAGES;
+    /**
+     * Whether Go's cache has nearly all standard packages that a build with these arguments needs. This asks Go each
+     * time, because Go removes unused entries from its cache after some days.
+     */
+    private static boolean isLibraryCompiled(GoToolchain toolchain, List<String> buildArguments) throws IOException {
+        List<String> arguments = concat(List.of("list", "-deps", "-f", UNCOMPILED_TEMPLATE), buildArguments);
+        String listing = GoToolchain.output(toolchain.go(), arguments);
+        long uncompiledPackages = listing.lines().filter(line -> !line.isBlank()).count();
+        return uncompiledPackages <= MAX_UNCOMPILED_PACKAGES;
     }
 
-    /** Returns the reason why there is no build now. An attempt that has failed is reported, and repeated. */
-    private GoPatchException compileInBackground(GoToolchain toolchain, List<String> arguments) {
-        BackgroundBuild build = background(toolchain);
-        return cache.exclusively(() -> {
-            Optional<String> failure = build.failure();
-            build.start(toolchain.go(), arguments);
-            return failure.map(RaceBuild::failed)
-                    .orElseGet(() ->
-                            new GoPatchException(
-                                    "Go's library is still being compiled for the race detector (once, in the background). "
-                                            + "Run the test again in a minute"));
-        });
-    }
-
-    private static BackgroundBuild background(GoToolchain toolchain) {
+    private static BackgroundBuild backgroundBuild(GoToolchain toolchain) {
         return new BackgroundBuild(toolchain.overlay().resolveSibling("background"));
     }
 
     private static GoCommand.Result run(GoToolchain toolchain, List<String> arguments) throws IOException {
         GoCommand.Result result = toolchain.go().run(arguments);
         if (!result.isSuccess()) {
-            throw failed(result.firstError());
+            throw buildFailed(result.firstError());
         }
         return result;
     }
 
-    private static GoPatchException failed(String error) {
+    private static GoPatchException buildFailed(String error) {
         return new GoPatchException(
                 "the race build failed: %s\nCheck that go build -race works on this machine".formatted(error));
-    }
-
-    private static List<String> join(List<String> first, List<String> second) {
-        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

@@ -5,45 +5,71 @@ import bench.finding.Frame;
 import bench.history.Cause;
 import bench.node.stack.Stall;
 
-/** Finds the stalls of a Go program, which reports at the start of each turn the goroutines that sleep. */
+/**
+ * Finds out when and where the goroutines of a Go program were stalled, so that a trace can show it. A stall is a short
+ * sleep that the patched runtime injects, as if a real scheduler had preempted the goroutine.
+ *
+ * <p>At the start of each turn, the program reports all goroutines that have slept since the previous turn. A stall may
+ * span several turns, so consecutive reports of a goroutine with the same stack are joined. The listener gets the stall
+ * once a whole turn has passed without such a report.
+ */
 final class StallObserver {
-    /** The file of Go's runtime that {@code virtual_time.go} stands in for. Only a stall sleeps in there. */
-    private static final String VIRTUAL_TIME = "runtime/time_fake.go";
 
-    private final String node;
+    /** The name of {@code virtual_time.go} in stack traces. A goroutine sleeps in this file only during a stall. */
+    private static final String VIRTUAL_TIME_FILE = "runtime/time_fake.go";
+
+    private final String nodeId;
     private final Consumer<Stall> listener;
 
-    /** By goroutine, those that the last turn has reported, and those that this one has. */
-    private Map<Long, Stall> earlier = new LinkedHashMap<>();
+    /** By goroutine, the stalls that lasted until the previous turn, and that the current turn has not extended. */
+    private Map<Long, Stall> previousStalls = new LinkedHashMap<>();
 
-    private Map<Long, Stall> current = new LinkedHashMap<>();
-    private long lastTurnNanos;
-    private long turnNanos;
+    /** By goroutine, the stalls that have lasted until the current turn. */
+    private Map<Long, Stall> currentStalls = new LinkedHashMap<>();
 
-    StallObserver(String node, Consumer<Stall> listener) {
-        this.node = node;
+    private long previousTurnNanos;
+    private long currentTurnNanos;
+
+    StallObserver(String nodeId, Consumer<Stall> listener) {
+        this.nodeId = nodeId;
         this.listener = listener;
     }
 
+    /** Starts a turn at this time of the run, and reports the stalls that are now known to have ended. */
     void beginTurn(long nanos) {
-        earlier.values().forEach(listener);
-        earlier = current;
-        current = new LinkedHashMap<>();
-        lastTurnNanos = turnNanos;
-        turnNanos = nanos;
+        previousStalls.values().forEach(listener);
+        previousStalls = currentStalls;
+        currentStalls = new LinkedHashMap<>();
+
+        previousTurnNanos = currentTurnNanos;
+        currentTurnNanos = nanos;
     }
 
-    /** The goroutine has slept from the last turn until this one. */
-    void sleeps(long goroutine, Cause origin, List<Frame> stack) {
-        if (stack.stream().anyMatch(frame -> frame.file().endsWith(VIRTUAL_TIME))) {
-            boolean goesOn = earlier.containsKey(goroutine) && earlier.get(goroutine).stack().equals(stack);
-            long beginNanos = goesOn ? earlier.remove(goroutine).beginNanos() : lastTurnNanos;
-            current.put(goroutine, new Stall(node, beginNanos, turnNanos, origin, stack));
+    /**
+     * Notes that a goroutine has slept from the previous turn until the current one. The program's own sleeps are
+     * ignored.
+     *
+     * @param origin the cause of the turn in which the goroutine was started
+     */
+    void noteSleep(long goroutine, Cause origin, List<Frame> stack) {
+        boolean isStall = stack.stream().anyMatch(frame -> frame.file().endsWith(VIRTUAL_TIME_FILE));
+        if (!isStall) {
+            return;
         }
+
+        long beginNanos = previousTurnNanos;
+        Stall previous = previousStalls.get(goroutine);
+        boolean continuesPrevious = previous != null && previous.stack().equals(stack);
+        if (continuesPrevious) {
+            previousStalls.remove(goroutine);
+            beginNanos = previous.beginNanos();
+        }
+        currentStalls.put(goroutine, new Stall(nodeId, beginNanos, currentTurnNanos, origin, stack));
     }
 
-    /** Reports those that are left when the program ends. */
-    void end() {
-        Stream.concat(earlier.values().stream(), current.values().stream()).forEach(listener);
+    /** Reports the stalls that have not been reported yet. Call this when the program ends. */
+    void reportRemaining() {
+        previousStalls.values().forEach(listener);
+        currentStalls.values().forEach(listener);
     }
 }

@@ -3,70 +3,118 @@ package bench.node.go;
 import module java.base;
 
 /**
- * Rewrites lines of a Go file so that a goroutine may stall there, as it may when a real scheduler preempts it. The
- * stall is a call into the patched runtime. An update such as {@code n++} stalls between its read and its write.
- * All lines keep their numbers.
+ * Rewrites chosen lines of a Go file so that a goroutine stalls there, as it may when a real scheduler preempts it. The
+ * stall is a call into the patched runtime, which sleeps briefly. All lines keep their numbers.
+ *
+ * <p>Most statements get the call in front of them. An update stalls between its read and its write instead, so that a
+ * data race can lose another goroutine's update. With shorter names, {@code n++} becomes:
+ *
+ * <pre>{@code
+ * { value := n + (1); stall(); n = value }
+ * }</pre>
  */
 public final class StallRewriter {
 
-    private static final String STALL = GoText.RUNTIME + ".VirtualStallAtLine(); ";
+    private static final String STALL_CALL = GoText.RUNTIME_ALIAS + ".VirtualStallAtLine(); ";
 
-    /** A target without calls can be evaluated twice. The groups are the target, the operator and the operand. */
-    private static final Pattern UPDATE =
-            Pattern.compile("\\s*(\\*?[\\w.\\[\\]]+)\\s*(?:(\\+\\+|--)|([-+*/%|&^]?)=\\s*([^;]*[\\w)\\]}]))\\s*");
+    /**
+     * Matches a line with one assignment, such as {@code n++}, {@code s.sum += x} or {@code m[k] = f(m[k])}. The target
+     * has no calls, so it is safe to evaluate twice. The operator is empty for a plain assignment.
+     */
+    private static final Pattern ASSIGNMENT =
+            Pattern.compile(
+                    "\\s*(?<target>\\*?[\\w.\\[\\]]+)\\s*"
+                            + "(?:(?<incOrDec>\\+\\+|--)"
+                            + "|(?<operator>[-+*/%|&^]?)=\\s*(?<operand>[^;]*[\\w)\\]}]))\\s*");
 
-    /** How the code before a statement ends: with another statement, a brace, or the head of a case. */
-    private static final Pattern BEFORE_STATEMENT = Pattern.compile(".*(?:[\\w)\\]{}]|\\+\\+|--)|(?:case .*|default):");
+    /** Matches a line that a new statement may follow, because it ends with a statement, a brace or a case label. */
+    private static final Pattern PRECEDES_STATEMENT =
+            Pattern.compile(".*(?:[\\w)\\]{}]|\\+\\+|--)|(?:case .*|default):");
 
-    /** The end of a block, a case, a declaration, or an element of a composite literal. */
-    private static final Pattern NO_STATEMENT =
-            Pattern.compile("|[})\\]].*|(?:case|default|func|package|import|type)\\b.*|\\w+:(?!=).*|.*,");
+    /** Matches a line that does not begin a statement. */
+    private static final Pattern NOT_A_STATEMENT =
+            Pattern.compile(
+                    "|[})\\]].*" // an empty line, or the end of a block or list
+                            + "|(?:case|default|func|package|import|type)\\b.*" // a case or a declaration
+                            + "|\\w+:(?!=).*" // a label, or a field of a composite literal
+                            + "|.*,"); // an element of a list
 
     private final List<String> lines;
 
-    /** The same lines, with blanks for comments and with underscores for strings. */
-    private final List<String> code;
+    /** The same lines with spaces for comments and underscores for strings, so that patterns match only real code. */
+    private final List<String> maskedLines;
 
     public StallRewriter(String source) {
         lines = List.of(source.split("\n", -1));
-        code = GoText.codeLines(source);
+        maskedLines = GoText.maskedLines(source);
     }
 
-    /** Whether a statement begins on this line, counted from 1. */
-    public boolean canStall(int number) {
-        return number <= code.size()
-                && !NO_STATEMENT.matcher(code.get(number - 1).strip()).matches()
-                && code.subList(0, number - 1).reversed().stream()
-                        .map(String::strip)
-                        .filter(line -> !line.isEmpty())
-                        .findFirst()
-                        .filter(BEFORE_STATEMENT.asMatchPredicate())
-                        .isPresent();
-    }
-
-    /** The source with a stall at each of these lines, which must {@linkplain #canStall allow one}. */
-    public String withStalls(Set<Integer> numbers) {
-        String source =
-                IntStream.range(0, lines.size())
-                        .mapToObj(i -> numbers.contains(i + 1) ? stalling(i) : lines.get(i))
-                        .collect(Collectors.joining("\n"));
-        return GoText.importingRuntime(source);
-    }
-
-    private String stalling(int index) {
-        String line = lines.get(index);
-        Matcher update = UPDATE.matcher(code.get(index));
-        if (!update.matches() || GoText.openedBrackets(update.group()) != 0 || line.contains("/*")) {
-            return STALL + line;
+    /** Whether a stall can be inserted on this line, counted from 1, because a statement begins there. */
+    public boolean canStall(int lineNumber) {
+        if (lineNumber > maskedLines.size()) {
+            return false;
         }
-        String target = line.substring(update.start(1), update.end(1));
-        boolean isStep = update.group(2) != null;
-        String operator = isStep ? update.group(2).substring(1) : update.group(3);
-        String operand = isStep ? "1" : line.substring(update.start(4), update.end(4));
-        if (operator.isEmpty() && !operand.contains(target)) {
-            return STALL + line;
+        int index = lineNumber - 1;
+        if (NOT_A_STATEMENT.matcher(maskedLines.get(index).strip()).matches()) {
+            return false;
         }
-        String value = operator.isEmpty() ? operand : "%s %s (%s)".formatted(target, operator, operand);
-        return "{ maelstromValue := %s; %s%s = maelstromValue }".formatted(value, STALL, target);
+
+        // The line may still continue an expression. The last line with code before it decides that.
+        for (String earlierLine : maskedLines.subList(0, index).reversed()) {
+            String code = earlierLine.strip();
+            if (!code.isEmpty()) {
+                return PRECEDES_STATEMENT.matcher(code).matches();
+            }
+        }
+        return false;
+    }
+
+    /** Returns the source with a stall on each of these lines, which must {@linkplain #canStall allow one}. */
+    public String withStalls(Set<Integer> lineNumbers) {
+        StringJoiner source = new StringJoiner("\n");
+        for (int index = 0; index < lines.size(); index++) {
+            String line = lines.get(index);
+            boolean stalls = lineNumbers.contains(index + 1);
+            source.add(stalls ? insertStall(line, maskedLines.get(index)) : line);
+        }
+        return GoText.withRuntimeImport(source.toString());
+    }
+
+    private static String insertStall(String line, String maskedLine) {
+        Matcher assignment = ASSIGNMENT.matcher(maskedLine);
+        // With an open bracket or a block comment, the statement or the comment may continue on the next line.
+        boolean isCompleteAssignment =
+                assignment.matches() && GoText.hasBalancedBrackets(maskedLine) && !line.contains("/*");
+        if (!isCompleteAssignment) {
+            return STALL_CALL + line;
+        }
+
+        String target = unmaskedGroup(line, assignment, "target");
+        Optional<String> newValue = updatedValue(line, assignment, target);
+        if (newValue.isEmpty()) {
+            return STALL_CALL + line;
+        }
+        return "{ maelstromValue := %s; %s%s = maelstromValue }".formatted(newValue.get(), STALL_CALL, target);
+    }
+
+    /** Returns the expression for the target's new value; empty if the assignment does not read the old value. */
+    private static Optional<String> updatedValue(String line, Matcher assignment, String target) {
+        String incOrDec = assignment.group("incOrDec");
+        if (incOrDec != null) {
+            String sign = incOrDec.substring(1);
+            return Optional.of("%s %s (1)".formatted(target, sign));
+        }
+
+        String operator = assignment.group("operator");
+        String operand = unmaskedGroup(line, assignment, "operand");
+        if (!operator.isEmpty()) {
+            return Optional.of("%s %s (%s)".formatted(target, operator, operand));
+        }
+        return operand.contains(target) ? Optional.of(operand) : Optional.empty();
+    }
+
+    /** Returns the original text of a group that was matched in the masked line. Both lines have the same columns. */
+    private static String unmaskedGroup(String line, Matcher match, String group) {
+        return line.substring(match.start(group), match.end(group));
     }
 }

@@ -6,46 +6,69 @@ import bench.program.BuildException;
 import bench.program.Cache;
 import bench.program.Program;
 
-/** Builds a Go program for {@code --stall-at}. The rewritten files are an overlay, so the source stays as it is. */
+/**
+ * Builds a Go program whose goroutines stall at the lines that {@code --stall-at} names. A stall is a short sleep that
+ * lets other goroutines run, which can turn a data race into a wrong answer.
+ *
+ * <p>The rewritten files are passed to Go in an overlay, so the user's files stay as they are.
+ */
 public record StallingBuild(Context context, Cache cache, Program.GoPackage source) {
 
-    /** How {@code --stall-at} names a line; empty if no stall can be put there. Go cannot overlay its dependencies. */
+    /** A part of every path in Go's module cache, whose files an overlay cannot replace. */
+    private static final String MODULE_CACHE = "/pkg/mod/";
+
+    /**
+     * Returns how {@code --stall-at} names a source line, such as {@code main.go:42}. Empty if no stall can be inserted
+     * there.
+     */
     public Optional<String> name(Path file, int line) {
-        return file.isAbsolute()
-                        && !file.toString().contains("/pkg/mod/")
-                        && Files.isReadable(file)
-                        && read(file).canStall(line)
-                ? Optional.of(folder().relativize(file) + ":" + line)
-                : Optional.empty();
+        boolean isRewritable = file.isAbsolute() && !file.toString().contains(MODULE_CACHE) && Files.isReadable(file);
+        if (!isRewritable || !rewriterFor(file).canStall(line)) {
+            return Optional.empty();
+        }
+        return Optional.of(programFolder().relativize(file) + ":" + line);
     }
 
-    /** @throws BuildException if a line is no statement, or the program does not build with the stalls */
-    public Path build(List<String> lines, boolean reportsSyncs) {
-        Map<Path, Set<Integer>> numbers = new TreeMap<>();
-        for (String line : lines) {
-            int colon = line.lastIndexOf(':');
-            Path file = folder().resolve(line.substring(0, colon)).normalize();
-            int number = Integer.parseInt(line.substring(colon + 1));
-            if (!read(file).canStall(number)) {
-                throw new BuildException("--stall-at " + line + ": no statement begins on this line");
-            }
-            numbers.computeIfAbsent(file, _ -> new HashSet<>()).add(number);
-        }
-        Map<Path, String> texts = new TreeMap<>();
-        numbers.forEach((file, own) -> texts.put(file, read(file).withStalls(own)));
+    /**
+     * Builds the program, and returns its executable.
+     *
+     * @param locations    where to stall, each as {@code FILE:LINE} with a path relative to the program's folder
+     * @param reportsSyncs whether the program also reports the files that it syncs, for {@code --power-loss}
+     * @throws BuildException if no statement begins at a location, or the program does not build with the stalls
+     */
+    public Path build(List<String> locations, boolean reportsSyncs) {
+        Map<Path, Set<Integer>> linesByFile = parseLocations(locations);
+        Map<Path, String> newTexts = new TreeMap<>();
+        linesByFile.forEach((file, lines) -> newTexts.put(file, rewriterFor(file).withStalls(lines)));
+
+        String variant = Cache.key(List.of(linesByFile));
         try {
-            return PatchedGoBuild.onPath(context, cache)
-                    .buildRewritten(source, Cache.key(List.of(numbers)), texts, reportsSyncs);
+            return PatchedGoBuild.onPath(context, cache).buildRewritten(source, variant, newTexts, reportsSyncs);
         } catch (GoPatchException e) {
             throw new BuildException("--stall-at: " + e.getMessage());
         }
     }
 
-    private Path folder() {
+    /** Groups the line numbers by file, and checks that each line allows a stall. */
+    private Map<Path, Set<Integer>> parseLocations(List<String> locations) {
+        Map<Path, Set<Integer>> linesByFile = new TreeMap<>();
+        for (String location : locations) {
+            int colon = location.lastIndexOf(':');
+            Path file = programFolder().resolve(location.substring(0, colon)).normalize();
+            int line = Integer.parseInt(location.substring(colon + 1));
+            if (!rewriterFor(file).canStall(line)) {
+                throw new BuildException("--stall-at " + location + ": no statement begins on this line");
+            }
+            linesByFile.computeIfAbsent(file, _ -> new HashSet<>()).add(line);
+        }
+        return linesByFile;
+    }
+
+    private Path programFolder() {
         return Files.isDirectory(source.file()) ? source.file() : source.file().getParent();
     }
 
-    private StallRewriter read(Path file) {
+    private StallRewriter rewriterFor(Path file) {
         try {
             return new StallRewriter(Files.readString(file));
         } catch (IOException e) {

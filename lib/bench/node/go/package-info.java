@@ -1,16 +1,21 @@
 /**
- * Virtual time inside Go's runtime. {@code virtual_time.go} and {@code go_changes.txt} are the patch,
- * {@link PatchedGoBuild} applies it, and {@link GoRuntimeProcess} talks to the result. In a replay,
- * {@code virtual_trace.go} reports stacks to {@link GoTrace}, and in a {@link CoverageBuild} also its lines.
- * {@link GoParser} puts the probes for those lines into the user's files, and outlines the files for a listing.
+ * Runs a Go program in virtual time, by building it with a patched copy of Go's runtime.
  *
- * <p>The patch is applied with {@code go build -overlay}, which also works for a toolchain that Go has downloaded for a
- * {@code go.mod}. A child process of a node runs in real time, so a seed may not repeat its run if the node exchanges
- * data with one, or waits long for it.
+ * <ul>
+ *   <li>{@code virtual_time.go} and {@code go_changes.txt} are the patch. {@link PatchedGoBuild} builds a program with
+ *       it, and {@link GoRuntimeProcess} talks to the running program.
+ *   <li>In the replay of a failure, {@code virtual_trace.go} reports the program's stacks to {@link GoTrace}. A
+ *       {@link CoverageBuild} also reports the executed lines, through probes that {@link GoParser} inserts.
+ *   <li>A {@link RaceBuild} adds Go's race detector, and a {@link StallingBuild} delays goroutines at chosen lines.
+ * </ul>
  *
- * <p>It locates the code to change by package and function name, and has variants for different
- * versions of that code. A newer Go therefore works unless it changes those functions, and a weekly workflow tries each
- * release candidate. To try a version yourself, put it first on the PATH and run {@code lib/bin/jbang
- * tests/AllTests.java PatchedGoBuildTest GoProgramsTest RaceSearchTest}.
+ * <p>The patch is applied with {@code go build -overlay}, which reads other files in place of Go's own. That also works
+ * for a toolchain that Go has downloaded for a {@code go.mod}. A child process of a node runs in real time, so a seed
+ * may not repeat its run if the node exchanges data with a child, or waits long for one.
+ *
+ * <p>The patch locates the code to change by package and function name, and has variants for different versions of that
+ * code. A newer Go therefore works unless it changes those functions, and a weekly workflow tries each release
+ * candidate. To try a version yourself, put it first on the PATH and run {@code lib/bin/jbang tests/AllTests.java
+ * PatchedGoBuildTest GoProgramsTest RaceSearchTest}.
  */
 package bench.node.go;

@@ -13,88 +13,114 @@ import bench.node.external.StdinBuffer;
 import bench.node.external.SteppedProcess;
 
 /**
- * A process in virtual time. {@code virtual_time.c} is loaded into it, and asks what time it is whenever all
- * its threads wait. It must be answered before it goes on.
+ * A node's process that runs in virtual time because the shim, the library {@code virtual_time.c}, is preloaded into
+ * it. Whenever all threads wait, the shim sends a question, and blocks until this class answers with the new time.
+ *
+ * <p>The started command need not be the node itself. It may be a shell script that runs several programs, or a program
+ * that replaces itself with exec. Each program that enters virtual time opens a {@link ShimConnection} of its own, and
+ * {@link #listen} serves these connections one after the other. A process that runs in real time connects only when it
+ * is about to read its stdin. If that is the node's stdin, the node cannot be simulated with this command.
  */
 public final class PreloadProcess implements SteppedProcess {
 
-    private static final int QUESTION_BYTES = 24;
-    private static final int ANSWER_BYTES = 32;
+    /** The size of the struct {@code Answer} in {@code virtual_time/conversation.c}. */
+    private static final int ANSWER_BYTES = 4 * Long.BYTES;
 
-    /** Kinds of questions. All but the end of a turn ask for a transfer. */
-    private static final int END_OF_TURN = 0;
+    /** While no program is connected, this is how often the simulator checks for one that runs without the shim. */
+    private static final int POLL_INTERVAL_MILLIS = 100;
 
-    private static final int HANDOVER = 2;
+    /** Room for the ID of the process that enters virtual time. The shim writes it into the environment in place. */
+    private static final String BLANK_PID = " ".repeat(10);
 
-    /** How often we look whether a program speaks that has not connected. */
-    private static final int LOOK_MILLIS = 100;
-
-    /** What the library finds out, in the order of its numbers. */
-    private static final List<String> MISFITS =
+    /** Why a process cannot be simulated, in the order of the shim's codes, which begin at 1. */
+    private static final List<String> ABORT_REASONS =
             List.of(
                     "has connected to another program, which does not run in virtual time",
                     "has threads that do not run in virtual time",
                     "runs on Erlang's virtual machine, which the simulator does not support");
 
+    /** Matches the folders of an absolute path in a command, such as {@code /usr/bin/} in {@code /usr/bin/make}. */
+    private static final String FOLDER_PREFIX = "(?<!\\S)/\\S*/";
+
+    /** The state in {@code /proc/PID/stat} of a process that waits for an event. */
+    private static final char SLEEPING = 'S';
+
+    private final String nodeId;
+    private final String shimFileName;
+    private final long startNanos;
+
+    /** How far the node's wall clock is behind, in nanoseconds: now, and when the process was started. */
+    private final LongSupplier wallLag;
+
+    private final long startWallLagNanos;
+
+    /** The number by which {@link ShimSocket} routes connections to this object. */
+    private final long registration;
+
+    /** The process that the bench has started, which may be a shell script. */
+    private final Process process;
+
     private final StdinBuffer stdin;
     private final OutputPipe stdout;
     private final OutputPipe stderr;
-    private final String node;
-    private final long startNanos;
-    private final LongSupplier wallLag;
-    private final long startLagNanos;
-    private final Process process;
-    private final String library;
-    private final long number;
-    private final BlockingQueue<ShimConnection> connections = new LinkedBlockingQueue<>();
 
-    /** The programs whose stdout led to another program when they started. */
-    private final Set<ShimConnection> piped = ConcurrentHashMap.newKeySet();
+    /** The connections that have not been served yet, followed by {@link ShimConnection#END} after the exit. */
+    private final BlockingQueue<ShimConnection> pendingConnections = new LinkedBlockingQueue<>();
 
-    /** By process id, what a program has left for the one that replaces it: see {@code virtual_time/exec.c}. */
-    private final Map<Long, byte[]> handovers = new ConcurrentHashMap<>();
-
-    /** By process id, the programs that it has run in virtual time, in their order. */
-    private final Map<Long, List<LaunchSpec>> launches = new ConcurrentHashMap<>();
-
-    private final ByteBuffer question = ByteBuffer.allocateDirect(QUESTION_BYTES).order(ByteOrder.nativeOrder());
-    private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES).order(ByteOrder.nativeOrder());
+    /** The connection that is being served; null before the first one and between two. */
     private volatile ShimConnection connection;
 
-    /** The time and the seed of the last answer. A transfer repeats them. */
-    private long answeredNanos;
+    /** The connections of programs whose stdout led to another program when they started. */
+    private final Set<ShimConnection> pipedConnections = ConcurrentHashMap.newKeySet();
 
+    /** The clocks and random state that a program has saved before an exec: see {@code virtual_time/exec.c}. */
+    private final Map<Long, byte[]> handoversByPid = new ConcurrentHashMap<>();
+
+    /** The programs that each process has run in virtual time, oldest first. Each exec adds one. */
+    private final Map<Long, List<LaunchSpec>> programsByPid = new ConcurrentHashMap<>();
+
+    private final ShimQuestion question = new ShimQuestion();
+    private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES).order(ByteOrder.nativeOrder());
+
+    // The last answer, which is repeated if the shim asks a question within a turn.
+    private long answeredNanos;
     private long answeredSeed;
+
     private boolean hasThreads;
 
     /**
-     * @param startNanos what its clock shows while it starts
-     * @param hook       makes the last changes to its environment
+     * Starts the process.
+     *
+     * @param library           the compiled shim
+     * @param startNanos        what the node's clock shows while the process starts
+     * @param adjustEnvironment makes the last changes to the environment variables of the process
      */
     public PreloadProcess(
-            NodeContext around, LaunchSpec launch, Path library, long startNanos, Consumer<Map<String, String>> hook)
+            NodeContext context,
+            LaunchSpec launch,
+            Path library,
+            long startNanos,
+            Consumer<Map<String, String>> adjustEnvironment)
             throws IOException {
-        this.node = around.id();
+        this.nodeId = context.id();
         this.startNanos = startNanos;
-        this.wallLag = around.wallLag();
-        this.startLagNanos = wallLag.getAsLong();
-        this.library = library.getFileName().toString();
-        ShimSocket server = ShimSocket.open();
-        number = server.register(this::connect);
-        ProcessBuilder builder = launch.builder(around);
+        this.wallLag = context.wallLag();
+        this.startWallLagNanos = wallLag.getAsLong();
+        this.shimFileName = library.getFileName().toString();
+        ShimSocket socket = ShimSocket.open();
+        registration = socket.register(this::accept);
+
+        ProcessBuilder builder = launch.builder(context);
         Map<String, String> environment = builder.environment();
-        environment.merge("LD_PRELOAD", library.toString(), (given, ours) -> ours + ":" + given);
-        environment.put("VIRTUAL_TIME_SOCKET", server.path().toString());
-        environment.put("VIRTUAL_TIME_NODE", "%020d".formatted(number)); // of one length, because addresses follow it
-        environment.put("VIRTUAL_TIME_SEED", "%20s".formatted(Long.toUnsignedString(around.random().seed())));
-        environment.put("VIRTUAL_TIME_START", "%20s".formatted(Long.toUnsignedString(startNanos - startLagNanos)));
-        environment.put("VIRTUAL_TIME_PID", " ".repeat(10));
-        calmGo(environment);
-        hook.accept(environment);
-        synchronized (connections) { // the program may connect before we know its process
+        configureShim(environment, library, socket.path(), context.random().seed());
+        disableGoPreemption(environment);
+        adjustEnvironment.accept(environment);
+
+        synchronized (pendingConnections) { // the program may connect before the field is assigned; see accept()
             process = Children.start(builder);
         }
-        process.onExit().thenRun(() -> connections.add(ShimConnection.END));
+        process.onExit().thenRun(() -> pendingConnections.add(ShimConnection.END));
+
         stdin = new StdinBuffer(process.getOutputStream());
         stdout = new OutputPipe(process.getInputStream());
         stderr = new OutputPipe(process.getErrorStream());
@@ -102,10 +128,23 @@ public final class PreloadProcess implements SteppedProcess {
         PipeDrainer.add(stderr);
     }
 
-    /** Go's runtime otherwise interrupts its threads at random moments. */
-    public static void calmGo(Map<String, String> environment) {
+    /**
+     * Sets the variables that load the shim and that it reads. The numbers are padded to a fixed width, because the
+     * size of the environment shifts addresses in the program, and some programs depend on their addresses.
+     */
+    private void configureShim(Map<String, String> environment, Path library, Path socket, long seed) {
+        environment.merge("LD_PRELOAD", library.toString(), (existing, shim) -> shim + ":" + existing);
+        environment.put("VIRTUAL_TIME_SOCKET", socket.toString());
+        environment.put("VIRTUAL_TIME_NODE", "%020d".formatted(registration));
+        environment.put("VIRTUAL_TIME_SEED", "%20s".formatted(Long.toUnsignedString(seed)));
+        environment.put("VIRTUAL_TIME_START", "%20s".formatted(Long.toUnsignedString(startNanos - startWallLagNanos)));
+        environment.put("VIRTUAL_TIME_PID", BLANK_PID);
+    }
+
+    /** Makes Go's runtime run one goroutine at a time, and keeps it from interrupting that one at random moments. */
+    public static void disableGoPreemption(Map<String, String> environment) {
         environment.put("GOMAXPROCS", "1");
-        environment.merge("GODEBUG", "asyncpreemptoff=1", (given, ours) -> given + "," + ours);
+        environment.merge("GODEBUG", "asyncpreemptoff=1", (existing, added) -> existing + "," + added);
     }
 
     @Override
@@ -124,37 +163,54 @@ public final class PreloadProcess implements SteppedProcess {
     }
 
     /**
-     * Called by the time server's thread. Every program that a shell script starts connects, also {@code grep} in
-     * {@code echo $x | grep y}. In virtual time, its wait for the shell would look like the node's wait for a message.
+     * Queues a new connection for {@link #listen}, unless its program has nothing to do with the node's stdin. Called
+     * by the thread of {@link ShimSocket}.
      */
-    private void connect(ShimConnection program) {
-        if (!program.isReader() && ProcessPipes.readsFromElsewhere(program.pid())) {
-            program.dismiss();
+    private void accept(ShimConnection incoming) {
+        // Every program that a shell script starts connects, even grep in "echo $x | grep y". It must stay in real
+        // time, because its wait for the shell would look like the node's wait for a message.
+        if (!incoming.isRealTimeReader() && ProcessPipes.readsFromElsewhere(incoming.pid())) {
+            incoming.dismiss();
             return;
         }
-        synchronized (connections) {
-            if (program.isReader() && !ProcessPipes.stdin(program.pid()).equals(ProcessPipes.stdin(process.pid()))) {
-                program.close(); // its stdin is another one, and it goes on
+        synchronized (pendingConnections) { // waits until the constructor has started the process
+            if (incoming.isRealTimeReader() && !sharesStdinWithNode(incoming.pid())) {
+                incoming.close(); // lets it continue with its read, which is harmless
                 return;
             }
         }
-        if (!program.isReader()) {
-            if (ProcessPipes.writesToAnotherProgram(program.pid())) {
-                piped.add(program);
-            }
-            launchOf(program.pid())
-                    .ifPresent(launches.computeIfAbsent(program.pid(), _ -> new CopyOnWriteArrayList<>())::add);
-            program.begin(startNanos, startLagNanos, handovers.getOrDefault(program.pid(), new byte[0]));
+
+        if (!incoming.isRealTimeReader()) {
+            startInVirtualTime(incoming);
         }
-        connections.add(program);
-        if (program.isReader() && connection != null) {
-            connection.close(); // which ends our wait for the program that has started it
+        pendingConnections.add(incoming);
+        if (incoming.isRealTimeReader() && connection != null) {
+            connection.close(); // wakes listen(), which may be waiting for the reader's parent
         }
+    }
+
+    private boolean sharesStdinWithNode(long pid) {
+        return ProcessPipes.stdin(pid).equals(ProcessPipes.stdin(process.pid()));
+    }
+
+    /** Records what kind of program has connected, and lets it run until its first question. */
+    private void startInVirtualTime(ShimConnection incoming) {
+        long pid = incoming.pid();
+        if (ProcessPipes.writesToAnotherProgram(pid)) {
+            pipedConnections.add(incoming);
+        }
+
+        Optional<LaunchSpec> launch = launchOf(pid);
+        List<LaunchSpec> programs = programsByPid.computeIfAbsent(pid, _ -> new CopyOnWriteArrayList<>());
+        launch.ifPresent(programs::add);
+
+        byte[] handover = handoversByPid.getOrDefault(pid, ShimConnection.NO_HANDOVER);
+        incoming.begin(startNanos, startWallLagNanos, handover);
     }
 
     @Override
     public boolean isInPipeline() {
-        return connection != null && piped.contains(connection);
+        return connection != null && pipedConnections.contains(connection);
     }
 
     @Override
@@ -162,6 +218,7 @@ public final class PreloadProcess implements SteppedProcess {
         answeredNanos = nanos;
         answeredSeed = seed;
         stdin.refill();
+
         answer.clear().putLong(nanos).putLong(seed).putLong(stdin.heldBytes()).putLong(wallLag.getAsLong()).flip();
         connection.write(answer);
     }
@@ -170,56 +227,92 @@ public final class PreloadProcess implements SteppedProcess {
     public Question listen() throws IOException, InterruptedException {
         while (true) {
             if (connection == null) {
-                connection = connections.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                connection = pendingConnections.poll(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
             }
             if (connection == ShimConnection.END) {
                 return null;
-            } else if (connection == null) {
-                findOutsider();
-            } else if (connection.isReader() && connection.pid() == process.pid()) {
-                throw new SimulationAbortedException(
-                        node, "is a shell that reads its messages, and its child processes run in real time", null);
-            } else if (connection.isReader()) {
-                refuse(connection.pid(), "starts another program that reads its messages");
-                connection.close();
-                connection = null;
-            } else if (!hasReader() && connection.read(question)) {
-                if (question.get(15) != 0) {
-                    throw new SimulationAbortedException(node, MISFITS.get(question.get(15) - 1), null);
-                }
-                stdin.notePipe(question.getInt(8), question.getInt(16));
-                if (question.getShort(20) == END_OF_TURN) {
-                    hasThreads = question.getShort(22) != 0;
-                    return new Question(
-                            question.getLong(0),
-                            question.getInt(8) + stdin.heldBytes(),
-                            question.get(12) > 0,
-                            question.get(12) > 1,
-                            question.get(13) != 0 || stdout.isBuffering(),
-                            question.get(14) != 0 || stderr.isBuffering(),
-                            question.get(13) == 1);
-                }
-                if (question.getShort(20) == HANDOVER) {
-                    keepHandover();
-                }
-                transfer();
+            }
+
+            if (connection == null) {
+                checkForRealTimeReader();
+            } else if (connection.isRealTimeReader()) {
+                rejectReader(connection.pid());
+                dropConnection(); // the reader has exited meanwhile
             } else {
-                connection.close(); // it has ended, or another program has taken its place or reads its messages
-                connection = null;
+                boolean hasTurnEnded = serveUntilEndOfTurn();
+                if (hasTurnEnded) {
+                    hasThreads = question.hasThreads();
+                    return describeEndOfTurn();
+                }
+                dropConnection();
             }
         }
     }
 
-    private void keepHandover() {
+    /**
+     * Reads the questions of the connected program, and answers those that come within its turn.
+     *
+     * @return true at the end of the turn; false if the program has exited or called exec, or if another process is
+     *     about to read the node's messages
+     */
+    private boolean serveUntilEndOfTurn() throws IOException {
+        while (!hasPendingReader()) {
+            boolean isConnected = question.readFrom(connection);
+            if (!isConnected) {
+                return false;
+            }
+            if (question.abortCode() != 0) {
+                throw notSimulatable(ABORT_REASONS.get(question.abortCode() - 1));
+            }
+
+            stdin.notePipeState(question.stdinUnreadBytes(), question.stdinCapacityBytes());
+            if (question.endsTurn()) {
+                return true;
+            }
+            if (question.announcesHandover()) {
+                receiveHandover();
+            }
+            servicePipes();
+        }
+        return false;
+    }
+
+    /** Combines the shim's last question with what the simulator holds in its own buffers. */
+    private Question describeEndOfTurn() {
+        return new Question(
+                question.untilNanos(),
+                question.stdinUnreadBytes() + stdin.heldBytes(),
+                question.hasChildren(),
+                question.areChildrenRunning(),
+                question.mayHaveStdout() || stdout.hasBufferedBytes(),
+                question.mayHaveStderr() || stderr.hasBufferedBytes(),
+                question.wroteStdoutItself());
+    }
+
+    private void dropConnection() {
+        connection.close();
+        connection = null;
+    }
+
+    private void receiveHandover() {
         ByteBuffer handover = ByteBuffer.allocate(ShimConnection.HANDOVER_BYTES);
-        if (connection.read(handover)) {
-            handovers.put(connection.pid(), handover.array());
+        boolean isComplete = connection.read(handover);
+        if (isComplete) {
+            handoversByPid.put(connection.pid(), handover.array());
         }
     }
 
-    /** Whether another program has begun to read the messages. Each turn asks, and mostly finds no connection. */
-    private boolean hasReader() {
-        return !connections.isEmpty() && connections.stream().anyMatch(ShimConnection::isReader);
+    /** Whether a process in real time is about to read the node's messages. */
+    private boolean hasPendingReader() {
+        // Each turn asks this, and the queue is almost always empty, which is cheaper to test than to stream.
+        return !pendingConnections.isEmpty() && pendingConnections.stream().anyMatch(ShimConnection::isRealTimeReader);
+    }
+
+    /** Empties stdout and stderr and refills stdin, without advancing the clock: see {@code virtual_time/pipes.c}. */
+    private void servicePipes() throws IOException {
+        stdout.drain();
+        stderr.drain();
+        answer(answeredNanos, answeredSeed);
     }
 
     @Override
@@ -227,54 +320,66 @@ public final class PreloadProcess implements SteppedProcess {
         return hasThreads;
     }
 
-    /** Empties stdout and stderr and refills stdin within the program's turn: see {@code virtual_time/pipes.c}. */
-    private void transfer() throws IOException {
-        stdout.drain();
-        stderr.drain();
-        answer(answeredNanos, answeredSeed);
+    /** Aborts the simulation because a process in real time has reported that it reads the node's messages. */
+    private void rejectReader(long pid) {
+        if (pid == process.pid()) {
+            throw notSimulatable("is a shell that reads its messages, and its child processes run in real time");
+        }
+        abortUnlessExited(pid, "starts another program that reads its messages");
     }
 
     /**
-     * Looks for a program that reads the messages and is not in virtual time: it is linked statically, or was started
-     * with an environment of its own. It has replaced our process, or is a child of it.
+     * Aborts the simulation if a program that has not loaded the shim has the node's stdin. Such a program is linked
+     * statically, or was started with an environment of its own. It has replaced the started process, or descends from
+     * it.
      */
     @Override
-    public void findOutsider() throws IOException {
-        String input = ProcessPipes.stdin(process.pid());
-        List<ProcessHandle> programs = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
-        for (ProcessHandle program : programs) {
-            if (isOutside(program.pid()) && ProcessPipes.stdin(program.pid()).equals(input)) {
-                refuse(program.pid(), "reads its messages outside of virtual time");
+    public void checkForRealTimeReader() throws IOException {
+        String nodeStdin = ProcessPipes.stdin(process.pid());
+        List<ProcessHandle> family = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        for (ProcessHandle member : family) {
+            if (waitsWithoutShim(member.pid()) && ProcessPipes.stdin(member.pid()).equals(nodeStdin)) {
+                abortUnlessExited(member.pid(), "reads its messages outside of virtual time");
             }
         }
     }
 
-    /** Ends the simulation because of a program that reads the messages, unless that has just ended. */
-    private void refuse(long pid, String why) {
+    /**
+     * Aborts the simulation because of a process that reads the node's messages, unless that process has just exited.
+     * The exception says how to start the reader, so that the bench can try to simulate it directly.
+     */
+    private void abortUnlessExited(long readerPid, String reason) {
         LaunchSpec reader;
         try {
-            reader = LaunchSpec.of(pid);
+            reader = LaunchSpec.of(readerPid);
         } catch (IOException e) {
-            if (e instanceof NoSuchFileException || ProcessHandle.of(pid).isEmpty()) {
+            boolean hasExited = e instanceof NoSuchFileException || ProcessHandle.of(readerPid).isEmpty();
+            if (hasExited) {
                 return;
             }
-            reader = null; // it may not be looked at
+            throw notSimulatable(reason); // the bench may not inspect the reader
         }
-        throw new SimulationAbortedException(node, why, reader);
+        throw new SimulationAbortedException(nodeId, reason, reader);
     }
 
-    private boolean isOutside(long pid) {
+    private SimulationAbortedException notSimulatable(String reason) {
+        LaunchSpec unknownReader = null;
+        return new SimulationAbortedException(nodeId, reason, unknownReader);
+    }
+
+    /** Whether a process sleeps without having loaded the shim. A running process may still be about to load it. */
+    private boolean waitsWithoutShim(long pid) {
+        Path procFolder = Path.of("/proc/" + pid);
         try {
-            Path process = Path.of("/proc/" + pid);
-            // One that sleeps is not about to load the library. But it may wake and exec between two looks.
-            return lacksLibrary(process) && CpuActivityProbe.hasState(process, 'S') && lacksLibrary(process);
+            // The libraries are checked twice, because the process may wake up and call exec between two checks.
+            return lacksShim(procFolder) && CpuActivityProbe.hasState(procFolder, SLEEPING) && lacksShim(procFolder);
         } catch (IOException e) {
-            return false; // it has ended
+            return false; // the process has exited
         }
     }
 
-    private boolean lacksLibrary(Path process) throws IOException {
-        return !Files.readString(process.resolve("maps")).contains(library);
+    private boolean lacksShim(Path procFolder) throws IOException {
+        return !Files.readString(procFolder.resolve("maps")).contains(shimFileName);
     }
 
     @Override
@@ -285,43 +390,50 @@ public final class PreloadProcess implements SteppedProcess {
     @Override
     public ProcessHandle program() {
         ShimConnection current = connection;
-        return current == null || current == ShimConnection.END
-                ? process.toHandle()
-                : ProcessHandle.of(current.pid()).orElse(process.toHandle());
+        if (current == null || current == ShimConnection.END) {
+            return process.toHandle();
+        }
+        return ProcessHandle.of(current.pid()).orElse(process.toHandle());
     }
 
     @Override
-    public Optional<LaunchSpec> answering() {
+    public Optional<LaunchSpec> directLaunch() {
         return launchOf(program().pid());
     }
 
     @Override
-    public List<LaunchSpec> replaced() {
-        List<LaunchSpec> all = List.copyOf(launches.getOrDefault(program().pid(), List.of()));
-        return all.isEmpty() ? all : all.subList(0, all.size() - 1);
+    public List<LaunchSpec> replacedPrograms() {
+        List<LaunchSpec> programs = List.copyOf(programsByPid.getOrDefault(program().pid(), List.of()));
+        return programs.isEmpty() ? programs : programs.subList(0, programs.size() - 1); // the last one still runs
     }
 
     @Override
-    public Optional<String> scriptAtWork(boolean wasSentMessage) {
-        if (!(launchOf(process.pid()).orElse(null) instanceof LaunchSpec shell)
-                || !LaunchSpec.isShell(shell.words().getFirst())
-                || wasSentMessage && !ProcessPipes.hasUnreadInput(process.pid())) {
+    public Optional<String> describeStartScript(boolean wasSentMessage) {
+        Optional<LaunchSpec> started = launchOf(process.pid());
+        boolean isShell = started.isPresent() && LaunchSpec.isShell(started.get().words().getFirst());
+        if (!isShell) {
             return Optional.empty();
         }
-        return Optional.of(
-                brief(shell.words().subList(1, shell.words().size()))
-                        + answering()
-                                .filter(other -> !other.equals(shell))
-                                .map(other -> " waits for " + brief(other.words()))
-                                .orElse(" is still computing"));
+        boolean hasReadMessage = wasSentMessage && !ProcessPipes.hasUnreadInput(process.pid());
+        if (hasReadMessage) {
+            return Optional.empty();
+        }
+
+        LaunchSpec shell = started.get();
+        String script = abbreviate(shell.words().subList(1, shell.words().size()));
+        Optional<LaunchSpec> current = directLaunch();
+        if (current.isPresent() && !current.get().equals(shell)) {
+            return Optional.of(script + " waits for " + abbreviate(current.get().words()));
+        }
+        return Optional.of(script + " is still computing");
     }
 
-    /** A command without the folders of its files. */
-    private static String brief(List<String> words) {
-        return Printable.brief(String.join(" ", words).replaceAll("(?<!\\S)/\\S*/", ""));
+    /** Shortens a command for a message to the user, and leaves out the folders of its absolute paths. */
+    private static String abbreviate(List<String> command) {
+        return Printable.brief(String.join(" ", command).replaceAll(FOLDER_PREFIX, ""));
     }
 
-    /** Empty if the process has ended, or may not be looked at. */
+    /** Returns how a process was started; empty if it has exited, or if the bench may not inspect it. */
     private static Optional<LaunchSpec> launchOf(long pid) {
         try {
             return Optional.of(LaunchSpec.of(pid));
@@ -331,17 +443,20 @@ public final class PreloadProcess implements SteppedProcess {
     }
 
     @Override
-    public void kill(boolean isAlone) {
-        ShimSocket.open().forget(number);
+    public void kill(boolean hasNoChildren) {
+        ShimSocket.open().unregister(registration);
         PipeDrainer.remove(stdout);
         PipeDrainer.remove(stderr);
-        if (isAlone && program().pid() == process.pid()) {
+
+        // The flag is about the program in virtual time, which may itself be the child of a start script.
+        if (hasNoChildren && program().pid() == process.pid()) {
             Children.killAlone(process);
         } else {
             Children.kill(process);
         }
-        Stream.concat(Stream.ofNullable(connection), connections.stream())
-                .filter(each -> each != ShimConnection.END)
+
+        Stream.concat(Stream.ofNullable(connection), pendingConnections.stream())
+                .filter(open -> open != ShimConnection.END)
                 .forEach(ShimConnection::close);
     }
 }

@@ -3,40 +3,64 @@ package bench.node.preload;
 import module java.base;
 
 /**
- * The connection to one program that has loaded the library. The other side is {@code virtual_time/conversation.c}.
+ * The simulator's connection to one program that has loaded the shim, the library that provides virtual time. The
+ * program's side, with the layout of all messages, is {@code virtual_time/conversation.c}.
  *
- * <p>The program greets on a socket, and offers two pipes for its turns. A round trip through them takes half as long,
- * because a socket allocates memory for each message, and wakes its waiting sender when the message is read. The turns
- * stay on the socket if Linux does not let us open the program's files.
+ * <p>The program connects to a socket and sends a greeting, and the simulator replies with a welcome, which sets the
+ * program's clock. From then on, the program sends a question whenever it waits, and the simulator answers it.
+ *
+ * <p>The greeting offers two pipes for the questions and answers. A round trip through them takes half as long, because
+ * a socket allocates memory for each message, and wakes its waiting sender when the message is read. Both sides stay on
+ * the socket if Linux does not let the bench open the program's files.
  */
 final class ShimConnection {
 
+    // The size and the field offsets of the struct Greeting.
     static final int GREETING_BYTES = 48;
+    static final int REGISTRATION_OFFSET = 0; // int64_t node
+    private static final int PID_OFFSET = 8; // int32_t pid
+    private static final int IS_READER_OFFSET = 12; // int32_t isReader
+    private static final int QUESTION_PIPE_OFFSET = 16; // PipeEnd questions
+    private static final int ANSWER_PIPE_OFFSET = 32; // PipeEnd answers
+
+    /** The size of a handover: the clocks and the random state that a program saves before it calls exec. */
     static final int HANDOVER_BYTES = 56;
 
-    /** Stands for the end of a process among its connections. */
-    static final ShimConnection END = new ShimConnection(null, ByteBuffer.allocate(GREETING_BYTES));
+    static final byte[] NO_HANDOVER = new byte[0];
 
-    /** Sent instead of a start time. */
+    /** The size of the struct {@code Welcome}: three numbers and a handover. */
+    private static final int WELCOME_BYTES = 3 * Long.BYTES + HANDOVER_BYTES;
+
+    /** The start time in a welcome that tells the program to stay in real time. */
     private static final long NOT_THE_NODE = Long.MIN_VALUE;
+
+    /** A marker in a queue of connections, which says that the node's process has exited. It has no socket. */
+    static final ShimConnection END = new ShimConnection(null, ByteBuffer.allocate(GREETING_BYTES));
 
     private final SocketChannel socket;
     private final long pid;
-    private final boolean isReader;
+    private final boolean isRealTimeReader;
     private final PipeEnd questionPipe;
     private final PipeEnd answerPipe;
+
+    // Both are the socket until begin() has opened the pipes.
     private volatile ReadableByteChannel questions;
     private volatile WritableByteChannel answers;
 
     /** A pipe that the program has open under this file descriptor. */
-    private record PipeEnd(long descriptor, long inode) {}
+    private record PipeEnd(long descriptor, long inode) {
+
+        static PipeEnd at(ByteBuffer greeting, int offset) {
+            return new PipeEnd(greeting.getLong(offset), greeting.getLong(offset + Long.BYTES));
+        }
+    }
 
     ShimConnection(SocketChannel socket, ByteBuffer greeting) {
         this.socket = socket;
-        this.pid = greeting.getInt(8);
-        this.isReader = greeting.getInt(12) != 0;
-        this.questionPipe = new PipeEnd(greeting.getLong(16), greeting.getLong(24));
-        this.answerPipe = new PipeEnd(greeting.getLong(32), greeting.getLong(40));
+        this.pid = greeting.getInt(PID_OFFSET);
+        this.isRealTimeReader = greeting.getInt(IS_READER_OFFSET) != 0;
+        this.questionPipe = PipeEnd.at(greeting, QUESTION_PIPE_OFFSET);
+        this.answerPipe = PipeEnd.at(greeting, ANSWER_PIPE_OFFSET);
         this.questions = socket;
         this.answers = socket;
     }
@@ -45,38 +69,46 @@ final class ShimConnection {
         return pid;
     }
 
-    /** Whether this is not the program itself, but one that it has started, and that reads its stdin. */
-    boolean isReader() {
-        return isReader;
+    /**
+     * Whether the program runs in real time, as a shell or a child of the node does, and has connected only to report
+     * that it is about to read its stdin. Such a program gets no welcome, and waits until the connection is closed.
+     */
+    boolean isRealTimeReader() {
+        return isRealTimeReader;
     }
 
     /**
-     * Tells it at which moment of its clock it begins. It waits for that, and then runs until it asks.
+     * Sends the welcome, for which the program is waiting. It then runs in virtual time until its first question.
      *
-     * @param handover what the program that it replaces has left for it; empty if nothing
+     * @param startNanos   what the node's clock shows at the start
+     * @param wallLagNanos how far the node's wall clock is behind
+     * @param handover     what the previous program of this process has saved, or {@link #NO_HANDOVER}
      */
-    void begin(long nanos, long wallLagNanos, byte[] handover) {
-        boolean usesPipes = openPipes();
-        welcome(nanos, wallLagNanos, usesPipes, handover);
+    void begin(long startNanos, long wallLagNanos, byte[] handover) {
+        boolean usesPipes = tryToOpenPipes();
+        sendWelcome(startNanos, wallLagNanos, usesPipes, handover);
         if (usesPipes) {
-            close(socket);
+            closeQuietly(socket);
         }
     }
 
-    /** Tells it that it is not the node. It then runs in real time. */
+    /** Tells the program that it is not the node, and disconnects. The program then runs in real time. */
     void dismiss() {
-        welcome(NOT_THE_NODE, 0, false, new byte[0]);
+        long wallLagNanos = 0;
+        boolean usesPipes = false;
+        sendWelcome(NOT_THE_NODE, wallLagNanos, usesPipes, NO_HANDOVER);
         close();
     }
 
-    private boolean openPipes() {
+    /** Switches from the socket to the offered pipes, if both can be opened. Returns whether it did. */
+    private boolean tryToOpenPipes() {
         try {
             questions = open(questionPipe, StandardOpenOption.READ);
             answers = open(answerPipe, StandardOpenOption.WRITE);
             return true;
         } catch (IOException e) {
-            if (questions != socket) {
-                close(questions);
+            if (questions != socket) { // only the second pipe has failed
+                closeQuietly(questions);
                 questions = socket;
             }
             return false;
@@ -87,31 +119,35 @@ final class ShimConnection {
         return ProcessPipes.open(pid, pipe.descriptor(), pipe.inode(), mode);
     }
 
-    private void welcome(long nanos, long wallLagNanos, boolean usesPipes, byte[] handover) {
-        write(
-                socket,
-                ByteBuffer.allocate(3 * Long.BYTES + HANDOVER_BYTES)
-                        .order(ByteOrder.nativeOrder())
-                        .putLong(nanos)
-                        .putLong(wallLagNanos)
-                        .putLong(usesPipes ? 1 : 0)
-                        .put(handover)
-                        .rewind());
+    private void sendWelcome(long startNanos, long wallLagNanos, boolean usesPipes, byte[] handover) {
+        ByteBuffer welcome = ByteBuffer.allocate(WELCOME_BYTES).order(ByteOrder.nativeOrder());
+        welcome.putLong(startNanos).putLong(wallLagNanos).putLong(usesPipes ? 1 : 0).put(handover);
+        welcome.rewind(); // not flip: a missing handover is sent as zeros
+        write(socket, welcome);
     }
 
-    /** Fills the buffer with the program's next question. Returns false if the program has gone. */
-    boolean read(ByteBuffer question) {
-        question.clear();
+    /** Blocks until the program's next message fills the whole buffer. Returns false if the connection ends first. */
+    boolean read(ByteBuffer message) {
+        message.clear();
         try {
-            while (question.hasRemaining() && questions.read(question) >= 0) {
-                // the next part
-            }
+            return readFully(questions, message);
         } catch (IOException e) {
-            // It has gone, too.
+            return !message.hasRemaining(); // the program has exited, or another thread has closed the connection
         }
-        return !question.hasRemaining();
     }
 
+    /** Reads until the buffer is full. Returns false if the channel reaches its end first. */
+    static boolean readFully(ReadableByteChannel channel, ByteBuffer buffer) throws IOException {
+        while (buffer.hasRemaining()) {
+            int count = channel.read(buffer);
+            if (count < 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Sends the answer to the program's last question. Does nothing if the program has exited. */
     void write(ByteBuffer answer) {
         write(answers, answer);
     }
@@ -120,21 +156,24 @@ final class ShimConnection {
         try {
             channel.write(message);
         } catch (IOException e) {
-            // It has ended, as the next read will show.
+            // The program has exited, as the next read will show.
         }
     }
 
-    /** Also ends a {@link #read} in another thread. The program exits when it next waits for an answer. */
+    /**
+     * Disconnects, which also ends a {@link #read} in another thread. A program in virtual time exits when it next
+     * waits for an answer.
+     */
     void close() {
-        close(questions);
-        close(answers);
+        closeQuietly(questions);
+        closeQuietly(answers);
     }
 
-    static void close(Channel channel) {
+    static void closeQuietly(Channel channel) {
         try {
             channel.close();
         } catch (IOException e) {
-            // It is closed already.
+            // The channel is closed already.
         }
     }
 }

@@ -5,24 +5,28 @@ import bench.base.os.Platform;
 import bench.program.NotSimulatableException;
 
 /**
- * The socket on which programs in virtual time report, one for all simulations of this JVM. The other side is {@code
- * virtual_time.c}. Each program greets with the number of its node.
+ * The Unix domain socket to which node processes connect in order to get virtual time. All simulations in this JVM
+ * share one instance.
+ *
+ * <p>A node {@linkplain #register registers} before it starts its process, and passes the resulting number to that
+ * process in an environment variable. The preloaded library, {@code virtual_time.c}, sends the number back in its
+ * greeting, by which this class finds the node that the connection belongs to.
  */
 final class ShimSocket {
 
-    /** For a temporary folder that cannot hold the socket, whose whole path may have only about 100 bytes. */
-    private static final String SHORT_FOLDER = "/tmp";
+    /** Used if the temporary folder cannot hold the socket, whose whole path may have only about 100 bytes. */
+    private static final String FALLBACK_FOLDER = "/tmp";
 
     private static ShimSocket instance;
 
     private final Path path;
     private final ServerSocketChannel server;
-    private final Map<Long, Consumer<ShimConnection>> nodes = new ConcurrentHashMap<>();
-    private final AtomicLong lastNode = new AtomicLong();
+    private final Map<Long, Consumer<ShimConnection>> handlersByRegistration = new ConcurrentHashMap<>();
+    private final AtomicLong lastRegistration = new AtomicLong();
 
-    private ShimSocket(String parent) throws IOException {
-        // The name always has the same length: it is in the programs' memory, and addresses follow it.
-        path = Path.of(parent, UUID.randomUUID().toString(), "time");
+    private ShimSocket(String parentFolder) throws IOException {
+        // A UUID always has the same length. The path is in each program's environment, whose size shifts addresses.
+        path = Path.of(parentFolder, UUID.randomUUID().toString(), "time");
         server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             Platform.createPrivateFolder(path.getParent());
@@ -31,8 +35,9 @@ final class ShimSocket {
             close();
             throw e;
         }
+
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
-        Thread.ofPlatform().daemon().name("time server").start(this::accept);
+        Thread.ofPlatform().daemon().name("time server").start(this::acceptConnections);
     }
 
     /**
@@ -48,19 +53,20 @@ final class ShimSocket {
     }
 
     private static ShimSocket openIn(String temporaryFolder) {
+        IOException firstFailure;
         try {
             return new ShimSocket(temporaryFolder);
         } catch (IOException e) {
-            try {
-                return new ShimSocket(SHORT_FOLDER);
-            } catch (IOException _) {
-                throw new NotSimulatableException(
-                        "cannot run in virtual time, because no socket can be opened in "
-                                + temporaryFolder
-                                + " ("
-                                + e.getMessage()
-                                + "): set java.io.tmpdir to another folder");
-            }
+            firstFailure = e;
+        }
+
+        try {
+            return new ShimSocket(FALLBACK_FOLDER);
+        } catch (IOException _) {
+            String message =
+                    "cannot run in virtual time, because no socket can be opened in %s (%s): "
+                            + "set java.io.tmpdir to another folder";
+            throw new NotSimulatableException(message.formatted(temporaryFolder, firstFailure.getMessage()));
         }
     }
 
@@ -68,44 +74,54 @@ final class ShimSocket {
         return path;
     }
 
-    /** Returns the number with which a node's program greets. */
-    long register(Consumer<ShimConnection> node) {
-        long number = lastNode.incrementAndGet();
-        nodes.put(number, node);
-        return number;
+    /**
+     * Registers a node, and returns the number that its programs must send in their greeting.
+     *
+     * @param handler is called on this socket's thread with each connection of the node
+     */
+    long register(Consumer<ShimConnection> handler) {
+        long registration = lastRegistration.incrementAndGet();
+        handlersByRegistration.put(registration, handler);
+        return registration;
     }
 
-    void forget(long number) {
-        nodes.remove(number);
+    /** Removes a node. Later connections with its number are closed at once. */
+    void unregister(long registration) {
+        handlersByRegistration.remove(registration);
     }
 
-    /** The JVM would wait 0.3 s at its end for a thread that still accepts. */
+    /** Closes and deletes the socket. An exiting JVM would otherwise wait 0.3 s for the thread that is accepting. */
     private void close() {
-        ShimConnection.close(server);
+        ShimConnection.closeQuietly(server);
         path.toFile().delete();
         path.getParent().toFile().delete();
     }
 
-    private void accept() {
+    private void acceptConnections() {
         while (server.isOpen()) {
             try {
-                greet(server.accept());
+                dispatch(server.accept());
             } catch (IOException e) {
-                // This program was killed while it connected. Others go on.
+                // A program was killed while it connected. That does not affect the others.
             }
         }
     }
 
-    private void greet(SocketChannel channel) throws IOException {
+    /** Reads the greeting of a new connection, and passes the connection to the node that it names. */
+    private void dispatch(SocketChannel channel) throws IOException {
         ByteBuffer greeting = ByteBuffer.allocate(ShimConnection.GREETING_BYTES).order(ByteOrder.nativeOrder());
-        while (greeting.hasRemaining() && channel.read(greeting) >= 0) {
-            // the next part
-        }
-        Consumer<ShimConnection> node = greeting.hasRemaining() ? null : nodes.get(greeting.getLong(0));
-        if (node == null) { // it has been killed
+        boolean isComplete = ShimConnection.readFully(channel, greeting);
+        if (!isComplete) { // the program has been killed
             channel.close();
-        } else {
-            node.accept(new ShimConnection(channel, greeting));
+            return;
         }
+
+        long registration = greeting.getLong(ShimConnection.REGISTRATION_OFFSET);
+        Consumer<ShimConnection> handler = handlersByRegistration.get(registration);
+        if (handler == null) { // the node has been killed
+            channel.close();
+            return;
+        }
+        handler.accept(new ShimConnection(channel, greeting));
     }
 }

@@ -7,45 +7,67 @@ import bench.history.format.Json;
 import bench.node.LaunchSpec;
 
 /**
- * Records the stacks of a program on Node.js. {@code stack_hook.cjs} is the other side. The replay gets other random
- * numbers than the run did, so it gives no more lines once the node depends on one.
+ * Records the stacks from which a Node.js program sends its messages, by making Node.js load {@code stack_hook.cjs}
+ * before the program.
+ *
+ * <p>With that module loaded, the program gets other random numbers than in the original run. So once the node's
+ * behaviour depends on a random number, the replay differs from that run, and yields no more source lines.
  */
 final class JavaScriptHook extends StackHook {
 
     private static final String MODULE = "stack_hook.cjs";
-    private static final Pattern RUNTIME = Pattern.compile("(?:.*/)?node(?:js)?");
 
-    /** A frame as V8 prints it, with or without the name of its function. The file of an ES module is a URL. */
-    private static final Pattern FRAME = Pattern.compile("[ (](file://)?(/.*):(\\d{1,9}):\\d+\\)?$");
+    /** Matches the commands {@code node} and {@code nodejs}, in any folder. */
+    private static final Pattern NODE_COMMAND = Pattern.compile("(?:.*/)?node(?:js)?");
+
+    /** Matches a JavaScript or TypeScript file, such as {@code main.js}, {@code main.cjs} or {@code main.mts}. */
+    private static final Pattern SCRIPT_FILE = Pattern.compile(".*\\.[cm]?[jt]s");
+
+    /**
+     * Matches the location in a frame as V8 prints it, with or without the name of the function. The file of an ES
+     * module is a URL. Examples: {@code at reply (/src/main.js:12:5)} and {@code at file:///src/main.mjs:12:5}.
+     */
+    private static final Pattern FRAME =
+            Pattern.compile("[ (](?<scheme>file://)?(?<path>/.*):(?<line>\\d{1,9}):\\d+\\)?$");
 
     JavaScriptHook() throws IOException {
         Files.writeString(folder().resolve(MODULE), Resource.text("bench/node/preload/hook/" + MODULE));
     }
 
-    /** Compiled programs are often called {@code node}, too, but they have no script among their arguments. */
-    static boolean suits(LaunchSpec launch) {
-        return RUNTIME.matcher(launch.words().getFirst()).matches()
-                && launch.words().stream().anyMatch(word -> word.matches(".*\\.[cm]?[jt]s"));
+    /**
+     * Whether the command runs a script on Node.js. Its name alone does not show that, because compiled programs are
+     * often called {@code node}, too.
+     */
+    static boolean supports(LaunchSpec launch) {
+        List<String> command = launch.words();
+        return NODE_COMMAND.matcher(command.getFirst()).matches()
+                && command.stream().anyMatch(SCRIPT_FILE.asMatchPredicate());
     }
 
     @Override
     void install(Map<String, String> environment) {
-        environment.merge(
-                "NODE_OPTIONS",
-                "--require " + Json.write(folder().resolve(MODULE).toString()),
-                (given, ours) -> given + " " + ours);
+        String quotedModule = Json.write(folder().resolve(MODULE).toString());
+        environment.merge("NODE_OPTIONS", "--require " + quotedModule, (existing, added) -> existing + " " + added);
     }
 
     @Override
     public void report() throws IOException {
-        report(lines -> lines.stream().map(FRAME::matcher).filter(Matcher::find).map(JavaScriptHook::frame).toList());
+        reportWrites(JavaScriptHook::parseStack);
     }
 
-    private static Frame frame(MatchResult match) {
-        String file =
-                match.group(1) == null
-                        ? match.group(2)
-                        : URLDecoder.decode(match.group(2).replace("+", "%2B"), StandardCharsets.UTF_8);
-        return new Frame(file, Integer.parseInt(match.group(3)));
+    /** Returns the frames that name a file. That leaves out the built-in modules of Node.js. */
+    private static List<Frame> parseStack(List<String> lines) {
+        return lines.stream().map(FRAME::matcher).filter(Matcher::find).map(JavaScriptHook::toFrame).toList();
+    }
+
+    private static Frame toFrame(MatchResult location) {
+        boolean isUrl = location.group("scheme") != null;
+        String file = isUrl ? decodeUrlPath(location.group("path")) : location.group("path");
+        return new Frame(file, Integer.parseInt(location.group("line")));
+    }
+
+    /** Decodes escapes such as {@code %20}. A plus sign is escaped first, or URLDecoder would turn it into a space. */
+    private static String decodeUrlPath(String path) {
+        return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 }

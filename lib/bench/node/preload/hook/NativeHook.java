@@ -11,104 +11,133 @@ import bench.program.Cache;
 import bench.program.ElfFile;
 
 /**
- * Records the stacks of a compiled program with debug information, such as one in C or Rust. {@code stack_hook.c}
- * records addresses, and {@code addr2line} turns them into lines.
+ * Records the stacks from which a compiled program, such as one in C or Rust, writes its messages. The program must
+ * have debug information.
+ *
+ * <p>The preloaded library {@code stack_hook.c} records each stack as a list of addresses. After the run,
+ * {@code addr2line} turns those into source lines.
  */
 final class NativeHook extends StackHook {
 
-    private static final Pattern LOCATION = Pattern.compile("(.+):(\\d{1,9})(?: \\(discriminator \\d+\\))?");
+    /** Matches a location that addr2line prints, such as {@code /src/main.c:12} or {@code a.c:7 (discriminator 2)}. */
+    private static final Pattern LOCATION =
+            Pattern.compile("(?<file>.+):(?<line>\\d{1,9})(?: \\(discriminator \\d+\\))?");
+
+    /** Matches a file that an interpreter runs: JavaScript, TypeScript, a JAR, Ruby, Perl or Lua. */
+    private static final Pattern INTERPRETED_FILE = Pattern.compile(".*\\.(?:[cm]?[jt]s|jar|rb|pl|lua)");
 
     private final Context context;
     private final Path program;
-    private final Path library;
+    private final Path hookLibrary;
     private final Path addr2line;
 
-    private NativeHook(Context context, Path program, Path library, Path addr2line) throws IOException {
+    private NativeHook(Context context, Path program, Path hookLibrary, Path addr2line) throws IOException {
         this.context = context;
         this.program = program;
-        this.library = library;
+        this.hookLibrary = hookLibrary;
         this.addr2line = addr2line;
     }
 
+    /**
+     * Creates the hook for a program, and compiles {@code stack_hook.c} unless that is in the cache.
+     *
+     * @throws IOException if {@code addr2line} or a working C compiler is missing
+     */
     static NativeHook of(LaunchSpec launch, Context context, Cache cache) throws IOException {
-        Path addr2line =
-                context.onPath("addr2line")
-                        .orElseThrow(() -> new IOException("addr2line is missing (install binutils)"));
-        return new NativeHook(
-                context,
-                program(launch),
-                new ShimBuild(context, cache).companion(Resource.text("bench/node/preload/hook/stack_hook.c")),
-                addr2line);
+        Optional<Path> addr2line = context.onPath("addr2line");
+        if (addr2line.isEmpty()) {
+            throw new IOException("addr2line is missing (install binutils)");
+        }
+        Path program = executableOf(launch);
+        String hookSource = Resource.text("bench/node/preload/hook/stack_hook.c");
+        Path hookLibrary = new ShimBuild(context, cache).companion(hookSource);
+        return new NativeHook(context, program, hookLibrary, addr2line.get());
     }
 
-    private static Path program(LaunchSpec launch) {
+    private static Path executableOf(LaunchSpec launch) {
         return launch.folder().resolve(launch.words().getFirst());
     }
 
     /**
-     * Whether the program has line numbers. Go's stacks cannot be unwound in this way, and those of an interpreter say
-     * nothing about the script among its arguments.
+     * Whether the program's native stacks lead to lines of the user's source. Go's stacks cannot be unwound in this
+     * way, and those of an interpreter say nothing about the script that it runs.
      */
-    static boolean suits(LaunchSpec launch) {
-        List<String> sections = ElfFile.sectionNames(program(launch));
-        return sections.contains(".debug_line")
-                && !sections.contains(".go.buildinfo")
-                && launch.words().stream().skip(1).noneMatch(word -> word.matches(".*\\.(?:[cm]?[jt]s|jar|rb|pl|lua)"));
+    static boolean supports(LaunchSpec launch) {
+        List<String> elfSections = ElfFile.sectionNames(executableOf(launch));
+        boolean hasLineNumbers = elfSections.contains(".debug_line");
+        boolean isGo = elfSections.contains(".go.buildinfo");
+        boolean isInterpreter = launch.words().stream().skip(1).anyMatch(INTERPRETED_FILE.asMatchPredicate());
+        return hasLineNumbers && !isGo && !isInterpreter;
     }
 
     @Override
     void install(Map<String, String> environment) {
-        environment.merge("LD_PRELOAD", library.toString(), (given, ours) -> ours + ":" + given);
+        environment.merge("LD_PRELOAD", hookLibrary.toString(), (existing, hook) -> hook + ":" + existing);
     }
 
+    /** Reads all traces first, so that one run of addr2line can resolve all their addresses. */
     @Override
     public void report() throws IOException {
-        Map<Trace, List<Write>> writes = new LinkedHashMap<>();
+        Map<Trace, List<Write>> writesByTrace = new LinkedHashMap<>();
+        Set<String> addresses = new LinkedHashSet<>();
         for (Trace trace : traces()) {
-            writes.put(trace, trace.writes());
+            List<Write> writes = trace.readWrites();
+            writesByTrace.put(trace, writes);
+            writes.forEach(write -> addresses.addAll(write.stack()));
         }
-        Map<String, List<Frame>> frames =
-                resolve(
-                        writes.values().stream()
-                                .flatMap(List::stream)
-                                .flatMap(write -> write.stack().stream())
-                                .distinct()
-                                .toList());
-        writes.forEach((trace, all) ->
-                all.forEach(write ->
-                        trace.listener()
-                                .wrote(
-                                        write.text(),
-                                        write.stack().stream()
-                                                .flatMap(address -> frames.get(address).stream())
-                                                .toList(),
-                                        List.of())));
+
+        Map<String, List<Frame>> framesByAddress = resolve(List.copyOf(addresses));
+        writesByTrace.forEach((trace, writes) -> report(trace, writes, framesByAddress));
     }
 
-    /** The frames at each address. There are several where functions were inlined. */
+    private static void report(Trace trace, List<Write> writes, Map<String, List<Frame>> framesByAddress) {
+        List<Frame> unknownOrigin = List.of();
+        for (Write write : writes) {
+            List<Frame> stack = write.stack().stream().map(framesByAddress::get).flatMap(List::stream).toList();
+            trace.listener().wrote(write.text(), stack, unknownOrigin);
+        }
+    }
+
+    /** Returns the frames at each address. An address in an inlined function has several. */
     private Map<String, List<Frame>> resolve(List<String> addresses) throws IOException {
+        List<List<Frame>> frames = parseFrames(runAddr2line(addresses));
+        if (frames.size() != addresses.size()) {
+            throw new IOException("addr2line cannot read " + program);
+        }
+
+        Map<String, List<Frame>> framesByAddress = new HashMap<>();
+        for (int i = 0; i < addresses.size(); i++) {
+            framesByAddress.put(addresses.get(i), frames.get(i));
+        }
+        return framesByAddress;
+    }
+
+    /** Returns the output of addr2line, which repeats each address (-a) and includes inlined functions (-i). */
+    private String runAddr2line(List<String> addresses) throws IOException {
         Path input = Files.write(folder().resolve("addresses"), addresses);
         Path output = folder().resolve("locations");
-        Process process =
-                Children.start(
-                        context.process(List.of(addr2line.toString(), "-a", "-i", "-e", program.toString()))
-                                .redirectInput(input.toFile())
-                                .redirectOutput(output.toFile())
-                                .redirectError(ProcessBuilder.Redirect.DISCARD));
+        ProcessBuilder builder = context.process(List.of(addr2line.toString(), "-a", "-i", "-e", program.toString()));
+        builder.redirectInput(input.toFile());
+        builder.redirectOutput(output.toFile());
+        builder.redirectError(ProcessBuilder.Redirect.DISCARD);
+
+        Process process = Children.start(builder);
         process.onExit().join();
-        Children.killAlone(process);
+        Children.killAlone(process); // it has exited; this only removes it from the bench's list of children
+        return new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+    }
+
+    /** Returns a list of frames for each address in the output, where an address is followed by its locations. */
+    private static List<List<Frame>> parseFrames(String output) {
         List<List<Frame>> frames = new ArrayList<>();
-        for (String line : new String(Files.readAllBytes(output), StandardCharsets.UTF_8).lines().toList()) {
+        for (String line : output.lines().toList()) {
             Matcher location = LOCATION.matcher(line);
             if (line.startsWith("0x")) {
                 frames.add(new ArrayList<>());
             } else if (location.matches() && !frames.isEmpty()) {
-                frames.getLast().add(new Frame(location.group(1), Integer.parseInt(location.group(2))));
+                frames.getLast().add(new Frame(location.group("file"), Integer.parseInt(location.group("line"))));
             }
         }
-        if (frames.size() != addresses.size()) {
-            throw new IOException("addr2line cannot read " + program);
-        }
-        return IntStream.range(0, addresses.size()).boxed().collect(Collectors.toMap(addresses::get, frames::get));
+        return frames;
     }
 }

@@ -9,20 +9,29 @@ import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 
 /**
- * Records the stacks and the lines of a Python program. {@code sitecustomize.py} is the other side. The program must
- * encode its messages with the module {@code json}. The waits of threads are recorded, but not those of asyncio tasks.
+ * Records the stacks from which a Python program sends its messages, the lines that it executes, and where its threads
+ * wait at the end. It puts {@code sitecustomize.py} on the module path, which Python imports when it starts.
+ *
+ * <p>The program must encode its messages with the module {@code json}. The waits of threads are recorded, but not
+ * those of asyncio tasks.
  */
 final class PythonHook extends StackHook {
 
     private static final String MODULE = "sitecustomize.py";
-    private static final Pattern PYTHON = Pattern.compile("(?:.*/)?python[\\d.]*|.*\\.py");
 
-    /** A frame, as Python's faulthandler and our module write it. */
-    private static final Pattern FRAME = Pattern.compile("File \"(.+)\", line (\\d{1,9}) in (\\S+)");
+    /** Matches an argument that shows a command to be Python, such as {@code /bin/python3.12} or {@code node.py}. */
+    private static final Pattern PYTHON_ARGUMENT = Pattern.compile("(?:.*/)?python[\\d.]*|.*\\.py");
 
-    private static final Pattern THREAD = Pattern.compile("(?m)^(?:Current thread|Thread) 0x.*$");
+    /** Matches a frame as Python's faulthandler and our module write it: {@code File "/a/node.py", line 7 in send}. */
+    private static final Pattern FRAME = Pattern.compile("File \"(?<file>.+)\", line (?<line>\\d{1,9}) in \\S+");
 
-    /** How faulthandler writes a character that is not printable ASCII. */
+    /** Matches the line with which faulthandler begins the stack of a thread. */
+    private static final Pattern THREAD_HEADER = Pattern.compile("(?m)^(?:Current thread|Thread) 0x.*$");
+
+    /**
+     * Matches how faulthandler writes a character that is not printable ASCII: a backslash, one of the letters x, u and
+     * U, and the code point in 2, 4 or 8 hexadecimal digits.
+     */
     private static final Pattern ESCAPE =
             Pattern.compile("\\\\(?:x\\p{XDigit}{2}|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4})");
 
@@ -30,113 +39,134 @@ final class PythonHook extends StackHook {
     private static final Duration DUMP_TIMEOUT = Duration.ofSeconds(2);
 
     /**
-     * What a thread does, by its innermost frames and the text of its current line. Python's stacks do not show calls
-     * of built-in functions. The first match counts.
+     * The rules that tell what a thread is doing. The first rule that matches counts.
+     *
+     * <p>They search the thread's dumped stack, which begins with the innermost frame. A stack does not show calls of
+     * built-in functions such as {@code time.sleep}. So a last line is appended, with "code:" and the source line that
+     * the thread is executing.
      */
-    private static final List<Map.Entry<Pattern, Kind>> KINDS =
+    private static final List<StateRule> STATE_RULES =
             List.of(
-                    Map.entry(Pattern.compile("/queue\\.py\", line \\d+ in put\\b"), Kind.PUT),
-                    Map.entry(Pattern.compile("/queue\\.py\", line \\d+ in get\\b"), Kind.TAKE),
-                    Map.entry(
-                            Pattern.compile("^\\s*File \"[^\"]*/(?:threading|selectors|futures/thread)\\.py"),
-                            Kind.WAIT),
-                    Map.entry(Pattern.compile("(?m)^code:.*\\bsleep\\("), Kind.SLEEP),
-                    Map.entry(Pattern.compile("(?m)^code:.*(?:\\bstdin\\b|\\binput\\(|\\breadline\\()"), Kind.INPUT),
-                    Map.entry(Pattern.compile("(?m)^code:\\s*(?:with [\\w.\\[\\]]+:|.*\\.acquire\\()"), Kind.LOCK));
+                    StateRule.of(Kind.PUT, "/queue\\.py\", line \\d+ in put\\b"),
+                    StateRule.of(Kind.TAKE, "/queue\\.py\", line \\d+ in get\\b"),
+                    StateRule.of(Kind.WAIT, "^\\s*File \"[^\"]*/(?:threading|selectors|futures/thread)\\.py"),
+                    StateRule.of(Kind.SLEEP, "(?m)^code:.*\\bsleep\\("),
+                    StateRule.of(Kind.INPUT, "(?m)^code:.*(?:\\bstdin\\b|\\binput\\(|\\breadline\\()"),
+                    StateRule.of(Kind.LOCK, "(?m)^code:\\s*(?:with [\\w.\\[\\]]+:|.*\\.acquire\\()"));
 
-    /** A line of the file with the executed lines. */
-    private static final Pattern EXECUTED = Pattern.compile("(\\d{1,9}) (.+)");
+    /** Matches an entry in the file of executed lines, such as {@code 12 /a/node.py}. */
+    private static final Pattern EXECUTED_LINE = Pattern.compile("(?<line>\\d{1,9}) (?<file>.+)");
 
-    /** That file begins with the length of the rest. */
+    /** The file of executed lines begins with an int, which is the length of its entries in bytes. */
     private static final int HEADER_BYTES = Integer.BYTES;
+
+    private record StateRule(Kind state, Pattern pattern) {
+
+        static StateRule of(Kind state, String regex) {
+            return new StateRule(state, Pattern.compile(regex));
+        }
+    }
 
     PythonHook() throws IOException {
         Files.writeString(folder().resolve(MODULE), Resource.text("bench/node/preload/hook/" + MODULE));
     }
 
-    static boolean suits(LaunchSpec launch) {
-        return launch.words().stream().anyMatch(PYTHON.asMatchPredicate());
+    /** Whether the command names a Python interpreter or a Python file. */
+    static boolean supports(LaunchSpec launch) {
+        return launch.words().stream().anyMatch(PYTHON_ARGUMENT.asMatchPredicate());
     }
 
     @Override
     void install(Map<String, String> environment) {
-        environment.merge("PYTHONPATH", folder().toString(), (given, ours) -> ours + File.pathSeparator + given);
+        environment.merge("PYTHONPATH", folder().toString(), (existing, hook) -> hook + File.pathSeparator + existing);
     }
 
     @Override
     public void report() throws IOException {
-        report(PythonHook::frames);
+        reportWrites(PythonHook::parseStack);
     }
 
-    private static List<Frame> frames(List<String> lines) {
-        return lines.stream()
-                .map(FRAME::matcher)
-                .filter(Matcher::find)
-                .map(frame -> new Frame(frame.group(1), Integer.parseInt(frame.group(2))))
-                .toList();
+    private static List<Frame> parseStack(List<String> lines) {
+        return lines.stream().map(FRAME::matcher).filter(Matcher::find).map(PythonHook::toFrame).toList();
     }
 
-    /** The process waits meanwhile. Setting the length to 0 lets it begin again, and report each line once more. */
+    private static Frame toFrame(MatchResult match) {
+        return new Frame(match.group("file"), Integer.parseInt(match.group("line")));
+    }
+
+    /**
+     * Reads and empties the file of executed lines. That needs no lock, because the process is waiting for its next
+     * turn. The module lists each line only once, until it finds the file empty again.
+     */
     @Override
-    List<Frame> newLines(Path trace) throws IOException {
-        Path executed = Path.of(trace + ".lines");
-        if (executed.toFile().length() < HEADER_BYTES) {
-            return List.of(); // the process has not got that far
+    List<Frame> takeExecutedLines(Path traceFile) throws IOException {
+        File linesFile = Path.of(traceFile + ".lines").toFile();
+        if (linesFile.length() < HEADER_BYTES) {
+            return List.of(); // the process has not loaded the module yet
         }
-        try (RandomAccessFile file = new RandomAccessFile(executed.toFile(), "rw")) {
-            byte[] text = new byte[file.readInt()];
-            file.readFully(text);
+
+        byte[] entries;
+        try (RandomAccessFile file = new RandomAccessFile(linesFile, "rw")) {
+            entries = new byte[file.readInt()];
+            file.readFully(entries);
             file.seek(0);
             file.writeInt(0);
-            return new String(text, StandardCharsets.UTF_8)
-                    .lines()
-                    .map(EXECUTED::matcher)
-                    .filter(Matcher::matches)
-                    .map(line -> new Frame(line.group(2), Integer.parseInt(line.group(1))))
-                    .toList();
         }
+        Stream<String> lines = new String(entries, StandardCharsets.UTF_8).lines();
+        return lines.map(EXECUTED_LINE::matcher).filter(Matcher::matches).map(PythonHook::toFrame).toList();
     }
 
-    /** SIGUSR2 makes the process dump its threads and end. */
+    /** Sends the process SIGUSR2, on which faulthandler dumps all threads into a file, and the process exits. */
     @Override
-    Optional<List<ThreadState>> threads(Path trace, ProcessHandle process, boolean isRunning) {
-        Path dump = Path.of(trace + ".threads");
-        if (Files.notExists(dump) || !process.isAlive()) {
+    Optional<List<ThreadState>> dumpThreads(Path traceFile, ProcessHandle process, boolean isRunning) {
+        Path dumpFile = Path.of(traceFile + ".threads"); // the module creates it when it registers for the signal
+        if (Files.notExists(dumpFile) || !process.isAlive()) {
             return Optional.empty();
         }
         try {
             Children.complaint(new ProcessBuilder("/bin/sh", "-c", "kill -s USR2 " + process.pid()));
             process.onExit().completeOnTimeout(process, DUMP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
-            List<ThreadState> threads = new ArrayList<>();
-            for (String thread : THREAD.split(unescape(Files.readString(dump, StandardCharsets.ISO_8859_1)))) {
-                List<Frame> stack = frames(thread.lines().toList());
-                if (!stack.isEmpty()) {
-                    threads.add(new ThreadState(kind(thread, stack.getFirst(), isRunning), stack));
-                }
-            }
-            return Optional.of(threads);
+            String dump = unescape(Files.readString(dumpFile, StandardCharsets.ISO_8859_1));
+            return Optional.of(parseThreads(dump, isRunning));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
+    private static List<ThreadState> parseThreads(String dump, boolean isRunning) {
+        List<ThreadState> threads = new ArrayList<>();
+        for (String dumpedStack : THREAD_HEADER.split(dump)) {
+            List<Frame> stack = parseStack(dumpedStack.lines().toList());
+            if (!stack.isEmpty()) {
+                threads.add(new ThreadState(guessState(dumpedStack, stack.getFirst(), isRunning), stack));
+            }
+        }
+        return threads;
+    }
+
+    /** Replaces faulthandler's escapes with the characters that they stand for. */
     private static String unescape(String dump) {
-        return ESCAPE.matcher(dump)
-                .replaceAll(escape ->
-                        Matcher.quoteReplacement(
-                                Character.toString(Integer.parseInt(escape.group().substring(2), 16))));
+        return ESCAPE.matcher(dump).replaceAll(escape -> Matcher.quoteReplacement(decodeEscape(escape.group())));
     }
 
-    private static Kind kind(String frames, Frame innermost, boolean isRunning) {
-        String evidence = frames + "\ncode:" + code(innermost);
-        return KINDS.stream()
-                .filter(kind -> kind.getKey().matcher(evidence).find())
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(isRunning ? Kind.RUNNING : Kind.WAIT);
+    private static String decodeEscape(String escape) {
+        String hexDigits = escape.substring(2); // after the backslash and the letter
+        return Character.toString(Integer.parseInt(hexDigits, 16));
     }
 
-    private static String code(Frame frame) {
+    /** Applies {@link #STATE_RULES}. If none matches, the thread counts as running if its process is. */
+    private static Kind guessState(String dumpedStack, Frame innermost, boolean isRunning) {
+        String evidence = dumpedStack + "\ncode:" + sourceLine(innermost);
+        for (StateRule rule : STATE_RULES) {
+            if (rule.pattern().matcher(evidence).find()) {
+                return rule.state();
+            }
+        }
+        return isRunning ? Kind.RUNNING : Kind.WAIT;
+    }
+
+    /** Returns the text of a frame's line, or an empty string if it cannot be read. */
+    private static String sourceLine(Frame frame) {
         try (Stream<String> lines = Files.lines(Path.of(frame.file()), StandardCharsets.ISO_8859_1)) {
             return lines.skip(Math.max(0, frame.line() - 1)).findFirst().orElse("");
         } catch (IOException | InvalidPathException e) {
