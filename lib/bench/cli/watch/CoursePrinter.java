@@ -41,6 +41,7 @@ record CoursePrinter(TerminalStream out) {
         out.printf("Press n for level %s, %s.%n", level, Lesson.of(level).title());
     }
 
+    /** Answers a save of a file that is not tested at the current level. */
     void fileBelongsToOtherLevel(Exercise saved) {
         out.printf("%s belongs to level %s. To go there, press l and type %<s.%n", saved.fileName(), saved.level());
     }
@@ -49,7 +50,8 @@ record CoursePrinter(TerminalStream out) {
         out.println("This is the last level.");
     }
 
-    void onlyOneSolution() {
+    /** Answers the key for the diff or for the full solution, at a level that has no such view. */
+    void noSuchSolutionView() {
         out.println("That key shows nothing at this level. Press s for our solution.");
     }
 
@@ -65,12 +67,14 @@ record CoursePrinter(TerminalStream out) {
         out.println("There are no more hints. Press s for our solution.");
     }
 
+    /** Answers the key for a hint while the file cannot be tested, for example because it does not compile. */
     void fixErrorFirst(Exercise exercise) {
         String advice =
                 exercise.fileName()
                         + " could not be tested. Fix the first error, and save: the others often follow from it. "
                         + "Press r to see it again, or t for the task.";
-        out.println(out.fitted(advice, 0));
+        int continuationIndent = 0;
+        out.println(out.fitted(advice, continuationIndent));
     }
 
     void resultIsOutdated(String fileName) {
@@ -137,6 +141,7 @@ record CoursePrinter(TerminalStream out) {
         }
     }
 
+    /** Returns the sign of a pass for the menu, in a warning colour unless the pass is clean. */
     private String markOf(Progress.Pass pass) {
         return pass.isClean() ? out.good(pass.sign()) : out.doubtful(pass.sign());
     }

@@ -48,12 +48,16 @@ final class CourseSession implements WatchLoop.Session {
     /** Whether the latest save could not be tested at all, so that {@link #lastResult} is of an earlier version. */
     private boolean isUntestable;
 
+    /** Whether a test of the learner's file is running. A run of our solution does not count. */
     private boolean isTesting;
 
     /** What has been typed so far in the menu of levels, such as "" or "3". Absent while no level is being chosen. */
     private Optional<String> typedLevel = Optional.empty();
 
-    /** The solution that the last key has shown, while it is being run to compare its metrics with the learner's. */
+    /**
+     * The solution that is on the screen and is still being measured, for a comparison with the learner's metrics.
+     * Another command key empties this field, so that a late comparison does not appear below something else.
+     */
     private Optional<Solution> awaitingMetrics = Optional.empty();
 
     /** @param requestedLevel the level to begin with; empty to continue where the learner has stopped */
@@ -135,7 +139,8 @@ final class CourseSession implements WatchLoop.Session {
 
     private void onTestResult(Exercise tested, TestResult result) {
         if (result.isValid()) {
-            view.clearAnswerToKey(); // an answer such as a hint or "Pass level 3a first" holds only after a failure
+            // The pass makes a hint obsolete, and also a message such as "Pass level 3a first".
+            view.clearAnswerToKey();
         }
         updateProgress(before -> before.withResult(tested.level(), context.shown(tested.file()), result));
         if (result.isValid() && result.store().isPresent()) {
@@ -326,7 +331,7 @@ final class CourseSession implements WatchLoop.Session {
             } else if (key == 'd' && solution.buildsOn().isPresent()) {
                 showDiff(solution, solution.buildsOn().get());
             } else {
-                printer.onlyOneSolution();
+                printer.noSuchSolutionView();
             }
         } catch (IOException | BuildException e) {
             context.out().println(context.out().bad("Our solution cannot be read: " + e.getMessage()));

@@ -37,7 +37,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
 
     /**
      * Whether the working directory is a learner's folder: {@code maelstrom init} has made it, or it has the file of
-     * some level. This project's own root does not count for the latter, because its files are our solutions.
+     * some level. This project's own root has such files too, but there they are our solutions, so they do not count.
      */
     static boolean isWorkshop(Context context) throws IOException {
         Path folder = context.absoluteFolder();
@@ -90,7 +90,10 @@ record Exercise(Context context, Challenge challenge, String fileName) {
         return Catalogue.levels().stream().dropWhile(level -> !level.equals(challenge)).skip(1).findFirst();
     }
 
-    /** Whether to show the bytes that the nodes exchange. They are shown from the first level that limits cost on. */
+    /**
+     * Whether to show how many bytes the nodes exchange. That is done at the first level that has a limit on messages
+     * or latency, and at all later levels.
+     */
     boolean countsBytes() {
         return Catalogue.levels().stream().dropWhile(level -> level.test().limits().none()).anyMatch(challenge::equals);
     }
@@ -105,7 +108,10 @@ record Exercise(Context context, Challenge challenge, String fileName) {
                 .toList();
     }
 
-    /** Returns the files of this level's program and those of the other levels, where a save gets a reminder. */
+    /**
+     * Returns the files of this level's program, and the files of the other levels. Those are watched so that a learner
+     * who saves the wrong file can be told which level it belongs to.
+     */
     List<Path> filesToWatch() {
         return Stream.concat(programFiles().stream(), exercisesWithOtherFiles().stream().map(Exercise::file)).toList();
     }

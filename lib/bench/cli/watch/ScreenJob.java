@@ -84,8 +84,8 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
 
     /** Prints a failure, but not an explanation that consists only of findings: the view prints those itself. */
     private static void printFailure(FailurePrinter failure, TestResult result, TerminalStream out) throws IOException {
-        // An explanation that is left out is still rendered, because the footer depends on which steps it shows. The
-        // view shows the same steps at any width.
+        // The footer depends on which steps of the trace the explanation shows. So an explanation that the view prints
+        // is rendered here too, and discarded. The view will show the same steps, whatever its width.
         TerminalStream explanationOut =
                 failure.needsOnlyFindings() ? out.redirectedTo(OutputStream.nullOutputStream()) : out;
         Printed explanation = failure.printExplanation(new FindingPrinter(explanationOut, Medium.SCREEN));

@@ -43,7 +43,7 @@ final class ScreenView implements CourseView {
     private final Context context;
     private final WatchRunner runner;
 
-    /** The bytes per operation of those of this project's solutions that have been measured. */
+    /** The bytes per operation of this project's solutions. A solution is absent until it has been measured. */
     private final Map<Solution, Double> referenceBytes = new ConcurrentHashMap<>();
 
     /** Receives everything that is printed to {@link #context}. It is shown until the next key or save. */
@@ -117,7 +117,8 @@ final class ScreenView implements CourseView {
             chosenPage = Optional.empty();
         }
         if (newTrigger == Trigger.RERUN_KEY && state == State.PASSES) {
-            savePage = detailsPage(account); // the user wants the details, and those of the last pass are at hand
+            // The user has asked for details. Show those of the last pass until the new test has ended.
+            savePage = detailsPage(account);
         } else {
             savePage = out -> new CoursePrinter(out).testing(tested.fileName());
         }
@@ -276,6 +277,7 @@ final class ScreenView implements CourseView {
         progress = current;
     }
 
+    /** Redraws the whole screen, and updates what stays in the terminal if the user quits now. */
     private void draw() {
         String answerText = answers.toString(StandardCharsets.UTF_8).strip();
         Screen.Page answerPage = out -> out.println(answerText + "\n");
@@ -324,6 +326,7 @@ final class ScreenView implements CourseView {
         };
     }
 
+    /** Returns what the top bar adds after "fails", which may be nothing. */
     private String remarkOnFailure() {
         if (progress.passed().containsKey(exercise.level())) {
             return " now; an earlier save passed";

@@ -18,9 +18,9 @@ import bench.verify.TestSpec.Policy;
  * Warms up the JIT compiler of a worker process while the worker waits for the user's next save, so that the next test
  * is faster.
  *
- * <p>Each round of warming up tests this project's own solution for the user's workload. The user's program may not do
- * for that: a starter file fails at its first request, so most of the bench's code never runs. A round prints nothing,
- * and leaves no files behind.
+ * <p>Each round of warming up tests this project's own solution for the user's workload. The user's own program is not
+ * used, because it may fail at its first request, as a starter file does, and then most of the bench's code never runs.
+ * A round prints nothing, and leaves no files behind.
  */
 public final class WarmUp {
 
@@ -40,7 +40,7 @@ public final class WarmUp {
         this.context = process.printingAllTo(discarded).with(ActivityListener.NONE);
     }
 
-    /** Directs the following rounds at a test that the next saves will probably run again. */
+    /** Chooses the level for the following rounds from a test that the next save will probably run again. */
     public void expect(TestSpec spec) {
         Optional<Challenge> ownLevel = spec.level().flatMap(Catalogue::named);
         expectedLevel = ownLevel.or(() -> firstLevelOf(spec.options().workload()));
@@ -51,7 +51,7 @@ public final class WarmUp {
     }
 
     /**
-     * Returns the next round, which the caller runs. The caller may also cancel or drop it; it then does not count.
+     * Returns the next round, which the caller runs. A round that is cancelled or never run does not count.
      *
      * <p>Returns empty after enough rounds, and after a round that has not passed, as happens while somebody is editing
      * the solution.
