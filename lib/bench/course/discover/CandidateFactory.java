@@ -56,14 +56,15 @@ record CandidateFactory(Path home, Path top) {
         Optional<String> workload =
                 isNamedAfterItsFile(program) ? OwnTest.workload(home, file) : workloadInName(Path.of(program.name()));
 
-        // The name of broadcast/part5.py suggests Kafka. The folder overrules that name, but not a comment.
+        // In broadcast/part5.py, the file's name alone would mean challenge 5, Kafka. The folder overrules a workload
+        // that comes from such a name, but not a different one that comes from a comment.
         if (isPartOfEnclosingChallenge(file) && workload.equals(workloadInName(file))) {
             return workloadInName(file.getParent());
         }
         return workload;
     }
 
-    /** False if something else has named the program, such as the manifest of its project. */
+    /** Whether a program has its file's name, and not one that the manifest of its project gives it. */
     private static boolean isNamedAfterItsFile(Found program) {
         return program.name().equals(program.file().getFileName().toString());
     }

@@ -15,13 +15,19 @@ import bench.program.discover.ProgramFinder.Sign;
 final class CandidateRanking {
 
     /**
-     * Sorts the best candidate first. A source that must be compiled comes last, because the program built from it is
-     * often there too. Depth counts because old attempts tend to be in deeper folders.
+     * Sorts the best candidate first. The criteria are, in this order:
+     *
+     * <ol>
+     *   <li>It needs no compiling. The program that was built from a source is often in the repository too.
+     *   <li>The evidence for its levels is more specific.
+     *   <li>It is evidently meant to be started, as a script with a shebang line is, and cannot be just a module.
+     *   <li>It is nearer to the top folder. Old attempts tend to be in deeper folders.
+     * </ol>
      */
     private static final Comparator<Candidate> BEST_FIRST =
             Comparator.comparing(CandidateRanking::mustBeCompiled)
                     .thenComparing(Candidate::evidence)
-                    .thenComparing(candidate -> candidate.program().sign()) // a certain program before a mere source
+                    .thenComparing(candidate -> candidate.program().sign())
                     .thenComparing(Candidate::depth);
 
     private CandidateRanking() {}

@@ -41,18 +41,13 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
     private List<Candidate> withoutReplacedWinners(List<Candidate> candidates) throws InterruptedException {
         Set<Found> winners = CandidateRanking.assignLevels(candidates).keySet();
         checkStarts(winners);
+
         List<Candidate> replaceable =
                 candidates.stream()
-                        .filter(candidate ->
-                                winners.contains(candidate.program()) && isReplaceable(candidate.program()))
+                        .filter(candidate -> winners.contains(candidate.program()))
+                        .filter(winner -> isReplaceable(winner.program()))
                         .toList();
-
-        List<Found> possibleReplacements =
-                candidates.stream()
-                        .filter(candidate -> replaceable.stream().anyMatch(candidate::competesWith))
-                        .map(Candidate::program)
-                        .toList();
-        checkStarts(possibleReplacements);
+        checkStarts(programsCompetingWith(replaceable, candidates));
 
         List<Candidate> remaining = new ArrayList<>(candidates);
         for (Candidate winner : replaceable) {
@@ -72,6 +67,14 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
             remaining.removeAll(brokenRunnersUp);
         }
         return remaining;
+    }
+
+    /** Returns the programs of those candidates that have a level in common with any of the winners. */
+    private static List<Found> programsCompetingWith(List<Candidate> winners, List<Candidate> candidates) {
+        return candidates.stream()
+                .filter(candidate -> winners.stream().anyMatch(candidate::competesWith))
+                .map(Candidate::program)
+                .toList();
     }
 
     /**
@@ -129,7 +132,10 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
         return isBuiltByBench(program) || startChecker.known(program).answers();
     }
 
-    /** Whether this is Go or a JBang script. Such a program is not started here: its test gives a better diagnosis. */
+    /**
+     * Whether this is a Go program or a JBang script, which the bench builds itself. Such a program is not started
+     * here, because its test gives a better diagnosis.
+     */
     private static boolean isBuiltByBench(Found program) {
         return program.sign() != Sign.UNBUILT && (program.isGo() || program.name().endsWith(".java"));
     }

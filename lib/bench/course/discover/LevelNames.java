@@ -33,6 +33,9 @@ final class LevelNames {
     /**
      * Words from fly.io's titles of the levels. The first match counts, so {@code multi-node-efficient} means the
      * efficient levels, and not the multi-node one.
+     *
+     * <p>Further examples: {@code fault-tolerant-efficient} means 3c, 3d and 3e, {@code efficient-2} means 3e or 5c,
+     * and {@code inefficient} means no level. The misspelling "efficent" is accepted too.
      */
     private static final List<Title> TITLES =
             List.of(

@@ -46,7 +46,10 @@ public record Submission(
         return argument.replace('"' + top, "\".").replace("=" + top, "=.");
     }
 
-    /** Returns the arguments after {@code maelstrom} that test this program on a level, from the given repository. */
+    /**
+     * Returns the arguments after {@code maelstrom} that test this program on a level, from the given repository. An
+     * example is {@code challenge 3b broadcast.py}. A command with several arguments is passed with {@code --bin}.
+     */
     public List<String> challenge(Challenge level, Path folder) throws IOException {
         return words.size() == 1
                 ? List.of("challenge", level.level(), binIn(folder))

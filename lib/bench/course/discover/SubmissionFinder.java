@@ -71,7 +71,7 @@ public final class SubmissionFinder {
         return hasUntestedNode;
     }
 
-    /** Returns the files that {@link #findOwn} has left out as copies, relative to the repository. */
+    /** Returns the files that {@link #findOwn} has left out as somebody else's work, relative to the repository. */
     public List<String> copies() {
         return copies;
     }
@@ -125,6 +125,7 @@ public final class SubmissionFinder {
         return originals;
     }
 
+    /** Carries out steps 2 to 4 of the search for these programs. */
     private List<Submission> findAmong(List<Found> programs) throws IOException, InterruptedException {
         Map<Found, Candidate> named = new LinkedHashMap<>();
         List<Found> toProbe = new ArrayList<>();
@@ -235,6 +236,11 @@ public final class SubmissionFinder {
         return candidates;
     }
 
+    /**
+     * Returns the levels of each program that is to be tested.
+     *
+     * @param probed those of the candidates whose workloads were found by a probe
+     */
     private Map<Found, List<Challenge>> assignLevels(List<Candidate> candidates, List<Candidate> probed)
             throws InterruptedException {
         Map<Found, List<Challenge>> levels = new LevelAssigner(context, startChecker, notes).assign(candidates);
@@ -259,10 +265,11 @@ public final class SubmissionFinder {
 
     /** Returns why a program cannot be started at all. Finding that out here saves a test for each of its levels. */
     private Optional<String> whyNotRunnable(Found program) throws InterruptedException {
+        // A binary for another system is treated like a failed build.
         Optional<String> buildError =
                 builds.errorOf(program).or(() -> ExecDiagnostics.foreign(program.file(), context));
 
-        // Despite such an error, an earlier build or a binary for another system may work, so it is tried.
+        // Such a program may work all the same, for example because of an earlier build, so it is tried.
         StartChecker.Result start = buildError.isPresent() ? startChecker.check(program) : startChecker.known(program);
         if (start.answers()) {
             return Optional.empty();
@@ -270,7 +277,11 @@ public final class SubmissionFinder {
         if (start.isLibrary() && program.sign() == Sign.SOURCE && !NodeRecognizer.isLikelyNode(program)) {
             return Optional.of("It ends without reading a message, so it may be a library.");
         }
-        return buildError.or(() -> startProblems.checkCommand(program)).or(() -> start.error().map("It "::concat));
+        if (buildError.isPresent()) {
+            return buildError;
+        }
+        Optional<String> commandProblem = startProblems.checkCommand(program);
+        return commandProblem.isPresent() ? commandProblem : start.error().map(error -> "It " + error);
     }
 
     /** Notes the nodes that got no level. */

@@ -39,12 +39,12 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
      * argument gets one for each such argument, and a Go program that turns out not to be a node gets none.
      */
     List<Detection> detectAll(Collection<Found> programs) throws InterruptedException {
-        List<List<Detection>> perProgram =
-                ParallelProbes.run(
-                        context, "asking programs which workloads they serve", programs, this::detectOrExplain);
+        String activity = "asking programs which workloads they serve";
+        List<List<Detection>> perProgram = ParallelProbes.run(context, activity, programs, this::detectOrExplain);
         return perProgram.stream().flatMap(List::stream).toList();
     }
 
+    /** Examines one program. If it cannot be built or started, the result has the reason as its problem. */
     private List<Detection> detectOrExplain(Found program) throws InterruptedException {
         try {
             return detect(program);

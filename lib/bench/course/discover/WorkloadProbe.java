@@ -54,7 +54,8 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
 
             Process node = Children.start(builder);
             try {
-                ProcessTimeout timeout = new ProcessTimeout(node, context.patience());
+                Duration maxProcessorTime = context.patience();
+                ProcessTimeout timeout = new ProcessTimeout(node, maxProcessorTime);
                 Optional<Integer> exitStatus = timeout.await(node::waitFor, REPLY_TIMEOUT);
                 return exitStatus.map(status -> new EarlyExit(status, LastWords.end(log).lines().toList()));
             } finally {
@@ -135,10 +136,11 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
      */
     private Optional<JsonNode> exchange(List<String> requests) throws IOException, InterruptedException {
         try (TemporaryFolder scratch = TemporaryFolder.create("probe-")) {
-            Process node =
-                    Children.start(launch.builder(scratch.path()).redirectError(ProcessBuilder.Redirect.DISCARD));
+            ProcessBuilder builder = launch.builder(scratch.path()).redirectError(ProcessBuilder.Redirect.DISCARD);
+            Process node = Children.start(builder);
             try {
-                ProbeClient client = new ProbeClient(node, context.patience());
+                Duration maxProcessorTime = context.patience();
+                ProbeClient client = new ProbeClient(node, maxProcessorTime);
                 Optional<JsonNode> reply = client.request(INIT, INIT_TIMEOUT);
                 for (String request : requests) {
                     if (reply.isEmpty()) {
