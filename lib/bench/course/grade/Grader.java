@@ -23,7 +23,10 @@ import bench.verify.TestSpec;
  */
 public record Grader(Context context, CommandLauncher launcher, UnaryOperator<TestSpec> settings) {
 
-    /** The search of one test already uses all processors. Further tests only fill the gaps, and each needs memory. */
+    /**
+     * The randomized runs of one test already use all processors. Further tests only use the time in which processors
+     * would be idle, and each test needs memory.
+     */
     private static final int MAX_TESTS_AT_ONCE = 4;
 
     /** The heap needed by a run of 200,000 operations, which is ten times as many as an official run has. */
@@ -76,7 +79,8 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
     Scorecard grade(Author author, List<Submission> programs, GradeListener listener) throws IOException {
         listener.found(programs);
         boolean isUser = author instanceof Author.User;
-        ProgressFiles progress = new ProgressFiles(context.folder(), _ -> {}); // a table has no room for its notes
+        Consumer<String> ignoreFileProblems = _ -> {}; // the table of grades has no place to show them
+        ProgressFiles progress = new ProgressFiles(context.folder(), ignoreFileProblems);
 
         List<Grade> grades = new ArrayList<>();
         try (Worker worker = new Worker(context, launcher, Worker.Purpose.TESTS, _ -> {});
@@ -96,6 +100,7 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
         return new Scorecard(grades);
     }
 
+    /** Schedules the tests of all programs, level by level, and returns their grades in that order. */
     private static List<PendingGrade> scheduleTests(List<SubmissionRunner> runners, LevelScheduler scheduler) {
         List<PendingGrade> pending = new ArrayList<>();
         for (Challenge level : Catalogue.challenges()) {

@@ -10,7 +10,7 @@ import bench.verify.TestResult;
  * <p>Two programs of one author may use the same file or port, so tests normally run one after the other. The exception
  * is an <i>isolated</i> test, whose program is known to use neither files nor ports. It runs in parallel with others.
  *
- * <p>A test that load on the machine could disturb, such as one in real time, can ask to run alone.
+ * <p>A test can ask to run alone if a busy machine could change its result, as it can for a test in real time.
  */
 public final class LevelScheduler implements AutoCloseable {
 
@@ -18,7 +18,10 @@ public final class LevelScheduler implements AutoCloseable {
 
     private final int testsAtOnce;
 
-    /** Finds out whether each test is isolated, and passes it on. That builds the programs ahead of their tests. */
+    /**
+     * Finds out whether each test is isolated, and hands the test to one of the two executors below. As a side effect,
+     * programs are built ahead of their tests.
+     */
     private final ExecutorService dispatcher = Executors.newSingleThreadExecutor();
 
     /** Runs the tests that are not isolated, one after the other. */
@@ -50,7 +53,9 @@ public final class LevelScheduler implements AutoCloseable {
     /** @param testsAtOnce the maximum number of tests that run at the same time */
     public LevelScheduler(int testsAtOnce) {
         this.testsAtOnce = testsAtOnce;
-        this.parallel = Executors.newFixedThreadPool(Math.max(1, testsAtOnce - 1)); // sequential runs the last one
+
+        int parallelThreads = Math.max(1, testsAtOnce - 1); // the sequential executor accounts for one test
+        this.parallel = Executors.newFixedThreadPool(parallelThreads);
     }
 
     /** Schedules a test. Tests that are not isolated run in the order of these calls. */
@@ -93,7 +98,10 @@ public final class LevelScheduler implements AutoCloseable {
         }
     }
 
-    /** Releases a test's permits before acquiring all, because otherwise two tests that do this would deadlock. */
+    /**
+     * Waits until a test has the machine for itself. The test first releases the permits that it holds, because
+     * otherwise two tests that both want all permits would deadlock.
+     */
     private void acquireAllPermits(AtomicInteger heldPermits) {
         int heldBefore = heldPermits.getAndSet(ALL_PERMITS);
         machine.release(heldBefore);

@@ -54,8 +54,8 @@ final class SubmissionRunner {
     /** The first level that was scheduled with each distinct test. */
     private final Map<TestKey, PendingGrade> scheduled = new HashMap<>();
 
-    /** The cached result of {@link #hasNoSideEffects}; null before its first call. */
-    private Boolean isIsolated;
+    /** The result of {@link #hasNoSideEffects}; null before its first call. */
+    private Boolean cachedHasNoSideEffects;
 
     /** The result that says why the program is refused. Unlike a timeout or a crash, a refusal holds at all levels. */
     private volatile Optional<TestResult> refusal;
@@ -192,13 +192,16 @@ final class SubmissionRunner {
 
     /** Whether the program is known to be unable to use files or ports. It is examined only once. */
     private synchronized boolean hasNoSideEffects(String bin) throws IOException {
-        if (isIsolated == null) {
-            isIsolated = isGoWithoutSideEffects(bin);
+        if (cachedHasNoSideEffects == null) {
+            cachedHasNoSideEffects = isGoWithoutSideEffects(bin);
         }
-        return isIsolated;
+        return cachedHasNoSideEffects;
     }
 
-    /** Builds and inspects a Go program; no other kind of binary shows what it can do. The tests reuse this build. */
+    /**
+     * Whether this is a Go program whose binary has no code for files, ports or child processes. Other languages cannot
+     * be inspected in this way. The program is built for the inspection, and its tests reuse that build.
+     */
     private boolean isGoWithoutSideEffects(String bin) throws IOException {
         Context quiet = context.with(ActivityListener.NONE);
         Cache cache = Cache.at(context.installation().cache(), context.activities()).with(builds);
