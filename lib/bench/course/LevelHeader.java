@@ -41,7 +41,10 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
     /** Content that begins with an option, such as {@code --power-loss -- 1740}. */
     private static final String BEGINS_WITH_OPTION = "-(?!-\\s).+";
 
-    /** Matches content that mentions one of the two supported options before any {@code --}. */
+    /**
+     * Matches content that mentions one of the two supported options before any {@code --}. For example, it matches
+     * {@code --rate 5 --power-loss}, but not {@code --rate 5 -- --power-loss}, where the option is meant for the nodes.
+     */
     private static final Pattern MENTIONS_SUPPORTED_OPTION =
             Pattern.compile("(?:(?!--\\s)\\S++\\s++)*?(?:" + INVARIANTS + "|" + POWER_LOSS + ")(?:[=\\s].*)?");
 
@@ -55,7 +58,7 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
         return new LevelHeader(options.checksRaft(), options.has(TestOption.POWER_LOSS), args);
     }
 
-    /** Reads and combines all of a program's comments for one level. Returns {@link #NONE} if it is not a file. */
+    /** Reads and combines a program's comments for one level. Returns {@link #NONE} if the path is not a file. */
     public static LevelHeader read(String level, Path program) throws IOException {
         if (!Files.isRegularFile(program)) {
             return NONE;
@@ -65,9 +68,11 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
         Optional<String> powerLossPlace = Optional.empty();
         List<String> nodeArgs = new ArrayList<>();
         for (OwnTest.Line line : OwnTest.linesInHead(program, commentPattern(level, BEGINS_WITH_OPTION))) {
+            // Skip an irrelevant line before splitting it into arguments, so that bad quoting in it is not an error.
             if (!MENTIONS_SUPPORTED_OPTION.matcher(line.text()).matches()) {
-                continue; // before the line is split into arguments, so that bad quoting in it is no error
+                continue;
             }
+
             Arguments arguments = new Arguments(line.words());
             boolean asksForRaft = asksForRaft(arguments, line.place());
             boolean asksForPowerLoss = arguments.options().contains(POWER_LOSS);
@@ -82,6 +87,7 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
             }
         }
 
+        // A comment without options, such as "// test 3d: -- 100", can supply further arguments for the nodes.
         List<String> withoutOptions = OwnTest.argumentsInHead(program, commentPattern(level, ONLY_NODE_ARGS));
         nodeArgs.addAll(new Arguments(withoutOptions).args());
         return new LevelHeader(checksRaft, powerLossPlace.isPresent(), List.copyOf(nodeArgs), powerLossPlace);

@@ -66,7 +66,7 @@ record LevelStatement(Challenge challenge) {
     private String rulesSection() {
         Set<String> familiar = rulesOfEarlierLevels();
         List<String> rules = rulesOf(challenge.test());
-        rules.sort(Comparator.comparing(familiar::contains)); // false sorts first
+        rules.sort(Comparator.comparing(familiar::contains)); // moves the familiar rules to the end
         describeLargestRuns(challenge.test().ranges()).ifPresent(rules::add);
 
         String indented =

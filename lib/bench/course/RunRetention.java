@@ -22,7 +22,7 @@ public record RunRetention(Path store) {
     /** With the best runs of all levels, the store should stay below 200 MB. */
     private static final long MAX_RECENT_BYTES = 60_000_000;
 
-    /** An older best run that is larger loses its journal and logs, which are most of its size. */
+    /** A best run above this size loses its journal and logs, which are most of it, once it is no longer recent. */
     private static final long MAX_BEST_BYTES = 5_000_000;
 
     /** The best run of a level is marked by an empty file in its folder, such as {@code .best-of-3d}. */
