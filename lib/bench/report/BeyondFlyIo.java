@@ -44,7 +44,10 @@ public final class BeyondFlyIo {
         return applies ? ofTest(run.test()) : Optional.empty();
     }
 
-    /** Returns the checks that the workload of {@code -w} adds. A quiet run's own workload has other checkers. */
+    /**
+     * Returns the checks that go beyond fly.io's. They are taken from the workload that {@code -w} names, because a
+     * quiet run (the first run of a test, which has no faults) replaces that workload with one that has other checkers.
+     */
     private static Optional<AddedChecks> addedChecks(TestOptions options) {
         return options.namedWorkload().flatMap(workload -> workload.checkers().beyondFlyIo());
     }

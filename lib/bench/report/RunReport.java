@@ -189,7 +189,10 @@ public record RunReport(
         return new RunReport(run, explainer, newFindings, level, profile, pass);
     }
 
-    /** Replaces the findings with those that a replay has completed, and names clients as the new trace does. */
+    /**
+     * Replaces the findings with the ones to which a replay has added source lines. The replay may have changed the
+     * trace, so their sentences are reworded to call each client what the new trace calls it.
+     */
     public RunReport withReplayed(Explanations replayed) {
         List<Explanation> renamed =
                 replayed.ranked().stream().map(found -> explainer.withNamesOfTrace(found, findings.trace())).toList();
@@ -256,8 +259,10 @@ public record RunReport(
     }
 
     /**
-     * Writes the profile, the explanations and the web page into the run's folder. Returns a note if that fails, unless
-     * an earlier file has failed, too, which {@link #storeResults} reports.
+     * Writes the profile, the explanations and the web page into the run's folder.
+     *
+     * @return a note if writing fails. If an earlier file of the run could not be written either, the result is empty,
+     *     because {@link #storeResults} has made such a note already
      */
     public Optional<Finding> storePage(Context.Installation bench) {
         if (!hasJournal(run)) {

@@ -95,7 +95,13 @@ final class StoppedWorkAnalyzer {
                 .anyMatch(exception -> carriers.isEmpty() || hasStoppedNeededWork(exception, suspects));
     }
 
-    /** Whether one occurrence of an incident has stopped needed work. That depends on what it did to the node. */
+    /**
+     * Whether one occurrence of an incident has stopped needed work. That depends on its effect: the program has only
+     * printed an exception, a sleep has blocked the node, the helper has objected to a misuse, or an exception has
+     * ended a task or the handler of a message.
+     *
+     * @param holders for each holder, the time since which it may have known of the missed write
+     */
     private boolean stopsNeededWork(Occurrence occurrence, Supplier<Map<String, Long>> holders) {
         return switch (occurrence.effect()) {
             // The node may have recovered. Only if the log has no times must a failed request suffice as evidence.
@@ -126,7 +132,7 @@ final class StoppedWorkAnalyzer {
         return mayOverlap && isOnNeededNode;
     }
 
-    /** Whether the write has never left the node of a misuse. */
+    /** Whether a misuse of the helper is on the only node that knows of the write, so the write has never left it. */
     private static boolean isOnOnlyHolder(Occurrence misuse, Map<String, Long> holders) {
         return holders.keySet().equals(Set.of(misuse.node()));
     }
@@ -154,10 +160,11 @@ final class StoppedWorkAnalyzer {
      * known to have carried the write.
      */
     private boolean interruptsSending(Occurrence exception) {
-        if (missedWrite.get().isEmpty()) {
+        Optional<Op> missed = missedWrite.get();
+        if (missed.isEmpty()) {
             return false;
         }
-        Op write = missedWrite.get().get();
+        Op write = missed.get();
         boolean followsWrite = exception.node().equals(run.nodeOf(write)) && write.time() <= exception.nanos();
         if (!followsWrite || !carriers().isEmpty()) {
             return false;

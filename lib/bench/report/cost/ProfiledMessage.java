@@ -43,6 +43,13 @@ final class ProfiledMessage {
     /** The state that this message shares with its repetitions; null for a reply, or a client's message. */
     Repetitions repetitions;
 
+    ProfiledMessage(long id, long sentNanos, String src, Header header) {
+        this.id = id;
+        this.sentNanos = sentNanos;
+        this.src = src;
+        this.header = header;
+    }
+
     /**
      * A group of server messages that a program sends for the same reason, and so mostly from the same source line.
      *
@@ -67,12 +74,5 @@ final class ProfiledMessage {
 
         /** The last of them that a timer has sent, or null. */
         ProfiledMessage lastRetry;
-    }
-
-    ProfiledMessage(long id, long sentNanos, String src, Header header) {
-        this.id = id;
-        this.sentNanos = sentNanos;
-        this.src = src;
-        this.header = header;
     }
 }

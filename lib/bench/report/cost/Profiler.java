@@ -53,6 +53,7 @@ public final class Profiler {
         List<Flow> largestFirst = new ArrayList<>(candidates.keySet());
         largestFirst.sort(Comparator.comparingInt((Flow flow) -> messagesOf(flow).size()).reversed());
 
+        // A node is added only for a flow that none of the nodes chosen so far sends.
         Set<String> sampledNodes = new LinkedHashSet<>();
         List<Long> examples = new ArrayList<>();
         for (Flow flow : largestFirst) {

@@ -242,7 +242,10 @@ final class ValueFollower implements Journal {
         }
     }
 
-    /** Gives a node the values that a read shows, and doubts those that it lacks although they had arrived before. */
+    /**
+     * Gives a node the values that a read shows. A value that the read lacks, although it seemed to have arrived before
+     * the read began, becomes <em>doubted</em>: the message may only have mentioned it.
+     */
     private void noteRead(List<?> elements, Incarnation reader, long beginNanos, long endNanos) {
         reader.doubted.clear();
         if (elements.size() == reader.valueCount()) {
@@ -321,9 +324,13 @@ final class ValueFollower implements Journal {
         }
     }
 
-    /** @param tupleItems how many leading items are fields of their own */
+    /**
+     * Scans the items of the list that begins at the parser's current token.
+     *
+     * @param tupleItems how many leading items are fields of their own
+     */
     private void scanList(JsonParser parser, Field field, int tupleItems, ParsedBody body) {
-        Field sharedField = field.child(MAX_TUPLE_ITEMS);
+        Field sharedField = field.child(MAX_TUPLE_ITEMS); // the first index that no item of a tuple has
         for (int index = 0; parser.nextToken() != JsonToken.END_ARRAY; index++) {
             Field itemField = index < tupleItems ? field.child(index) : sharedField;
             if (parser.currentToken() == JsonToken.START_ARRAY) {

@@ -22,7 +22,10 @@ public final class ValuePropagation {
     /** The last pass over the journal, which knows all arrivals. */
     private final ValueFollower follower;
 
-    /** The values that some node lacks at the end, and then the others, the slowest first. */
+    /**
+     * The values that some node lacks at the end, and then the others, the slowest first. A value that took no time at
+     * all, as on a single node, is left out.
+     */
     private final List<RankedValue> ranking;
 
     /** A value, and its route to the last node. The route has no hops yet, because few values need them. */
@@ -128,7 +131,7 @@ public final class ValuePropagation {
         return node.equals(value.origin) ? hops : List.of();
     }
 
-    /** Returns a hop without its source lines and its waker, which only a replay can tell. */
+    /** Returns a hop without its source lines, and without what ended its wait. The {@link Profiler} adds those. */
     private static Hop hop(Carrier message, String dest, long atSenderNanos, long atDestNanos) {
         long waitedNanos = message.sentNanos() - atSenderNanos;
         long travelledNanos = atDestNanos - message.sentNanos();

@@ -9,7 +9,8 @@ import bench.report.explain.trace.Trace;
 /**
  * The explained findings of a test, the most important first.
  *
- * @param ranked is sorted by {@link Finding#BY_RANK}, without duplicates. Findings of equal rank keep their order
+ * @param ranked the explanations. The constructor drops duplicates, and sorts the rest by {@link Finding#BY_RANK};
+ *               those of equal rank keep their order
  */
 public record Explanations(List<Explanation> ranked) {
 

@@ -36,6 +36,10 @@ public record FindingText(Finding finding) {
     /** How many items the style {@code lines} shows. A longer list would hide the verdict. */
     private static final int MAX_LISTED_LINES = 3;
 
+    // How many nodes {nodes} and {other-nodes} name. The rest are only counted, as in "n0 and 4 more".
+    private static final int MAX_NAMED_NODES = 1;
+    private static final int MAX_NAMED_OTHER_NODES = 2;
+
     private static final Map<String, Template> TEMPLATES_BY_CODE = readTemplates();
 
     /**
@@ -105,12 +109,13 @@ public record FindingText(Finding finding) {
     /** Returns the value of this name, or null if the finding has none. Some names derive from the finding's fields. */
     private Object value(String name) {
         List<String> nodes = finding.nodes();
+        List<String> otherNodes = nodes.stream().skip(1).toList();
         List<String> places =
                 finding.stack().stream().map(frame -> frame.file() + ":" + frame.line()).distinct().toList();
         return switch (name) {
             case "node" -> nodes.isEmpty() ? null : nodes.getFirst();
-            case "nodes" -> nodes.isEmpty() ? null : Nouns.list(nodes, 1);
-            case "other-nodes" -> nodes.size() < 2 ? null : Nouns.list(nodes.subList(1, nodes.size()), 2);
+            case "nodes" -> nodes.isEmpty() ? null : Nouns.list(nodes, MAX_NAMED_NODES);
+            case "other-nodes" -> otherNodes.isEmpty() ? null : Nouns.list(otherNodes, MAX_NAMED_OTHER_NODES);
             case "time" -> Times.seconds(finding.nanos().orElse(0));
             case "exact-time" -> Times.exact(finding.nanos().orElse(0)) + " s";
             case "times" -> Nouns.times(finding.count());

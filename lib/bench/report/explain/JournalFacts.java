@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 record JournalFacts(Run run) {
 
     /** Returns the explanation with the facts that apply, and with the route of a lost or slow value. */
-    Explanation addTo(Explanation proof, ViolationDetail detail) {
+    Explanation addTo(Explanation explanation, ViolationDetail detail) {
         Violation violation = detail.violation();
         List<String> facts = new ArrayList<>();
 
@@ -38,12 +38,12 @@ record JournalFacts(Run run) {
         } else if (detail.failed().isPresent()) {
             facts.addAll(aboutFailedRequest(detail.failed().get(), detail.retries()));
         }
-        boolean isWrongAnswer = detail.failed().isEmpty() && !proof.finding().operations().isEmpty();
+        boolean isWrongAnswer = detail.failed().isEmpty() && !explanation.finding().operations().isEmpty();
         if (isWrongAnswer) {
             facts.addAll(aboutWrongAnswer(detail));
         }
 
-        Explanation explained = proof.and(facts);
+        Explanation explained = explanation.and(facts);
         if (detail.isSlowest()) {
             return ValueRoute.addToLatencyLimit(explained, violation, run);
         }
@@ -64,13 +64,18 @@ record JournalFacts(Run run) {
         return Optional.of("%d %% of them have the type %s.".formatted(percent, Phrases.plain(largest.type())));
     }
 
-    private List<String> aboutFailedRequest(Op end, Optional<Retries> retries) {
+    /**
+     * Says why a request has failed.
+     *
+     * @param failed the completion of the failed operation, as in the methods below
+     */
+    private List<String> aboutFailedRequest(Op failed, Optional<Retries> retries) {
         List<String> facts = new ArrayList<>();
         retries.map(Retries::sentences).ifPresent(facts::addAll);
-        if (Run.timedOut(end)) {
-            whyNoReply(end).ifPresent(facts::add);
+        if (Run.timedOut(failed)) {
+            whyNoReply(failed).ifPresent(facts::add);
         }
-        missingErrorCode(end).ifPresent(facts::add);
+        missingErrorCode(failed).ifPresent(facts::add);
         return facts;
     }
 
@@ -89,24 +94,25 @@ record JournalFacts(Run run) {
     }
 
     /** Returns the first known reason why the client of an operation got no reply in time. */
-    private Optional<String> whyNoReply(Op end) {
-        return deafness(end).or(() -> droppedReply(end)).or(() -> strayReply(end)).or(() -> hang(end));
+    private Optional<String> whyNoReply(Op failed) {
+        return deafness(failed).or(() -> droppedReply(failed)).or(() -> strayReply(failed)).or(() -> hang(failed));
     }
 
     /** Says why Maelstrom no longer read the output of the operation's node, if so. */
-    private Optional<String> deafness(Op end) {
-        return run.deafness(end).map("Maelstrom had stopped reading the node's output by then, because %s."::formatted);
+    private Optional<String> deafness(Op failed) {
+        return run.deafness(failed)
+                .map("Maelstrom had stopped reading the node's output by then, because %s."::formatted);
     }
 
     /** Says if the helper has dropped the reply, because it came too late. */
-    private Optional<String> droppedReply(Op end) {
-        Optional<String> age = run.droppedReply(end).map(duration -> Times.seconds(duration.toNanos()));
+    private Optional<String> droppedReply(Op failed) {
+        Optional<String> age = run.droppedReply(failed).map(duration -> Times.seconds(duration.toNanos()));
         return age.map("The helper dropped the reply, because the request was %s old."::formatted);
     }
 
     /** Says if the node has sent its client a message that did not refer to the request. */
-    private Optional<String> strayReply(Op end) {
-        List<Event.Send> exchange = run.exchange(end); // the request, and then what the node has sent the client
+    private Optional<String> strayReply(Op failed) {
+        List<Event.Send> exchange = run.exchange(failed); // the request, and then what the node has sent the client
         if (exchange.size() < 2) {
             return Optional.empty();
         }
@@ -117,25 +123,25 @@ record JournalFacts(Run run) {
     }
 
     /** Says when the operation's node last replied, if it has hung since then. */
-    private Optional<String> hang(Op end) {
-        OptionalLong lastReplyNanos = run.hungSince(end);
+    private Optional<String> hang(Op failed) {
+        OptionalLong lastReplyNanos = run.hungSince(failed);
         if (lastReplyNanos.isEmpty()) {
             return Optional.empty();
         }
         String time = Times.seconds(lastReplyNanos.getAsLong());
-        return Optional.of(run.nodeOf(end) + " last replied to a client at " + time + ".");
+        return Optional.of(run.nodeOf(failed) + " last replied to a client at " + time + ".");
     }
 
     /**
      * Quotes an error reply that has no integer as its code. The history cannot show that, because it has one code for
      * all errors that Maelstrom does not know.
      */
-    private Optional<String> missingErrorCode(Op end) {
-        boolean isUnknownError = end.error() instanceof OpError.Reply(int code, _) && code == OpError.UNKNOWN_CODE;
+    private Optional<String> missingErrorCode(Op failed) {
+        boolean isUnknownError = failed.error() instanceof OpError.Reply(int code, _) && code == OpError.UNKNOWN_CODE;
         if (!isUnknownError) {
             return Optional.empty();
         }
-        return run.errorReply(end)
+        return run.errorReply(failed)
                 .filter(body -> !(body.get("code") instanceof Long))
                 .map(Phrases::brief)
                 .map("The reply was %s, but an error needs a whole number in \"code\"."::formatted);

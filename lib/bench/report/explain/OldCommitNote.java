@@ -28,10 +28,10 @@ public final class OldCommitNote {
 
     private static final int TIMEOUT_CODE = 0;
 
-    /** The error codes which say that a node cannot serve now, whatever the offset is. They are no refusals. */
+    /** The error codes which say that a node cannot serve now, whatever the offset is. They are not refusals. */
     private static final Set<Integer> OUTAGE_CODES = Set.of(TIMEOUT_CODE, OpError.TEMPORARILY_UNAVAILABLE);
 
-    /** Is lower than any real offset. */
+    /** Stands for a key that has no committed offset. It is lower than any real offset. */
     private static final long NO_OFFSET = -1;
 
     private OldCommitNote() {}
@@ -133,7 +133,7 @@ public final class OldCommitNote {
      * Returns the failed poll behind a violation, if there is one.
      *
      * <p>For a skip, that is a failed poll between the two polls of the proof. When only the commit fails, the client
-     * still continues behind the messages that it got, so its next poll seems to skip them.
+     * still continues after the messages that it got, so its next poll seems to skip them.
      */
     private static Optional<Op> failedPoll(ViolationDetail detail, History history) {
         if (!detail.violation().anomaly().equals("poll-skip")) {

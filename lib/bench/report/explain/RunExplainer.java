@@ -21,6 +21,7 @@ import bench.report.explain.trace.Tracer;
  */
 public final class RunExplainer {
 
+    /** The run's history, its journal, and what has been derived from them. */
     public final Run run;
 
     /** The nodes whose Raft state a trace shows. Empty without {@code --invariants raft}. */
@@ -47,9 +48,10 @@ public final class RunExplainer {
     }
 
     /**
-     * Marks a counter's wrong total as a stale read, if it is too low by exactly as much as the values that its node
-     * read from a key-value store were out of date. That takes a pass over the journal. Any other finding is returned
-     * unchanged.
+     * Marks a counter's wrong total as a stale read, if outdated values from a key-value store account for the whole
+     * difference. Any other finding is returned unchanged. The check takes a pass over the journal.
+     *
+     * <p>For example, the total is too low by 3, and the node has read 5 from a key that already held 8.
      */
     public Finding checkForStaleRead(Finding finding) {
         if (!(finding.detail() instanceof ViolationDetail detail) || !finding.code().equals("wrong-total")) {

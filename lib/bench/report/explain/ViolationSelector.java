@@ -31,8 +31,10 @@ final class ViolationSelector {
 
     /** How early a violation is reported. Those of equal priority keep the order of the verdicts. */
     private enum Priority {
+        /** The violation's first operation went to a node that had stopped replying to clients. */
         HANGING_NODE,
         NORMAL,
+        /** A kind of request never succeeded, but it was rarely tried, or another violation shows the bug better. */
         WEAK_EVIDENCE,
         /** The violation names no operation, message or moment, so it has no trace. */
         UNTRACEABLE
@@ -121,7 +123,10 @@ final class ViolationSelector {
         return !violation.operations().isEmpty() && neverSucceeded.containsAll(violation.operations());
     }
 
-    /** Whether one of the run's anomalies explains a violation. That there is nothing to judge yields to any other. */
+    /**
+     * Whether one of the run's anomalies explains a violation. The violation "nothing to judge" is reported only if it
+     * is the run's only anomaly.
+     */
     private static boolean isSupersededBy(Set<String> anomalies, Violation violation) {
         if (violation.anomaly().equals(Violation.NOTHING_TO_JUDGE) && anomalies.size() > 1) {
             return true;

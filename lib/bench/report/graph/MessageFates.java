@@ -129,7 +129,10 @@ public final class MessageFates {
             }
         }
 
-        /** Marks the messages whose receiver was gone, although it has not been down from a kill since their send. */
+        /**
+         * Marks the losses that no fault explains. Their receiver was gone, but not because of a kill: it was never
+         * killed, or was restarted for the last time before the message was sent.
+         */
         private void markFaultlessLosses() {
             firstLosses.forEach((id, loss) -> {
                 boolean wasReceiverGone = loss.event.why() == Event.Loss.DEAD;

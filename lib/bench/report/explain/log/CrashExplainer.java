@@ -115,11 +115,15 @@ public final class CrashExplainer {
         return new Crash(node, nanos, false);
     }
 
-    /** Returns when the node exited. In real time, both sources are only upper bounds, so the earlier one counts. */
+    /**
+     * Returns when the node exited. The failure and the journal each have a time for that. In a real-time run, both are
+     * only upper bounds, so the earlier one counts.
+     */
     private long exitNanos() {
         return Math.min(failure.exit().orElseThrow().nanos(), events.crashNanos().orElse(Long.MAX_VALUE));
     }
 
+    /** Says what has happened, which message came last, and which other nodes have crashed. */
     private Explanation explain(List<String> log) {
         boolean hasCrashed = events.crashNanos().isPresent() && hasExited(failure);
         Optional<LastEvents.Received> last = events.lastReceived();

@@ -37,10 +37,10 @@ public final class LastWords {
 
     /** Matches a frame in Python's own library, such as {@code File "/usr/lib/python3/json.py", line 7}. */
     private static final Pattern PYTHON_LIBRARY_FRAME =
-            Pattern.compile("\\S+ s {4}File \".*/python\\d[^\"]*\", line \\d+.*");
+            Pattern.compile(TIME + " {2}File \".*/python\\d[^\"]*\", line \\d+.*");
 
     /** Matches the source code that Python prints below a frame, indented more deeply. */
-    private static final Pattern PYTHON_SOURCE = Pattern.compile("\\S+ s {6}.*");
+    private static final Pattern PYTHON_SOURCE = Pattern.compile(TIME + " {4}.*");
 
     /** Matches the line with the reason that some languages print above a stack trace. */
     private static final Pattern PANIC =
@@ -110,6 +110,7 @@ public final class LastWords {
         return kept;
     }
 
+    /** Returns the index of the first panic or of the line above the last trace, unless the last lines include it. */
     private static int firstLineToShow(List<String> lines) {
         int tailStart = Math.max(0, lines.size() - MAX_LINES);
         for (int i = 0; i < tailStart; i++) {
@@ -130,7 +131,10 @@ public final class LastWords {
         return Stream.concat(framesIn(lastTrace).stream(), framesIn(of(log)).stream()).toList();
     }
 
-    /** Returns the index of the last reason. Python prints that below its trace, so there it is the trace's heading. */
+    /**
+     * Returns the index at which the last stack trace begins. In most languages that is the line with the reason.
+     * Python prints the reason below its trace, which then begins at the heading "Traceback".
+     */
     private static int startOfLastTrace(List<String> lines) {
         int reason = lastReason(lines);
         int heading = lineAboveTrace(lines.subList(0, reason)).orElse(reason);

@@ -22,8 +22,8 @@ import bench.report.graph.MessageGraph;
 final class TrafficCounter implements Journal {
 
     /**
-     * Which message of a series serves as its example. The 20th is late enough to be typical, and early enough for the
-     * replay that records stacks.
+     * Which message of a series serves as its example. The 20th is late enough to be typical. It is also early enough
+     * for the replay that finds its source line, which covers only the beginning of a run.
      */
     private static final int EXAMPLE_NUMBER = 20;
 
@@ -51,10 +51,13 @@ final class TrafficCounter implements Journal {
     /** The hash of each body sent to the node, by message id. The bodies themselves may not fit into memory. */
     private final Map<Long, Integer> incomingHashes = new HashMap<>();
 
+    // The messages that the node has sent, apart from ordinary replies.
     private final Map<String, Integer> countsByType = new TreeMap<>();
     private final Map<Forward, Integer> countsByForward = new LinkedHashMap<>();
     private final Map<Origin, Integer> countsByOrigin = new LinkedHashMap<>();
     private final Map<Origin, Event.Send> examplesByOrigin = new HashMap<>();
+
+    // The replies that were sent to the node.
     private final Map<Answer, Integer> countsByAnswer = new LinkedHashMap<>();
     private final Map<Answer, Event.Send> examplesByAnswer = new HashMap<>();
 
@@ -101,6 +104,7 @@ final class TrafficCounter implements Journal {
         }
     }
 
+    /** Whether a reply has only the fields of the header, such as its type and its ids. */
     private static boolean isBareAcknowledgement(Event.Send reply) {
         return Header.NAMES.containsAll(Json.tree(reply.body()).propertyNames());
     }
@@ -108,7 +112,7 @@ final class TrafficCounter implements Journal {
     private void countOutgoing(Event.Send send) {
         sentCount++;
         if (failure.kind() == NodeFailure.Kind.STORM && Service.NAMES.contains(send.dest())) {
-            return; // only messages between nodes keep a storm going
+            return; // in a storm, messages cause further ones without end, and only those between nodes do
         }
         LinkedMessage message = graph.get(send.id());
         boolean isReply = message.header().isReply();
@@ -132,10 +136,15 @@ final class TrafficCounter implements Journal {
         } else if (send.dest().equals(send.src()) && !isReply) {
             selfLoopCount++;
         }
+        countByTypeAndOrigin(send, message, cause);
+    }
 
+    private void countByTypeAndOrigin(Event.Send send, LinkedMessage message, Optional<LinkedMessage> cause) {
         String type = Printable.brief(message.type());
         countsByType.merge(type, 1, Integer::sum);
-        Origin origin = new Origin(type, send.attribution().owner() == Cause.TIMER, cause.map(LinkedMessage::type));
+
+        boolean isTimer = send.attribution().owner() == Cause.TIMER;
+        Origin origin = new Origin(type, isTimer, cause.map(LinkedMessage::type));
         int count = countsByOrigin.merge(origin, 1, Integer::sum);
         if (count <= EXAMPLE_NUMBER) {
             examplesByOrigin.put(origin, send);
@@ -207,7 +216,10 @@ final class TrafficCounter implements Journal {
         return selfLoopCount;
     }
 
-    /** Whether its own messages keep the node busy. In a flood to all nodes, they are only a part of the cause. */
+    /**
+     * Whether the node's messages to itself are the main cause of its traffic. A node that floods all nodes, including
+     * itself, does not count, because most of its messages have other causes.
+     */
     boolean feedsItself() {
         return selfLoopCount > Math.max(MAX_FORWARDS, otherCauseCount);
     }
