@@ -26,17 +26,17 @@ final class ChildProcessWaiter {
     private final long createdNanos = System.nanoTime();
     private final CpuActivityProbe cpuProbe = new CpuActivityProbe();
 
-    /** These two are volatile because the watchdog's thread, which looks for stuck nodes, reads them. */
+    // These are volatile because the watchdog's thread, which looks for stuck nodes, reads them.
     private volatile boolean hasFinishedStartup;
-
     private volatile boolean isWaiting;
 
     /** The real time spent waiting in the current phase: during the startup, or since its end. */
     private long waitedNanos;
 
+    /** How many consecutive polls have found no child using the processor. */
     private int idlePolls;
 
-    /** Notes that the node was given a message. It may pass that on, so idle children are worth waiting for again. */
+    /** Notes that the node was given a message, which may wake an idle child. So the children are waited for again. */
     void noteMessage() {
         idlePolls = 0;
     }

@@ -38,6 +38,7 @@ public final class ExternalSimNode extends SimulatedNode {
      */
     private static final int MAX_IMMEDIATE_TURNS = 100;
 
+    /** The virtual time by which each turn beyond {@link #MAX_IMMEDIATE_TURNS} is delayed. */
     private static final long FLOOD_DELAY_NANOS = 10_000_000;
 
     /** How long a program may sleep before it reads its first message, by its own clock. Some runtimes take seconds. */
@@ -46,7 +47,10 @@ public final class ExternalSimNode extends SimulatedNode {
     /** The rate of a clock that runs neither fast nor slow. */
     private static final int NORMAL_RATE_PERCENT = 100;
 
-    /** Pinning the process to the simulator's processor makes turns faster. Its cost of 2 ms pays off from here on. */
+    /**
+     * After this many turns, the process is pinned to the simulator's processor, which makes its turns faster. Pinning
+     * takes 2 ms, so it does not pay off for a process with fewer turns.
+     */
     private static final int TURNS_BEFORE_PINNING = 200;
 
     /** The wake-up time of a node that needs no further turn. */
@@ -193,9 +197,10 @@ public final class ExternalSimNode extends SimulatedNode {
         boolean hasRun = question != Question.UNASKED;
         boolean hasOldInput = (hasRun && question.unreadBytes() > 0) || input.hasPartialMessage();
 
-        if (peek() == null) {
+        boolean isInboxEmpty = peek() == null;
+        if (isInboxEmpty) {
             if (continuesLastTurn) {
-                return attribution().cause();
+                return attribution().cause(); // the cause of the last turn
             }
             return hasOldInput ? Cause.UNKNOWN : Cause.TIMER;
         }
@@ -280,7 +285,7 @@ public final class ExternalSimNode extends SimulatedNode {
             disk.syncUnknownFile(); // child processes do not report their syncs
         }
 
-        hadChildren = !hasExited() && question.hasChildren();
+        hadChildren = !hasExited() && question.hasChildren(); // the next turn begins with the present children
         if (!hasExited()) {
             disk.releaseDeletedFiles(Optional.of(process.program()));
         }
@@ -341,8 +346,9 @@ public final class ExternalSimNode extends SimulatedNode {
     }
 
     /**
-     * Handles the two kinds of waits during which the simulation's clock stands still. If the process waits for its
-     * children, this waits a moment in real time. If it sleeps while it starts, this advances only the node's clock.
+     * Handles the two kinds of waits during which the simulation's clock stands still. If the process has children at
+     * work, this method waits a moment in real time. If the process sleeps before it reads its first message, this
+     * method advances only the node's clock.
      *
      * @return whether it was such a wait, so that the process should continue in the same turn
      */
@@ -357,13 +363,18 @@ public final class ExternalSimNode extends SimulatedNode {
         }
 
         boolean hasUnreadFirstMessage = isStarting && input.writtenBytes() > 0;
-        boolean wakesUpInTime = question.untilNanos() < startNanos + MAX_STARTUP_NANOS;
-        if (hasUnreadFirstMessage && wakesUpInTime) {
-            long sleepNanos = Math.max(0, question.untilNanos() - clock.now());
-            clock.skew(sleepNanos, NORMAL_RATE_PERCENT);
+        boolean wakesWithinStartupLimit = question.untilNanos() < startNanos + MAX_STARTUP_NANOS;
+        if (hasUnreadFirstMessage && wakesWithinStartupLimit) {
+            skipSleep();
             return true;
         }
         return false;
+    }
+
+    /** Moves the node's clock ahead to the time at which the process wants to wake up. No other clock moves. */
+    private void skipSleep() {
+        long sleepNanos = Math.max(0, question.untilNanos() - clock.now());
+        clock.skew(sleepNanos, NORMAL_RATE_PERCENT);
     }
 
     /** Whether the process has not read a single byte of its input yet. */

@@ -7,7 +7,10 @@ import module java.base;
  *
  * <p>The simulator and the process take turns, so a blocked write would be a deadlock. Writes to this stream therefore
  * only fill a buffer. Whenever the process has reported that the pipe is empty, {@link #refill} moves the next part
- * into it. The process's side of this is {@code virtual_time/pipes.c}.
+ * into the pipe. The process's side of this is {@code virtual_time/pipes.c}.
+ *
+ * <p>The held bytes count as unread input, so the size of the real pipe does not affect a run. The limit on unread
+ * input is set by {@link StdinWriter}, which writes to this stream.
  */
 public final class StdinBuffer extends OutputStream {
 

@@ -5,8 +5,8 @@
  * {@code preload} and {@code go} implement it. {@link ExternalSimNode} is the simulator's side: it delivers messages,
  * collects output, and decides when the process gets its next turn.
  *
- * <p>Linux shrinks the pipes of a user who has many of them, but that does not affect a run on {@code sim}, because the
- * bench buffers both directions. A process always sees up to 60 KB of unread input, and may write 1 MB before the
- * simulator takes its turn.
+ * <p>The size of a real pipe varies: Linux gives smaller pipes to a user who has many open. That must not affect a
+ * simulated run, so the bench buffers both directions. On every machine, a process sees up to 60 KB of unread input,
+ * and may write 1 MB before the simulator takes its turn.
  */
 package bench.node.external;

@@ -34,7 +34,8 @@ record BackgroundBuild(Path folder) {
             return;
         }
 
-        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", SCRIPT, "sh", folder.toString()));
+        String scriptName = "sh"; // the shell takes the first argument after the script as $0
+        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", SCRIPT, scriptName, folder.toString()));
         command.addAll(go.words(arguments));
         Process process = Children.startDetached(go.process(command));
         AtomicFile.write(processFile, identityOf(process.toHandle()));
@@ -52,6 +53,7 @@ record BackgroundBuild(Path folder) {
         return Optional.of(new GoCommand.Result(isSuccess, "", errors).firstError());
     }
 
+    /** Whether the process that {@link #identityOf} has described in this way still runs. */
     private static boolean isAlive(String identity) {
         long pid = Long.parseLong(identity.split(" ")[0]);
         Optional<ProcessHandle> process = ProcessHandle.of(pid);

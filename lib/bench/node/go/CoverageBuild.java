@@ -20,6 +20,9 @@ import bench.program.go.GoCommand;
  */
 public record CoverageBuild(Context context, Cache cache, Program.GoPackage source) {
 
+    /** The name of this build's folder in the cache. */
+    private static final String VARIANT = "clock-lines";
+
     /**
      * A template for {@code go list} that prints the paths of the user's files, one per line. These are the files of
      * the main package, which may have no module, and of all packages in a main module.
@@ -39,7 +42,7 @@ public record CoverageBuild(Context context, Cache cache, Program.GoPackage sour
             PatchedGoBuild patchedBuild = PatchedGoBuild.onPath(context, cache);
             List<Path> files = listUserFiles(patchedBuild);
             Map<Path, String> probedSources = new GoParser(context, cache, source.folder()).withProbes(files);
-            return Optional.of(patchedBuild.buildRewritten(source, "clock-lines", probedSources, reportsSyncs));
+            return Optional.of(patchedBuild.buildRewritten(source, VARIANT, probedSources, reportsSyncs));
         } catch (GoPatchException e) {
             return Optional.empty();
         }

@@ -47,11 +47,15 @@ record GoFunction(String name, List<String> parameters, int start, int nameStart
         return Stream.of(parameterList.split(", ")).map(parameter -> parameter.split(" ")[0]).toList();
     }
 
-    /** Returns the offset of the brace that ends a body. Gofmt puts it on the first line, or at the start of a line. */
+    /**
+     * Returns the offset of the brace that ends a body. Gofmt puts that brace at the start of a line, unless the whole
+     * function is on one line.
+     */
     private static int findClosingBrace(String source, int bodyStart) {
         int lineEnd = source.indexOf('\n', bodyStart);
         String restOfLine = source.substring(bodyStart, lineEnd);
-        boolean isOneLiner = restOfLine.endsWith("}") && !restOfLine.startsWith(" //");
+        boolean isComment = restOfLine.startsWith(" //"); // a brace at the end of a comment closes nothing
+        boolean isOneLiner = restOfLine.endsWith("}") && !isComment;
         return isOneLiner ? lineEnd - 1 : source.indexOf("\n}", bodyStart) + 1;
     }
 

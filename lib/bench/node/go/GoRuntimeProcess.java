@@ -67,6 +67,8 @@ public final class GoRuntimeProcess implements SteppedProcess {
     private static final Duration TRACEBACK_TIMEOUT = Duration.ofSeconds(5);
 
     private final String nodeId;
+
+    /** Whether the runtime may delay goroutines at random, as under {@code --stress}. */
     private final boolean stallsGoroutines;
 
     /** How far the node's wall clock is behind, in nanoseconds. */
@@ -99,7 +101,9 @@ public final class GoRuntimeProcess implements SteppedProcess {
     /** Whether the program has asked a question, and is blocked until the simulator writes to it. */
     private volatile boolean awaitsAnswer;
 
-    // After interrupt() has sent SIGQUIT, listen() collects stderr, and completes the future when the program exits.
+    // For interrupt(), which runs on another thread. It sets isQuitting and sends SIGQUIT. From then on, listen()
+    // collects stderr in tracebackBytes. When the program exits, listen() completes the traceback, and waits for
+    // kill().
     private volatile boolean isQuitting;
     private final ByteArrayOutputStream tracebackBytes = new ByteArrayOutputStream();
     private final CompletableFuture<String> traceback = new CompletableFuture<>();
@@ -126,9 +130,9 @@ public final class GoRuntimeProcess implements SteppedProcess {
     }
 
     /**
-     * Returns the launch with fixed values for the environment variables that would give a seed another run. The
-     * settings of the garbage collector and of the runtime are removed. The time zone is UTC, because loading another
-     * one changes the heap.
+     * Returns the launch with an environment in which a seed gives the same run on every machine. The user's settings
+     * for Go's garbage collector and runtime are removed. The time zone is set to UTC, because loading another time
+     * zone changes the heap.
      */
     public static LaunchSpec withFixedSettings(LaunchSpec launch) {
         Map<String, String> environment = new HashMap<>(launch.environment());

@@ -31,7 +31,7 @@ final class GoTrace {
      * goroutine and a number called the key. Some also have the goroutine's stack, and some a text.
      */
     private enum Kind {
-        /** Gives the source position of the address in the key. The text is the file, and the ID is the line. */
+        /** Gives the source position of the address in the key. The text is the file; the ID field holds the line. */
         PLACE,
         /** The goroutine writes the text to stdout. */
         WRITE,
@@ -73,15 +73,16 @@ final class GoTrace {
     /** The goroutine that last put a value into each slot. The ID 0 stands for a timer. */
     private final Map<Long, Long> senderBySlot = new HashMap<>();
 
-    /** The stack of that goroutine when it did so. */
+    /** For each slot, the stack that last put a value into it. */
     private final Map<Long, List<Frame>> sendStackBySlot = new HashMap<>();
 
     /** For each goroutine, the stack that sent the last value that it has received. */
     private final Map<Long, List<Frame>> sendStackByReceiver = new HashMap<>();
 
-    /** For each goroutine, the stack that started it, and the cause of the turn in which that happened. */
+    /** For each goroutine, the stack of the {@code go} statement that started it. */
     private final Map<Long, List<Frame>> startStackByGoroutine = new HashMap<>();
 
+    /** For each goroutine, the cause of the turn in which it was started, such as a message or a timer. */
     private final Map<Long, Cause> startCauseByGoroutine = new HashMap<>();
 
     /**
@@ -105,7 +106,8 @@ final class GoTrace {
     void beginTurn(long turnNanos) {
         wokeAtByGoroutine.clear();
         if (reportsLines) {
-            // Beside the executed lines, an origin from an earlier turn would look as if this turn had executed it.
+            // The trace then lists the lines that each turn has executed. An origin from an earlier turn would appear
+            // among them, as if this turn had executed it.
             sendStackBySlot.clear();
             sendStackByReceiver.clear();
             startStackByGoroutine.clear();

@@ -22,6 +22,7 @@ import module java.base;
  */
 record PatchStep(String verb, String importPath, String function, String removed, String added) {
 
+    /** Matches a step as in the example above: a line with the verb and the target, and then the lines of code. */
     private static final Pattern STEP =
             Pattern.compile(
                     "(?m)^(?<verb>prepend|replace|edit|require|declare) (?<importPath>[\\w/]+)"
@@ -88,7 +89,10 @@ record PatchStep(String verb, String importPath, String function, String removed
         }
     }
 
-    /** Replaces the first occurrence of the removed code in each function with the prefix. One must have that code. */
+    /**
+     * Replaces the first occurrence of the removed code in each function whose name has the prefix. At least one of
+     * these functions must contain that code.
+     */
     private void editFunctionsWithPrefix(List<Path> packageFiles, Map<Path, String> files) {
         String prefix = function.substring(0, function.length() - 1);
         boolean hasEdited = false;

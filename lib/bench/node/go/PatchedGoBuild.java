@@ -21,8 +21,8 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     private static final JsonMapper JSON = new JsonMapper();
 
     /**
-     * Matches a source position such as {@code proc.go:12:}. It tells a compiler error from another failure of the go
-     * command, such as a bad flag or a full disk.
+     * Matches a source position such as {@code proc.go:12:}. It distinguishes a compiler error from other failures of
+     * the go command, such as a bad flag or a full disk.
      */
     private static final Pattern COMPILER_ERROR = Pattern.compile("\\.go:\\d+:");
 
@@ -172,8 +172,10 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      * @throws GoPatchException if the program contains {@code unix.Sync}
      */
     public Path buildReportingSyncs(Program.GoPackage source) {
+        String variant = "clock";
+        Map<Path, String> noNewTexts = Map.of();
         boolean reportsSyncs = true;
-        Path executable = buildRewritten(source, "clock", Map.of(), reportsSyncs);
+        Path executable = buildRewritten(source, variant, noNewTexts, reportsSyncs);
         if (containsUnixSync(executable)) {
             throw new GoPatchException(
                     "the program calls unix.Sync, which bypasses Go's runtime. Call syscall.Sync instead");

@@ -22,8 +22,8 @@ public record RaceBuild(Context context, Cache cache) {
     public static final String SWITCH = "MAELSTROM_RACES";
 
     /**
-     * The library counts as compiled if at most this many of the needed packages are not. A program may import a few
-     * unusual packages, and this many take only a second or two.
+     * The library counts as compiled if at most this many of the needed packages are still to be compiled. A program
+     * may import a few unusual packages, and compiling this many takes only a second or two.
      */
     private static final int MAX_UNCOMPILED_PACKAGES = 5;
 
@@ -44,15 +44,15 @@ public record RaceBuild(Context context, Cache cache) {
      * @param waitsForLibrary if false, the library is compiled in the background, and this build fails until it is done
      */
     public Binary build(Program.GoPackage source, boolean waitsForLibrary) {
-        Supplier<Binary> build =
-                () -> {
-                    try {
-                        return compile(source, waitsForLibrary);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                };
-        return cache.memo().get(List.of(source), Binary.class, build);
+        return cache.memo().get(List.of(source), Binary.class, () -> compileUnchecked(source, waitsForLibrary));
+    }
+
+    private Binary compileUnchecked(Program.GoPackage source, boolean waitsForLibrary) {
+        try {
+            return compile(source, waitsForLibrary);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Binary compile(Program.GoPackage source, boolean waitsForLibrary) throws IOException {

@@ -15,7 +15,10 @@ import bench.node.stack.Stall;
  */
 final class StallObserver {
 
-    /** The name of {@code virtual_time.go} in stack traces. A goroutine sleeps in this file only during a stall. */
+    /**
+     * The file of Go's runtime that {@code virtual_time.go} replaces, and under whose name it appears in stacks. A
+     * goroutine sleeps in this file only during a stall.
+     */
     private static final String VIRTUAL_TIME_FILE = "runtime/time_fake.go";
 
     private final String nodeId;

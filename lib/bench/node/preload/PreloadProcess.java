@@ -49,9 +49,10 @@ public final class PreloadProcess implements SteppedProcess {
     private final String shimFileName;
     private final long startNanos;
 
-    /** How far the node's wall clock is behind, in nanoseconds: now, and when the process was started. */
+    /** How far the node's wall clock is behind now, in nanoseconds. */
     private final LongSupplier wallLag;
 
+    /** How far the node's wall clock was behind when the process was started. */
     private final long startWallLagNanos;
 
     /** The number by which {@link ShimSocket} routes connections to this object. */
@@ -86,6 +87,7 @@ public final class PreloadProcess implements SteppedProcess {
     private long answeredNanos;
     private long answeredSeed;
 
+    /** Whether more than one thread has read or written messages, as reported at the end of the last turn. */
     private boolean hasThreads;
 
     /**
@@ -250,7 +252,8 @@ public final class PreloadProcess implements SteppedProcess {
     }
 
     /**
-     * Reads the questions of the connected program, and answers those that come within its turn.
+     * Reads the questions of the connected program until one ends its turn. Earlier questions only ask the simulator to
+     * empty and refill the pipes, and are answered at once.
      *
      * @return true at the end of the turn; false if the program has exited or called exec, or if another process is
      *     about to read the node's messages
@@ -294,6 +297,7 @@ public final class PreloadProcess implements SteppedProcess {
         connection = null;
     }
 
+    /** Keeps the state that a program sends before it calls exec, for the next program of the same process. */
     private void receiveHandover() {
         ByteBuffer handover = ByteBuffer.allocate(ShimConnection.HANDOVER_BYTES);
         boolean isComplete = connection.read(handover);
@@ -320,7 +324,10 @@ public final class PreloadProcess implements SteppedProcess {
         return hasThreads;
     }
 
-    /** Aborts the simulation because a process in real time has reported that it reads the node's messages. */
+    /**
+     * Aborts the simulation because a process in real time has reported that it reads the node's messages. Returns
+     * normally only if that process has exited since.
+     */
     private void rejectReader(long pid) {
         if (pid == process.pid()) {
             throw notSimulatable("is a shell that reads its messages, and its child processes run in real time");
@@ -330,8 +337,8 @@ public final class PreloadProcess implements SteppedProcess {
 
     /**
      * Aborts the simulation if a program that has not loaded the shim has the node's stdin. Such a program is linked
-     * statically, or was started with an environment of its own. It has replaced the started process, or descends from
-     * it.
+     * statically, or was started with an environment of its own. It runs in the started process after an exec, or in a
+     * descendant of that process.
      */
     @Override
     public void checkForRealTimeReader() throws IOException {
@@ -448,7 +455,7 @@ public final class PreloadProcess implements SteppedProcess {
         PipeDrainer.remove(stdout);
         PipeDrainer.remove(stderr);
 
-        // The flag is about the program in virtual time, which may itself be the child of a start script.
+        // hasNoChildren describes the program in virtual time, which may itself be the child of a start script.
         if (hasNoChildren && program().pid() == process.pid()) {
             Children.killAlone(process);
         } else {

@@ -12,6 +12,7 @@ final class ShimQuestion {
 
     private static final int SIZE_BYTES = 24;
 
+    // The offsets of the struct's fields, each with its declaration in C.
     private static final int UNTIL_OFFSET = 0; // int64_t until
     private static final int UNREAD_OFFSET = 8; // int32_t unread
     private static final int CHILDREN_OFFSET = 12; // int8_t children
