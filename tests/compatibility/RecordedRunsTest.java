@@ -88,7 +88,7 @@ class RecordedRunsTest {
                         SwarmResult result =
                                 search.play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
                         return "%d of %d runs, %d valid, %d cut short"
-                                .formatted(result.played(), search.plan().size(), result.valid(), result.cutShort());
+                                .formatted(result.ended(), search.plan().size(), result.valid(), result.cutShort());
                     }
                 });
     }

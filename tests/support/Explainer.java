@@ -38,7 +38,7 @@ record Explainer(RunExplainer stories) {
     }
 
     Explanation tell(NodeFailure broken, List<String> log) {
-        return CrashExplainer.tell(broken, stories.run, log);
+        return CrashExplainer.explainFailure(broken, stories.run, log);
     }
 
     /** A violation with these sentences. */

@@ -97,7 +97,7 @@ final class Histories {
     static KeyAccess.Reader accesses(History history) {
         Set<String> used = history.invocations().map(Op::f).collect(Collectors.toSet());
         List<String> names =
-                history.invocations().anyMatch(RegisterCall::isOne) ? List.of("lin-kv") : Workloads.names();
+                history.invocations().anyMatch(RegisterCall::isRegisterCall) ? List.of("lin-kv") : Workloads.names();
         return names.stream()
                 .map(name -> TestOptions.minimal(name, 1).withSeed(1).newWorkload())
                 .filter(each -> each.operations().stream().map(OperationType::name).toList().containsAll(used))

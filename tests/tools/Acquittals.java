@@ -75,7 +75,7 @@ boolean report(NodeAtLevel node, Results all) throws IOException {
             .filter(result -> result.showsBug() || result.warning().isPresent() || result.excused().isPresent()
                     || result.valid() == 0).count();
     IO.println("| %s | %s | %d | %d/%d |".formatted(node.file(), node.level(),
-            results.stream().mapToInt(SwarmResult::played).sum(), failed, seeds));
+            results.stream().mapToInt(SwarmResult::ended).sum(), failed, seeds));
     for (SwarmResult result : results) {
         printFailures(node, result);
     }

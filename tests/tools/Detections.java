@@ -145,7 +145,7 @@ Optional<Detection> search(String name, BuiltNode node, TestOptions official, Ki
     try (SimulationPool pool = node.pool()) {
         SwarmResult result = search.play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
         if (result.failure().isEmpty()) {
-            return result.showsBug() ? Optional.of(new Detection(result.played(), "short ids")) : Optional.empty();
+            return result.showsBug() ? Optional.of(new Detection(result.ended(), "short ids")) : Optional.empty();
         }
         SwarmResult.Failure failure = result.failure().get();
         kinds.addDetection(name, plan, failure.index());

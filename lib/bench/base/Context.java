@@ -64,7 +64,7 @@ public record Context(
     /**
      * Limits on the time and disk space that a node may use.
      *
-     * @param patience the timeout after which a node counts as stuck if it computes, or waits for anything but input
+     * @param stuckTimeout how long a node may compute, or wait for anything but input, before it counts as stuck
      * @param logMegabytes how much of a node's log is kept
      */
     public record NodeLimits(Duration patience, int logMegabytes) {
@@ -282,7 +282,7 @@ public record Context(
      * Returns the timeout after which a node counts as stuck. Under a debugger it is practically unlimited, because the
      * node may have stopped at a breakpoint.
      */
-    public Duration patience() {
+    public Duration stuckTimeout() {
         return isDebugged() ? NO_TIMEOUT : limits.patience;
     }
 }

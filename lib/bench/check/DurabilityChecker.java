@@ -63,7 +63,7 @@ public final class DurabilityChecker {
 
         for (Op op : history.clientOps().toList()) {
             Op invocation = history.invocationOf(op);
-            if (!RegisterCall.isOne(invocation)) {
+            if (!RegisterCall.isRegisterCall(invocation)) {
                 continue;
             }
             Object key = RegisterCall.of(invocation).key();

@@ -181,7 +181,7 @@ public record SimEngine(
         NodeFactory nodes = nodesOf(request, runtime);
         Optional<ProcessFallback> fallback =
                 runtime instanceof ThreadedJvm jvm ? Optional.of(jvm.fallback()) : Optional.empty();
-        return new Player(nodes, context().patience(), invariants, fallback, longTurns);
+        return new Player(nodes, context().stuckTimeout(), invariants, fallback, longTurns);
     }
 
     /**
@@ -239,7 +239,7 @@ public record SimEngine(
                     Optional.of(whyUnsupported(request, runtime) + " (--engine live runs it in real time.)");
             case SharedJvm jvm -> {
                 String secondLine = jvm.whyNoProcesses().map(why -> "\n" + why).orElse("");
-                yield refusalInJvm(request).map(refusal -> refusal + secondLine);
+                yield refusalInProcess(request).map(refusal -> refusal + secondLine);
             }
             case ThreadedJvm _, PatchedGo _, Preloaded _ -> {
                 player(request); // throws if --stall-at is wrong, so that the user learns it before the test begins
@@ -292,7 +292,7 @@ public record SimEngine(
     }
 
     /** Returns why a script on the helper cannot run in-process at all, not even for a debugger; empty if it can. */
-    public Optional<String> refusalInJvm(Request request) {
+    public Optional<String> refusalInProcess(Request request) {
         boolean isScriptWithObstacles = request.usesHelper() && !inProcessObstacles(request).isEmpty();
         if (!isScriptWithObstacles || jvms.probe(request) instanceof JvmProbe.Fits) {
             return Optional.empty();
@@ -312,7 +312,7 @@ public record SimEngine(
      * Returns why a command that makes thousands of runs should not begin: the program is refused, or does not answer
      * in virtual time. Empty if there is no such reason.
      */
-    public Optional<String> refusalOfMany(Request request) throws IOException {
+    public Optional<String> refusalOfManyRuns(Request request) throws IOException {
         Optional<String> refusal = refusal(request);
         if (refusal.isPresent()) {
             return refusal;
@@ -331,7 +331,7 @@ public record SimEngine(
         }
         return switch (runtime(request)) {
             case Unsupported runtime -> Optional.of(whyUnsupported(request, runtime));
-            case SharedJvm jvm -> refusalInJvm(request).isPresent() ? jvm.whyNoProcesses() : Optional.empty();
+            case SharedJvm jvm -> refusalInProcess(request).isPresent() ? jvm.whyNoProcesses() : Optional.empty();
             case ThreadedJvm _, PatchedGo _, Preloaded _ ->
                     trialFailure(request).map(failure -> describe(request, failure));
         };

@@ -38,7 +38,7 @@ public enum TimeoutMatcher {
     }
 
     /** Whether the exception is a programming error, which never reports a timeout, whatever else its text says. */
-    public static boolean isAccident(Thrown thrown) {
+    public static boolean isProgrammingError(Thrown thrown) {
         return PROGRAMMING_ERROR.matcher(thrown.text()).find();
     }
 
@@ -51,7 +51,7 @@ public enum TimeoutMatcher {
             return false;
         }
         // The lenient words are common. For example, a NullPointerException may name a variable called "deadline".
-        return this == STRICT || !isAccident(thrown);
+        return this == STRICT || !isProgrammingError(thrown);
     }
 
     /** Whether a text reports a timeout. This is for the text of an error reply, which may reword an exception. */

@@ -7,10 +7,10 @@ import module java.base;
  *
  * @param nanos     a time by which the node had ended. It is the exact moment only in virtual time
  * @param status    the exit status
- * @param hasSpoken whether the node had printed on stdout, which is taken to mean that it had answered {@code init}
+ * @param hasPrinted whether the node had printed on stdout, which is taken to mean that it had answered {@code init}
  * @param cause     what ended an in-process node, such as an exception; empty if that is not known
  */
-public record Exit(long nanos, int status, boolean hasSpoken, Optional<String> cause) {
+public record Exit(long nanos, int status, boolean hasPrinted, Optional<String> cause) {
 
     // A process that is ended by a signal has the status 128 plus the number of the signal.
     private static final int SIGABRT_STATUS = 128 + 6;
@@ -35,7 +35,7 @@ public record Exit(long nanos, int status, boolean hasSpoken, Optional<String> c
         if (hasFailed) {
             return "exited with status " + status + SIGNAL_EXPLANATIONS.getOrDefault(status, "");
         }
-        String when = hasSpoken ? "after" : "without";
+        String when = hasPrinted ? "after" : "without";
         return "ended by itself %s answering init; a node reads stdin until it is killed".formatted(when);
     }
 

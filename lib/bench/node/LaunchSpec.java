@@ -6,11 +6,11 @@ import module java.base;
  * Describes how to start a node's program as a process. All nodes of a test share one description; only their disks
  * differ.
  *
- * @param words       the command line: the program, followed by its arguments
+ * @param commandLine       the command line: the program, followed by its arguments
  * @param folder      the working directory
  * @param environment all environment variables of the process. It inherits no others
  */
-public record LaunchSpec(List<String> words, Path folder, Map<String, String> environment) {
+public record LaunchSpec(List<String> commandLine, Path folder, Map<String, String> environment) {
 
     /** The environment variable that names the node's disk: a folder of its own, which survives a kill. */
     public static final String DISK = "MAELSTROM_DISK";
@@ -76,7 +76,7 @@ public record LaunchSpec(List<String> words, Path folder, Map<String, String> en
 
     /** Returns a copy that starts another program with the same arguments, folder and environment. */
     public LaunchSpec of(Path program) {
-        List<String> command = new ArrayList<>(words);
+        List<String> command = new ArrayList<>(commandLine);
         command.set(0, program.toString());
         return new LaunchSpec(command, folder, environment);
     }
@@ -87,7 +87,7 @@ public record LaunchSpec(List<String> words, Path folder, Map<String, String> en
     }
 
     public Path program() {
-        return Path.of(words.getFirst());
+        return Path.of(commandLine.getFirst());
     }
 
     /** Returns a builder for the process of a simulated node. Under {@code --power-loss}, it reports its syncs. */
@@ -102,7 +102,7 @@ public record LaunchSpec(List<String> words, Path folder, Map<String, String> en
 
     /** Returns a builder for the process of a node that has this folder as its disk. */
     public ProcessBuilder builder(Path disk) {
-        List<String> command = words.stream().map(argument -> fillIn(argument, disk)).toList();
+        List<String> command = commandLine.stream().map(argument -> fillIn(argument, disk)).toList();
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
 
         Map<String, String> variables = builder.environment();

@@ -16,7 +16,7 @@ import bench.node.stack.StackListener;
  * @param disk      returns the node's folder, and creates it unless an earlier start of the node has
  * @param wallLag   returns how far the node's wall clock is currently behind, in nanoseconds
  * @param stalls    whether the node's threads or goroutines may stall, as under {@code --stress}
- * @param patience  the timeout, in real time, for a node that computes without ever waiting
+ * @param stuckTimeout  the timeout, in real time, for a node that computes without ever waiting
  * @param stacks    where the node reports its stack traces; empty except in the replay of a failure
  * @param lossyDisk where the node reports its syncs; empty unless its kills are power failures
  */
@@ -29,7 +29,7 @@ public record NodeContext(
         Supplier<Path> disk,
         LongSupplier wallLag,
         boolean stalls,
-        Duration patience,
+        Duration stuckTimeout,
         Optional<StackListener> stacks,
         Optional<LossyDisk> lossyDisk) {
 
@@ -43,29 +43,31 @@ public record NodeContext(
             Supplier<Path> disk,
             LongSupplier wallLag,
             boolean stalls,
-            Duration patience) {
-        this(loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.empty(), Optional.empty());
+            Duration stuckTimeout) {
+        this(loop, id, output, log, random, disk, wallLag, stalls, stuckTimeout, Optional.empty(), Optional.empty());
     }
 
     public NodeContext with(Node.Output newOutput) {
-        return new NodeContext(loop, id, newOutput, log, random, disk, wallLag, stalls, patience, stacks, lossyDisk);
+        return new NodeContext(
+                loop, id, newOutput, log, random, disk, wallLag, stalls, stuckTimeout, stacks, lossyDisk);
     }
 
     public NodeContext with(Dice newRandom) {
-        return new NodeContext(loop, id, output, log, newRandom, disk, wallLag, stalls, patience, stacks, lossyDisk);
+        return new NodeContext(
+                loop, id, output, log, newRandom, disk, wallLag, stalls, stuckTimeout, stacks, lossyDisk);
     }
 
     public NodeContext withoutStalls() {
-        return new NodeContext(loop, id, output, log, random, disk, wallLag, false, patience, stacks, lossyDisk);
+        return new NodeContext(loop, id, output, log, random, disk, wallLag, false, stuckTimeout, stacks, lossyDisk);
     }
 
     public NodeContext with(StackListener listener) {
         return new NodeContext(
-                loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.of(listener), lossyDisk);
+                loop, id, output, log, random, disk, wallLag, stalls, stuckTimeout, Optional.of(listener), lossyDisk);
     }
 
     public NodeContext with(LossyDisk newLossyDisk) {
         return new NodeContext(
-                loop, id, output, log, random, disk, wallLag, stalls, patience, stacks, Optional.of(newLossyDisk));
+                loop, id, output, log, random, disk, wallLag, stalls, stuckTimeout, stacks, Optional.of(newLossyDisk));
     }
 }

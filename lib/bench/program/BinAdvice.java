@@ -46,7 +46,7 @@ public final class BinAdvice {
             String hint = "As a node, %s runs with --silent. Run the command without maelstrom to see what it says.";
             return Optional.of(hint.formatted(name));
         }
-        return ExecDiagnostics.foreign(file, context);
+        return ExecDiagnostics.platformMismatch(file, context);
     }
 
     /** Rejects a Windows path on any other system, and suggests its equivalent under WSL. */

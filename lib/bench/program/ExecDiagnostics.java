@@ -23,7 +23,7 @@ public final class ExecDiagnostics {
         boolean isAssembly = extension.equals(FileExtensions.DOTNET_ASSEMBLY);
         boolean isNativeProgram = head.isNative() && !isAssembly;
         if (isNativeProgram || startsDirectly(file, context)) {
-            return foreign(file, context).isPresent() ? Optional.empty() : Optional.of(List.of());
+            return platformMismatch(file, context).isPresent() ? Optional.empty() : Optional.of(List.of());
         }
         if (isAssembly) {
             // An assembly without a runtime configuration is a library.
@@ -101,14 +101,15 @@ public final class ExecDiagnostics {
 
     /** Whether a file is source code of a compiled language, or a binary that must be rebuilt for this machine. */
     public static boolean isUnbuilt(Path file, Context context) {
-        return FileExtensions.isCompiledLanguage(FileExtensions.of(file)) || foreign(file, context).isPresent();
+        return FileExtensions.isCompiledLanguage(FileExtensions.of(file))
+                || platformMismatch(file, context).isPresent();
     }
 
     /**
      * Returns a sentence for the user if a binary was built for another operating system, processor or dynamic linker.
      * That may explain a failure, but does not predict one: some systems can start such a binary anyway.
      */
-    public static Optional<String> foreign(Path file, Context context) {
+    public static Optional<String> platformMismatch(Path file, Context context) {
         FileHead head = FileHead.of(file);
         if (!head.isNative()) {
             return Optional.empty();

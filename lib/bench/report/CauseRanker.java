@@ -70,7 +70,7 @@ final class CauseRanker {
             return false;
         }
         long violationNanos = violation.nanos().orElse(0);
-        return incident.isPermanent() || run.replies().haveEachCostOne(incident.occurrencesUntil(violationNanos));
+        return incident.isPermanent() || run.replies().eachMadeARequestFail(incident.occurrencesUntil(violationNanos));
     }
 
     /** Whether an incident is of a kind that could have caused the violation. */
@@ -89,7 +89,7 @@ final class CauseRanker {
      * phase, which follows the history's last operation, unless it is only a timeout.
      */
     private boolean isIrrelevantToRecovery(Incident incident) {
-        if (!Recovery.isFailedBy(detail.violation()) || incident.finding().kind() != Finding.Kind.EXCEPTION) {
+        if (!Recovery.hasReported(detail.violation()) || incident.finding().kind() != Finding.Kind.EXCEPTION) {
             return false;
         }
         if (incident.isPermanent() || incident.hasEffect(Effect.ENDED_TASK)) {
@@ -114,7 +114,7 @@ final class CauseRanker {
         }
         Op failed = run.history.ops().get(violation.operations().getLast());
         for (Occurrence occurrence : incident.occurrences()) {
-            if (occurrence.effect() == effect && run.replies().mayHaveCost(occurrence, failed)) {
+            if (occurrence.effect() == effect && run.replies().mayHaveMadeFail(occurrence, failed)) {
                 return true;
             }
         }

@@ -100,7 +100,7 @@ record FindingRenderer(
 
     /** Explains a failure, and points to the first frame of the user's program, below any frames of libraries. */
     private Explanation explainFromLog(NodeFailure failure, String log) {
-        Explanation explained = CrashExplainer.tell(failure, explainer.run, LastWords.of(log));
+        Explanation explained = CrashExplainer.explainFailure(failure, explainer.run, LastWords.of(log));
         boolean hasExited = CrashExplainer.hasExited(failure);
 
         List<Frame> stack = new ArrayList<>(explained.finding().stack());

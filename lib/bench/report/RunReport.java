@@ -96,7 +96,7 @@ public record RunReport(
         TestOptions options = run.test();
         Consumer<Journal> journal = hasJournal(run) ? run.store().orElseThrow().recording()::replay : NO_JOURNAL;
         Run recorded = new Run(run.history(), options.newWorkload()::accesses, journal, options.hasPlan());
-        List<String> raftNodes = RaftCheck.hasRead(run) ? options.settings().nodes() : List.of();
+        List<String> raftNodes = RaftCheck.couldReadMessages(run) ? options.settings().nodes() : List.of();
 
         // The journal of upstream Maelstrom lacks the nodes' logs, so they are read from their files.
         if (run.upstream().isPresent() && run.store().isPresent()) {

@@ -73,7 +73,8 @@ final class ClusterRun {
         Journal inMemory = (nanos, event) -> events.add(new TimedEvent(nanos, event));
         Journal journal = new RunLogs.LogLimit(new ReplyLinker(inMemory), context.limits().logMegabytes());
         this.steps =
-                new SteppedRun(spec.options(), nodes, journal, context.patience(), Invariant.conditions(invariants));
+                new SteppedRun(
+                        spec.options(), nodes, journal, context.stuckTimeout(), Invariant.conditions(invariants));
     }
 
     SteppedRun steps() {

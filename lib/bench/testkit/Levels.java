@@ -52,7 +52,8 @@ public final class Levels {
                         .flatMap(step -> step.execution().source().stream())
                         .map(SourceExcerpt::text)
                         .toList();
-        List<String> lines = result.story().stream().filter(line -> !excerptsInTrace.contains(line)).toList();
+        List<String> lines =
+                result.explanationLines().stream().filter(line -> !excerptsInTrace.contains(line)).toList();
         String text = String.join("\n", lines);
 
         Optional<Explanation> traced = result.findings().traced();

@@ -30,7 +30,7 @@ final class TraceMessage {
 
         String message = String.join("\n", screen.rows());
         if (layout.isAbridged()) {
-            message += "\nTrace: " + TraceFile.in(folder).keep(traced, context);
+            message += "\nTrace: " + TraceFile.in(folder).writeAndDescribe(traced, context);
         }
         return message;
     }

@@ -57,7 +57,7 @@ public record SearchResult(
 
     /** Returns a copy whose counts, evidence and failure are those of these randomized runs. */
     public SearchResult withSwarm(SwarmResult result) {
-        RunCounts newCounts = new RunCounts(result.played(), result.judged(), result.warnings().size());
+        RunCounts newCounts = new RunCounts(result.ended(), result.judged(), result.warnings().size());
         List<Finding> newEvidence = result.evidence().stream().toList();
         Optional<RecordedRun> newFailure = result.failure().map(SwarmResult.Failure::run);
         return new SearchResult(seed, newCounts, Optional.of(result), races, newEvidence, remembered, newFailure);

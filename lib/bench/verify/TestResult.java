@@ -164,7 +164,7 @@ public record TestResult(
     }
 
     /** Reuses this result for another test, which need not run because it would end in the same way. */
-    public TestResult as(String otherTest) {
+    public TestResult reusedFor(String otherTest) {
         return changed(draft -> {
             draft.test = otherTest;
             draft.time = Duration.ZERO;
@@ -185,7 +185,7 @@ public record TestResult(
      * Returns the lines that explain what went wrong, of which the first is a summary. For a valid test, returns one
      * line with its warnings, or no line if it has none.
      */
-    public List<String> story() {
+    public List<String> explanationLines() {
         if (isValid()) {
             return findings.warning().lines().toList();
         }
@@ -264,7 +264,7 @@ public record TestResult(
 
     private Map<Keyword, Object> describeRun(Function<TestResult, Map<Keyword, Object>> details) {
         Map<Keyword, Object> map = new LinkedHashMap<>();
-        map.put(Keyword.of("story"), story());
+        map.put(Keyword.of("story"), explanationLines());
         map.put(Keyword.of("store"), store.map(Path::toString).orElse(null));
         map.put(Keyword.of("findings"), ExplanationFile.toMaps(findings.ranked()));
         details.apply(this).forEach(map::putIfAbsent);

@@ -31,7 +31,7 @@ public final class CpuAffinity {
      *
      * @param workerNumber this process's number among the workers of a command, which spreads them over the processors
      */
-    public static void stay(int workerNumber) throws IOException, InterruptedException {
+    public static void pinToOneProcessor(int workerNumber) throws IOException, InterruptedException {
         List<String> processors = allowedProcessors();
         if (!processors.isEmpty()) {
             pinProcess(ProcessHandle.current(), processors.get(workerNumber % processors.size()));

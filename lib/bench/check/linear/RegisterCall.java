@@ -25,13 +25,15 @@ public record RegisterCall(String f, Object key, Object found, Object left) {
     private static final Set<String> KINDS = Set.of("read", "write", "cas");
 
     /** Whether this invokes an operation on a register. The invocation of a read of a set or counter has no key. */
-    public static boolean isOne(Op invocation) {
+    public static boolean isRegisterCall(Op invocation) {
         return KINDS.contains(invocation.f()) && invocation.value() instanceof List<?>;
     }
 
     /** Whether an operation ended with an error that is a proper answer: the key is missing, or has another value. */
     public static boolean isNegativeAnswer(Op end) {
-        return isOne(end) && end.error() instanceof OpError.Reply(int code, _) && isNegativeAnswer(end.f(), code);
+        return isRegisterCall(end)
+                && end.error() instanceof OpError.Reply(int code, _)
+                && isNegativeAnswer(end.f(), code);
     }
 
     /** Whether this error code is a proper answer to a request of this type, rather than a failure to serve it. */

@@ -21,7 +21,7 @@ public record Recovery(boolean isChecked, Optional<Violation> stuck) {
      * Whether a violation comes from a recovery phase. Other liveness checks report the same anomalies, but prove them
      * from the history alone, so their violations are not marked as showing at the end of the run.
      */
-    public static boolean isFailedBy(Violation violation) {
+    public static boolean hasReported(Violation violation) {
         return violation.showsAtEnd() && ANOMALIES.contains(violation.anomaly());
     }
 }

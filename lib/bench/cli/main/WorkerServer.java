@@ -229,7 +229,7 @@ public final class WorkerServer {
         // Nodes that are separate processes take turns with this worker, which is fastest on a single processor.
         String workerNumber = processContext.environment().get(SeedPool.WORKER_NUMBER);
         if (workerNumber != null && !sim.sharesJvm(plan.request())) {
-            CpuAffinity.stay(Integer.parseInt(workerNumber));
+            CpuAffinity.pinToOneProcessor(Integer.parseInt(workerNumber));
         }
         return new LoadedProgram(service, plan, player);
     }

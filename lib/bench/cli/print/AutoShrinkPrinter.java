@@ -59,7 +59,7 @@ record AutoShrinkPrinter(Context context, TestSpec spec) {
         // A short randomized run is not held to all limits of the official run.
         boolean hasOtherLimits = !original.test().limits().equals(spec.options().limits());
         if (original.cause().isOnlyLimits() && hasOtherLimits) {
-            printer.metrics(original, spec.options().limits());
+            printer.printMetrics(original, spec.options().limits());
         }
         event.race().ifPresent(printer::printRace);
     }

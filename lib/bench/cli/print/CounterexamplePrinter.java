@@ -115,7 +115,7 @@ public final class CounterexamplePrinter {
      * Prints the metrics of a short randomized run beside the limits of the official run. Only the largest latency can
      * fail such a run, but the node's author also needs to know whether the other limits are within reach.
      */
-    public void metrics(RunResult run, TestOptions.Limits limits) {
+    public void printMetrics(RunResult run, TestOptions.Limits limits) {
         Map<?, ?> latencies = Judge.stableLatencies(run.verdicts().get("workload"));
         Object messagesPerOp = run.stats().serverMessagesPerOp(run.operations());
         Object medianMillis = latencies.get(MEDIAN_QUANTILE);

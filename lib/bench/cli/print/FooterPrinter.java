@@ -48,7 +48,7 @@ public record FooterPrinter(Context context, Supplier<TraceFile> traceFile) {
         if (layout.isEmpty() || !layout.get().isAbridged()) {
             return Optional.empty();
         }
-        String whereStored = traceFile.get().keep(layout.get().explanation(), context);
+        String whereStored = traceFile.get().writeAndDescribe(layout.get().explanation(), context);
         return Optional.of("Trace       " + whereStored);
     }
 

@@ -101,7 +101,7 @@ public record JUnitFile(Path file) {
         String unclosedTag =
                 "<testcase classname=\"%s\" name=\"%s\" time=\"%s\""
                         .formatted(escape(test.program()), escape(testName(test)), seconds(test.time()));
-        List<String> explanation = test.story(); // of a valid test: its warnings
+        List<String> explanation = test.explanationLines(); // of a valid test: its warnings
         String firstLine = explanation.isEmpty() ? "" : explanation.getFirst();
 
         if (test.isValid() && firstLine.isEmpty()) {

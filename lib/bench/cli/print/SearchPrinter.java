@@ -132,7 +132,7 @@ record SearchPrinter(Context context, TestSpec spec) {
         // The simulator has given up on some runs, and others were stopped for their cost. The remaining runs without a
         // verdict had too little to check.
         int uncheckable = swarm.unjudged() - swarm.givenUp() - swarm.cutShort();
-        if (uncheckable > USUAL_UNCHECKABLE_FRACTION * swarm.played()) {
+        if (uncheckable > USUAL_UNCHECKABLE_FRACTION * swarm.ended()) {
             printNoVerdict(uncheckable, "more run", "the history gave the checker too little to check");
         }
         if (swarm.cutShort() > 0) {

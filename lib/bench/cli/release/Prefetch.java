@@ -66,7 +66,7 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
         if (result.isValid()) {
             print("This machine is ready, and needs no network from now on.");
         } else {
-            print("This machine is not ready: " + String.join("\n", result.story()));
+            print("This machine is not ready: " + String.join("\n", result.explanationLines()));
         }
         return result.ending();
     }

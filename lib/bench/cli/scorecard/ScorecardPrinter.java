@@ -90,7 +90,7 @@ final class ScorecardPrinter extends NotePrinter {
     public void graded(Grade grade) throws IOException {
         super.graded(grade);
         if (!grade.result().hasBegun()) {
-            Refusal refusal = new Refusal(mark(grade), grade.result().story());
+            Refusal refusal = new Refusal(mark(grade), grade.result().explanationLines());
             refusedPrograms.computeIfAbsent(refusal, _ -> new LinkedHashSet<>()).add(grade.submission().shown());
         } else if (out.isTerminal()) {
             out.println(terminalRow(grade) + terminalDetails(grade));
@@ -287,17 +287,17 @@ final class ScorecardPrinter extends NotePrinter {
 
     /** Whether a test has anything to explain: a failure, or a warning after a pass. */
     private static boolean hasExplanation(TestResult result) {
-        return !result.story().isEmpty();
+        return !result.explanationLines().isEmpty();
     }
 
     /** Returns the first sentence of a failure's explanation, or the warning of a test that passed. */
     private static String reason(TestResult result) {
-        return Printable.text(result.story().getFirst());
+        return Printable.text(result.explanationLines().getFirst());
     }
 
     /** Returns the shell command that runs a grade's test again, with the same seed if the test had a search. */
     private String repeatCommand(Grade grade) throws IOException {
-        List<String> challenge = grade.submission().challenge(grade.tested(), repository);
+        List<String> challenge = grade.submission().challengeArguments(grade.tested(), repository);
         Arguments command = new Arguments(challenge).with(engineOption).startingWith("maelstrom");
         Optional<TestResult.Search> search = grade.result().search();
         if (search.isPresent()) {

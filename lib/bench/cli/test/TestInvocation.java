@@ -233,7 +233,7 @@ final class TestInvocation {
     /** Starts the command again, in a JVM that waits for a debugger. Returns that JVM's exit status. */
     private int restartForDebugger(String command, TestPlan plan) throws IOException, InterruptedException {
         require(plan.engine().isRepeatable(), "--engine", plan.engine().name(), "--debug needs --engine sim");
-        UsageException.refuse(cli.engines.sim().refusalInJvm(plan.request()));
+        UsageException.refuse(cli.engines.sim().refusalInProcess(plan.request()));
         Arguments arguments = input.flags.test.withNodesListed(input.typed);
         return new DebugLauncher(context).run(arguments.startingWith(command), plan.request().file());
     }

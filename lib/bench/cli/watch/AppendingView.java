@@ -103,7 +103,7 @@ final class AppendingView implements CourseView {
         result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
 
         if (!result.isValid()) {
-            String headline = Printable.text(result.story().getFirst());
+            String headline = Printable.text(result.explanationLines().getFirst());
             out.println(out.fitted(headline + DETAILS_ADVICE, CONTINUATION_INDENT));
             out.println(out.bad("✗ %s does not pass level %s yet.".formatted(exercise.fileName(), exercise.level())));
         } else if (result.figures().msgsPerOp() != null) {

@@ -48,7 +48,8 @@ record SolutionPrinter(TerminalStream out) {
     /** Prints a table with the metrics of the learner's pass beside those of our solution. */
     void comparison(Progress.Pass yours, TestResult ours) {
         if (!ours.isValid()) {
-            out.println(out.bad("Our solution did not pass here: " + Printable.text(ours.story().getFirst())));
+            out.println(
+                    out.bad("Our solution did not pass here: " + Printable.text(ours.explanationLines().getFirst())));
             return;
         }
 

@@ -53,7 +53,7 @@ public final class WatchCommand extends Subcommand {
     /** Opens the full-screen view if the terminal supports it and no logs are shown, and otherwise the plain view. */
     private CourseView openView(Keys keys, WatchLoop loop) {
         boolean isTerminal = context().out().isTerminal();
-        boolean readsSingleKeys = isTerminal && keys.areOfTerminal();
+        boolean readsSingleKeys = isTerminal && keys.comeFromTerminal();
         if (readsSingleKeys && !logsStderr) {
             return new ScreenView(context(), cli.launcher, keys, loop);
         }

@@ -12,15 +12,15 @@ import bench.program.discover.ProgramFinder.Found;
  *
  * @param shown   the name to show for the program: its path relative to the repository
  * @param file    the program's file, or the folder of a Go package
- * @param words   the command that starts the program, with absolute paths
+ * @param command   the command that starts the program, with absolute paths
  * @param refusal why the program cannot be run, if that is known before any test
  */
 public record Submission(
-        String shown, Path file, List<String> words, List<Challenge> levels, Optional<String> refusal) {
+        String shown, Path file, List<String> command, List<Challenge> levels, Optional<String> refusal) {
 
     /** Returns the value of {@code --bin} that starts this program from any working directory. */
     public String bin() {
-        return bin(words);
+        return bin(command);
     }
 
     /** Returns a command as the value of {@code --bin}. A single path needs no shell quoting. */
@@ -31,7 +31,7 @@ public record Submission(
     /** Returns the value of {@code --bin} that starts this program from the given repository, with relative paths. */
     public String binIn(Path folder) throws IOException {
         String top = folder.toRealPath().toString();
-        return bin(words.stream().map(argument -> relativize(argument, top)).toList());
+        return bin(command.stream().map(argument -> relativize(argument, top)).toList());
     }
 
     /** Makes the absolute paths in one argument of a command relative to the folder {@code top}. */
@@ -50,8 +50,8 @@ public record Submission(
      * Returns the arguments after {@code maelstrom} that test this program on a level, from the given repository. An
      * example is {@code challenge 3b broadcast.py}. A command with several arguments is passed with {@code --bin}.
      */
-    public List<String> challenge(Challenge level, Path folder) throws IOException {
-        return words.size() == 1
+    public List<String> challengeArguments(Challenge level, Path folder) throws IOException {
+        return command.size() == 1
                 ? List.of("challenge", level.level(), binIn(folder))
                 : List.of("challenge", level.level(), "--bin", binIn(folder));
     }

@@ -267,7 +267,7 @@ public final class SubmissionFinder {
     private Optional<String> whyNotRunnable(Found program) throws InterruptedException {
         // A binary for another system is treated like a failed build.
         Optional<String> buildError =
-                builds.errorOf(program).or(() -> ExecDiagnostics.foreign(program.file(), context));
+                builds.errorOf(program).or(() -> ExecDiagnostics.platformMismatch(program.file(), context));
 
         // Such a program may work all the same, for example because of an earlier build, so it is tried.
         StartChecker.Result start = buildError.isPresent() ? startChecker.check(program) : startChecker.known(program);

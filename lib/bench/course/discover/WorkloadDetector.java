@@ -60,7 +60,7 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
         LaunchSpec launch = startChecker.probe(program).launch(); // builds the program
         Path codeFile = program.file();
         if (program.isGo()) {
-            codeFile = Path.of(launch.words().getFirst()); // the compiled binary
+            codeFile = Path.of(launch.commandLine().getFirst()); // the compiled binary
             if (!NodeRecognizer.binaryMentionsProtocol(Files.newInputStream(codeFile))) {
                 return List.of(); // a tool in the same Go module as a node
             }

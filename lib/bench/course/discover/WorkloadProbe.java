@@ -39,7 +39,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
 
     /** Returns a probe that starts the same program with additional command-line arguments. */
     WorkloadProbe withArguments(List<String> arguments) {
-        List<String> command = Stream.concat(launch.words().stream(), arguments.stream()).toList();
+        List<String> command = Stream.concat(launch.commandLine().stream(), arguments.stream()).toList();
         return new WorkloadProbe(context, new LaunchSpec(command, launch.folder(), launch.environment()));
     }
 
@@ -54,7 +54,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
 
             Process node = Children.start(builder);
             try {
-                Duration maxProcessorTime = context.patience();
+                Duration maxProcessorTime = context.stuckTimeout();
                 ProcessTimeout timeout = new ProcessTimeout(node, maxProcessorTime);
                 Optional<Integer> exitStatus = timeout.await(node::waitFor, REPLY_TIMEOUT);
                 return exitStatus.map(status -> new EarlyExit(status, LastWords.end(log).lines().toList()));
@@ -139,7 +139,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
             ProcessBuilder builder = launch.builder(scratch.path()).redirectError(ProcessBuilder.Redirect.DISCARD);
             Process node = Children.start(builder);
             try {
-                Duration maxProcessorTime = context.patience();
+                Duration maxProcessorTime = context.stuckTimeout();
                 ProbeClient client = new ProbeClient(node, maxProcessorTime);
                 Optional<JsonNode> reply = client.request(INIT, INIT_TIMEOUT);
                 for (String request : requests) {

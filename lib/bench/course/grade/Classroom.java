@@ -180,7 +180,7 @@ public final class Classroom {
     /** Returns a sentence about the first level that passed with a warning, or "" if there is none. */
     private static String firstWarning(List<TestResult> results) {
         for (TestResult result : results) {
-            if (result.isValid() && !result.story().isEmpty()) {
+            if (result.isValid() && !result.explanationLines().isEmpty()) {
                 return "Level %s passed with a warning: %s".formatted(result.test(), headline(result));
             }
         }
@@ -189,6 +189,6 @@ public final class Classroom {
 
     /** Returns the first line of a result's explanation. */
     private static String headline(TestResult result) {
-        return Printable.text(result.story().getFirst());
+        return Printable.text(result.explanationLines().getFirst());
     }
 }

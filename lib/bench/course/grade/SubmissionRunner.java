@@ -74,7 +74,7 @@ final class SubmissionRunner {
         Grade await(Context context) throws IOException {
             try (var _ = context.activities().begin("testing level " + level.level())) {
                 TestResult result = BackgroundTask.await(test);
-                TestResult forThisLevel = tested.equals(level) ? result : result.as(level.level());
+                TestResult forThisLevel = tested.equals(level) ? result : result.reusedFor(level.level());
                 return new Grade(level, submission, tested, forThisLevel);
             }
         }
@@ -149,7 +149,7 @@ final class SubmissionRunner {
         @Override
         public TestResult run(Runnable becomeAlone) throws IOException, InterruptedException {
             if (refusal.isPresent()) {
-                return refusal.get().as(spec.name());
+                return refusal.get().reusedFor(spec.name());
             }
 
             TestResult result = execute(new BatchTest(spec), becomeAlone).named(spec.name(), programName);

@@ -297,7 +297,8 @@ public final class ParityCheck implements AutoCloseable {
                 if (!hasLeftovers) {
                     return false;
                 }
-                Trial withLeftovers = runProcess(new LaunchSpec(launch.words(), folder.path(), launch.environment()));
+                Trial withLeftovers =
+                        runProcess(new LaunchSpec(launch.commandLine(), folder.path(), launch.environment()));
                 return !withLeftovers.gotPast(problem);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -322,7 +323,7 @@ public final class ParityCheck implements AutoCloseable {
             if (!(sim.programs().runtime(request) instanceof Preloaded processes)) {
                 return false;
             }
-            Player player = new Player(sim.programs().nodesOf(processes), context.patience());
+            Player player = new Player(sim.programs().nodesOf(processes), context.stuckTimeout());
             Trial inVirtualTime = SimulatedTrial.FIRST.run(player, options);
             if (isOfProcess) {
                 return !inVirtualTime.has(problem);

@@ -97,12 +97,12 @@ public final class JavaStandIn {
 
     /** Returns what the shell script in a command does, or empty if the command has no shell script. */
     public static Optional<StartScript> examine(LaunchSpec script) {
-        if (ShellScripts.in(script.words(), script.folder()).findAny().isEmpty()) {
+        if (ShellScripts.in(script.commandLine(), script.folder()).findAny().isEmpty()) {
             return Optional.empty();
         }
-        boolean mentionsJava = ShellScripts.mayStartJava(script.words(), script.folder());
+        boolean mentionsJava = ShellScripts.mayStartJava(script.commandLine(), script.folder());
         StartScriptReader.Result analysis =
-                StartScriptReader.read(script.words(), script.folder(), script.environment(), LaunchSpec.DISK);
+                StartScriptReader.read(script.commandLine(), script.folder(), script.environment(), LaunchSpec.DISK);
         StartScript result =
                 switch (analysis) {
                     case Refused(String reason) -> new RunsForEachNode(reason, mentionsJava);

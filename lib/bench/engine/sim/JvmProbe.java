@@ -259,7 +259,7 @@ public final class JvmProbe {
         }
         try (NodeDisks disks = NodeDisks.temporary();
                 var _ = context.activities().begin("trying the node")) {
-            Player player = new Player(nodes, context.patience(), context.activities());
+            Player player = new Player(nodes, context.stuckTimeout(), context.activities());
             return player.run(options, disks::of, Journal.NOBODY, TestRun.Observer.NOBODY);
         }
     }

@@ -24,7 +24,7 @@ record OwnLaunchers(Context context) {
      */
     boolean precede(LaunchSpec node, LaunchSpec command, List<LaunchSpec> launchers) {
         List<Path> userFiles = userFilesIn(command);
-        boolean isShellCommand = LaunchSpec.isShell(command.words().getFirst()); // "sh start" needs no shebang
+        boolean isShellCommand = LaunchSpec.isShell(command.commandLine().getFirst()); // "sh start" needs no shebang
         if (userFiles.stream().anyMatch(file -> isShellCommand || ShellScripts.hasShebang(file))) {
             return true;
         }
@@ -33,7 +33,7 @@ record OwnLaunchers(Context context) {
 
     /** Returns the files that a command names, except for those of installed tools. */
     private List<Path> userFilesIn(LaunchSpec command) {
-        return command.words().stream()
+        return command.commandLine().stream()
                 .map(command.folder()::resolve)
                 .filter(Files::isRegularFile)
                 .filter(file -> !WatchedFiles.isInstalled(file, context))
@@ -53,7 +53,8 @@ record OwnLaunchers(Context context) {
 
     /** Returns the file that the first argument after the options names, as in {@code python3 -u start.py}. */
     private static Optional<Path> scriptOf(LaunchSpec launcher) {
-        Optional<String> argument = launcher.words().stream().skip(1).filter(word -> !word.startsWith("-")).findFirst();
+        Optional<String> argument =
+                launcher.commandLine().stream().skip(1).filter(word -> !word.startsWith("-")).findFirst();
         return argument.map(launcher.folder()::resolve).filter(Files::isRegularFile);
     }
 

@@ -56,7 +56,7 @@ public final class ProcessReasons {
     }
 
     private static boolean isClojure(LaunchSpec launch) {
-        return launch.words().stream().anyMatch(CLOJURE_MAIN.asMatchPredicate());
+        return launch.commandLine().stream().anyMatch(CLOJURE_MAIN.asMatchPredicate());
     }
 
     /**
@@ -139,7 +139,7 @@ public final class ProcessReasons {
 
     /** Suggests the java command that a wrapper has started, if it is simple enough to type instead of the wrapper. */
     private static String suggestReplacement(LaunchSpec java) {
-        List<String> args = java.words().subList(1, java.words().size());
+        List<String> args = java.commandLine().subList(1, java.commandLine().size());
         if (args.size() > MAX_SUGGESTED_ARGUMENTS || args.stream().anyMatch(arg -> arg.endsWith(".java"))) {
             return SUPPORTED_COMMANDS;
         }

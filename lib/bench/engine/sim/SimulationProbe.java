@@ -295,7 +295,7 @@ public final class SimulationProbe {
     }
 
     private StartupTrial shortTrial(NodeFactory nodes, TestOptions options, String activity) {
-        Duration timeout = Collections.min(List.of(GO_STARTUP_TIMEOUT, builder.context().patience()));
+        Duration timeout = Collections.min(List.of(GO_STARTUP_TIMEOUT, builder.context().stuckTimeout()));
         return new StartupTrial(builder.context(), nodes, options, timeout, activity);
     }
 
@@ -307,7 +307,7 @@ public final class SimulationProbe {
             LaunchSpec command, StartupTrial trial, Path library, TestOptions options, Optional<String> whyUnpatched) {
         Optional<NodeFailure> noSilence = Optional.empty();
         LaunchSpec answering = trial.answering().orElse(command);
-        if (answering.words().equals(command.words())) {
+        if (answering.commandLine().equals(command.commandLine())) {
             return new Preloaded(command, library, answering, whyUnpatched, noSilence);
         }
 

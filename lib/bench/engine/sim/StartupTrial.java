@@ -43,7 +43,7 @@ final class StartupTrial {
 
     /** Creates a trial with the usual timeout. */
     StartupTrial(Context context, NodeFactory processes, TestOptions options) {
-        this(context, processes, options, context.patience(), WAITING_FOR_ANSWER);
+        this(context, processes, options, context.stuckTimeout(), WAITING_FOR_ANSWER);
     }
 
     /**
@@ -126,8 +126,8 @@ final class StartupTrial {
         AtomicReference<ExternalSimNode> node = new AtomicReference<>(); // the listener must exist before its node
         NodeContext observed =
                 nodeContext.with(line -> {
-                    answering = node.get().answering();
-                    launchers = node.get().replaced();
+                    answering = node.get().directLaunch();
+                    launchers = node.get().replacedPrograms();
                     nodeContext.output().hear(line);
                 });
         node.set((ExternalSimNode) processes.create(observed));

@@ -104,7 +104,7 @@ public final class ExternalSimNode extends SimulatedNode {
         this.starter = starter;
         this.stackHook = stackHook;
         this.context = context;
-        this.livelockGuard = new LivelockGuard(context.id(), context.loop(), context.patience());
+        this.livelockGuard = new LivelockGuard(context.id(), context.loop(), context.stuckTimeout());
     }
 
     /** Returns a factory for nodes that run a Go program which was built with the patched runtime. */
@@ -386,12 +386,12 @@ public final class ExternalSimNode extends SimulatedNode {
      * Returns how to start the program that answers the messages directly, without any script around it. Empty if its
      * process has exited or cannot be inspected, and for Go with the patched runtime.
      */
-    public Optional<LaunchSpec> answering() {
+    public Optional<LaunchSpec> directLaunch() {
         return process.directLaunch();
     }
 
     /** Returns the programs, other than shells, that ran in the answering process until they called exec. */
-    public List<LaunchSpec> replaced() {
+    public List<LaunchSpec> replacedPrograms() {
         return process.replacedPrograms();
     }
 

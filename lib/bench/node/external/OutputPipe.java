@@ -6,8 +6,9 @@ import module java.base;
  * Buffers the stdout or stderr of a process in virtual time, so that the simulator can read it without blocking.
  *
  * <p>Bytes pass through two steps. {@link #drain} moves them from the pipe into the buffer, which keeps the process
- * from blocking on a full pipe. A background thread may do that at any time. {@link #goOn} then makes the buffered
- * bytes readable. A read returns only what had been written by the last call of {@code goOn}, and after that 0 bytes.
+ * from blocking on a full pipe. A background thread may do that at any time. {@link #makeReadable} then makes the
+ * buffered bytes readable. A read returns only what had been written by the last call of {@code goOn}, and after that 0
+ * bytes.
  */
 public final class OutputPipe extends InputStream {
 
@@ -17,7 +18,7 @@ public final class OutputPipe extends InputStream {
     private final InputStream pipe;
     private final ByteQueue buffer = new ByteQueue();
 
-    /** How many bytes at the front of the buffer {@link #goOn} has made readable. */
+    /** How many bytes at the front of the buffer {@link #makeReadable} has made readable. */
     private int readableBytes;
 
     private long totalBytesRead;
@@ -48,7 +49,7 @@ public final class OutputPipe extends InputStream {
     }
 
     /** Makes everything readable that the process has written so far. */
-    public synchronized void goOn() throws IOException {
+    public synchronized void makeReadable() throws IOException {
         drain();
         readableBytes = buffer.available();
     }

@@ -81,14 +81,14 @@ final class OutputReader {
     }
 
     private void forwardLog() throws IOException {
-        process.stderr().goOn();
+        process.stderr().makeReadable();
         for (String line = stderrLines.next(); line != null; line = stderrLines.next()) {
             context.log().accept(line);
         }
     }
 
     private void forwardMessages() throws IOException {
-        process.stdout().goOn();
+        process.stdout().makeReadable();
         for (String line = stdoutLines.next(); line != null; line = stdoutLines.next()) {
             hasPrintedLine = true;
             if (!dropsMessages) {

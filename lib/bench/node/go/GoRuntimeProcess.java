@@ -138,7 +138,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
         Map<String, String> environment = new HashMap<>(launch.environment());
         environment.keySet().removeAll(Set.of("GOGC", "GOMEMLIMIT", "GODEBUG"));
         environment.put("TZ", "UTC");
-        return new LaunchSpec(launch.words(), launch.folder(), environment);
+        return new LaunchSpec(launch.commandLine(), launch.folder(), environment);
     }
 
     /** Returns a stream that appends to the next answer. */

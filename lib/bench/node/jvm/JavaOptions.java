@@ -9,9 +9,9 @@ import bench.program.java.JavaCommand;
  * <p>An in-process node shares the bench's JVM, which is already running. It gets {@code -ea} and its own system
  * properties. All other options are {@linkplain #ignored ignored}.
  *
- * @param words the options, from a {@code java} command or a script's {@code //JAVA_OPTIONS}
+ * @param options the options, from a {@code java} command or a script's {@code //JAVA_OPTIONS}
  */
-public record JavaOptions(List<String> words) {
+public record JavaOptions(List<String> options) {
 
     private static final Set<String> ENABLE_ASSERTIONS = Set.of("-ea", "-enableassertions");
 
@@ -41,7 +41,7 @@ public record JavaOptions(List<String> words) {
 
     /** Returns the options that only a separate process would obey. */
     public List<String> ignored() {
-        return words.stream().filter(option -> !worksInProcess(option)).toList();
+        return options.stream().filter(option -> !worksInProcess(option)).toList();
     }
 
     private static boolean worksInProcess(String option) {
@@ -73,21 +73,21 @@ public record JavaOptions(List<String> words) {
 
     /** Whether the options enable assertions everywhere, including libraries. */
     public boolean checkLibraries() {
-        return words.stream().anyMatch(ENABLE_ASSERTIONS::contains);
+        return options.stream().anyMatch(ENABLE_ASSERTIONS::contains);
     }
 
     /**
      * Whether the options enable assertions in the unnamed package, where a script's classes are. A {@link ScriptNode}
      * does not ask, because it always enables them.
      */
-    public boolean checkScript() {
-        return checkLibraries() || words.contains(JavaCommand.SCRIPT_ASSERTIONS);
+    public boolean assertsInScript() {
+        return checkLibraries() || options.contains(JavaCommand.SCRIPT_ASSERTIONS);
     }
 
     /** Returns the system properties that a node starts with: a copy of this JVM's, plus those of these options. */
     Properties newProperties() {
         Properties properties = (Properties) System.getProperties().clone();
-        for (String option : words) {
+        for (String option : options) {
             Matcher property = NODE_PROPERTY.matcher(option);
             if (property.matches()) {
                 properties.setProperty(property.group("name"), property.group("value"));

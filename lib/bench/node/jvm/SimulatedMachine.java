@@ -45,7 +45,7 @@ public abstract class SimulatedMachine extends Machine {
 
     protected SimulatedMachine(NodeContext context, JavaOptions options, LeftoverFiles leftovers) {
         this.context = context;
-        this.maxIterations = context.patience().toMillis() * ITERATIONS_PER_MILLI;
+        this.maxIterations = context.stuckTimeout().toMillis() * ITERATIONS_PER_MILLI;
         this.hashGenerator = new SplittableRandom(~context.random().seed());
         this.salt = hashGenerator.nextInt();
         this.properties = options.newProperties();

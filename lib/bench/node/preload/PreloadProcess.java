@@ -417,7 +417,7 @@ public final class PreloadProcess implements SteppedProcess {
     @Override
     public Optional<String> describeStartScript(boolean wasSentMessage) {
         Optional<LaunchSpec> started = launchOf(process.pid());
-        boolean isShell = started.isPresent() && LaunchSpec.isShell(started.get().words().getFirst());
+        boolean isShell = started.isPresent() && LaunchSpec.isShell(started.get().commandLine().getFirst());
         if (!isShell) {
             return Optional.empty();
         }
@@ -427,10 +427,10 @@ public final class PreloadProcess implements SteppedProcess {
         }
 
         LaunchSpec shell = started.get();
-        String script = abbreviate(shell.words().subList(1, shell.words().size()));
+        String script = abbreviate(shell.commandLine().subList(1, shell.commandLine().size()));
         Optional<LaunchSpec> current = directLaunch();
         if (current.isPresent() && !current.get().equals(shell)) {
-            return Optional.of(script + " waits for " + abbreviate(current.get().words()));
+            return Optional.of(script + " waits for " + abbreviate(current.get().commandLine()));
         }
         return Optional.of(script + " is still computing");
     }

@@ -105,7 +105,7 @@ public final class ThreadedProgram implements NodeFactory {
 
     /** Returns the name of the file with which an option of the JVM configures a logging library, if one does. */
     private static Optional<String> logConfigurationIn(JavaOptions options) {
-        return options.words().stream()
+        return options.options().stream()
                 .filter(LOGGING_OPTION.asMatchPredicate())
                 .map(option -> option.substring(option.lastIndexOf('/') + 1))
                 .filter(CONFIGURATION_FILE.asMatchPredicate())
@@ -208,7 +208,7 @@ public final class ThreadedProgram implements NodeFactory {
             super(new URL[0], libraries);
 
             // Enable assertions as the JVM's options ask. Null stands for the unnamed package, which has the script.
-            setPackageAssertionStatus(/* packageName= */ null, command.options().checkScript());
+            setPackageAssertionStatus(/* packageName= */ null, command.options().assertsInScript());
             setDefaultAssertionStatus(command.options().checkLibraries());
         }
 

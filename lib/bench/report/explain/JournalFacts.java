@@ -32,7 +32,7 @@ record JournalFacts(Run run) {
         if (isMessageLimit) {
             mostFrequentType().ifPresent(facts::add);
         }
-        if (Recovery.isFailedBy(violation)) {
+        if (Recovery.hasReported(violation)) {
             // A correct node may fail a request during a fault, so only facts about its lasting state matter here.
             detail.failed().flatMap(this::deafness).or(run::finalSilence).ifPresent(facts::add);
         } else if (detail.failed().isPresent()) {

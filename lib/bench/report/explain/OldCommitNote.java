@@ -108,7 +108,7 @@ public final class OldCommitNote {
 
         // The recovery phase comes last in a run, and ends with the request that is never served.
         CommitCollector commits = run.replay(new CommitCollector());
-        boolean failsInRecovery = Recovery.isFailedBy(detail.violation());
+        boolean failsInRecovery = Recovery.hasReported(detail.violation());
         Optional<Event.Send> failedRequest =
                 failsInRecovery ? commits.lastRequest : run.exchange(poll.get()).stream().findFirst();
         Optional<Commit> refused =

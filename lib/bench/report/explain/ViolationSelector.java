@@ -61,7 +61,7 @@ final class ViolationSelector {
 
     /** Returns a finding for each violation that is reported, the most informative first. */
     List<Finding> findings() {
-        boolean hasFailedRecovery = violations.stream().anyMatch(Recovery::isFailedBy);
+        boolean hasFailedRecovery = violations.stream().anyMatch(Recovery::hasReported);
         List<Violation> reported =
                 withoutRedundant().stream()
                         .sorted(Comparator.comparing(violation -> priority(violation, hasFailedRecovery)))
@@ -117,7 +117,7 @@ final class ViolationSelector {
      * recovery phase says more than that, so it is kept.
      */
     private static boolean repeatsNeverSucceeded(Violation violation, Set<Op> neverSucceeded) {
-        if (isNeverSucceeded(violation) || Recovery.isFailedBy(violation)) {
+        if (isNeverSucceeded(violation) || Recovery.hasReported(violation)) {
             return false;
         }
         return !violation.operations().isEmpty() && neverSucceeded.containsAll(violation.operations());

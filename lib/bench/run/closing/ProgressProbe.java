@@ -133,7 +133,7 @@ final class ProgressProbe {
      * another value. Old versions accept both codes for any type of request, as if it were a compare-and-set.
      */
     private boolean isNegativeAnswer(int code) {
-        boolean isRegisterCall = RegisterCall.isOne(failed.end());
+        boolean isRegisterCall = RegisterCall.isRegisterCall(failed.end());
         return isRegisterCall && RegisterCall.isNegativeAnswer(isOldVersion ? "cas" : failed.type(), code);
     }
 

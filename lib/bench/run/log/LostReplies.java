@@ -255,12 +255,12 @@ public final class LostReplies implements Journal {
     }
 
     /** Whether an error was logged on any node while a failed operation was waiting, and the node did not recover. */
-    public boolean mayHaveCost(Occurrence error, Op end) {
+    public boolean mayHaveMadeFail(Occurrence error, Op end) {
         Request request = failedByIndex.get(end.index());
-        return request != null && mayHaveCost(error, request);
+        return request != null && mayHaveMadeFail(error, request);
     }
 
-    private boolean mayHaveCost(Occurrence error, Request request) {
+    private boolean mayHaveMadeFail(Occurrence error, Request request) {
         return request.wasWaitingAt(error, LOG_LAG_NANOS) && !hasRecovered(error);
     }
 
@@ -277,10 +277,11 @@ public final class LostReplies implements Journal {
      * Whether each of these occurrences of an exception can be matched with a failed request of its own. If not, the
      * nodes are able to recover from the exception.
      */
-    public boolean haveEachCostOne(Stream<Occurrence> exceptions) {
+    public boolean eachMadeARequestFail(Stream<Occurrence> exceptions) {
         List<Request> unmatched = new LinkedList<>(failedByIndex.values());
         for (Occurrence exception : exceptions.toList()) {
-            Optional<Request> match = unmatched.stream().filter(request -> mayHaveCost(exception, request)).findFirst();
+            Optional<Request> match =
+                    unmatched.stream().filter(request -> mayHaveMadeFail(exception, request)).findFirst();
             if (match.isEmpty()) {
                 return false;
             }

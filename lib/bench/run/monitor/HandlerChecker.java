@@ -241,7 +241,7 @@ public final class HandlerChecker implements Journal {
 
     /** Adds an exception to the suspects, unless its node may have given up waiting. */
     private void keepUnlessExcused(Suspect suspect) {
-        boolean mayWrapTimeout = hasWaitedLong(suspect.nanos()) && !TimeoutMatcher.isAccident(suspect.thrown());
+        boolean mayWrapTimeout = hasWaitedLong(suspect.nanos()) && !TimeoutMatcher.isProgrammingError(suspect.thrown());
         boolean mayHaveGivenUp = mayWrapTimeout || hasSeenTrouble(suspect.node(), suspect.nanos());
         if (!mayHaveGivenUp || suspect.followsArrival()) {
             suspects.add(suspect);

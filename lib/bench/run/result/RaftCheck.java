@@ -153,7 +153,7 @@ public final class RaftCheck {
     }
 
     /** Whether a run was checked, and nothing in its result says that its messages could not be read as Raft's. */
-    public static boolean hasRead(RunResult run) {
+    public static boolean couldReadMessages(RunResult run) {
         return run.test().checksRaft()
                 && !run.verdicts().containsKey(UNRECOGNIZED_VERDICT)
                 && run.findings().stream().noneMatch(finding -> finding.is(Code.RAFT_HALF_READ));

@@ -233,7 +233,7 @@ public record RunResult(
     /** Whether the {@link #cause} is a request that the recovery phase has repeated in vain. */
     public boolean isStuck() {
         return test.follows(Rule.RECOVERY_PHASE)
-                && violationsIn(cause().shownBy(verdicts())).anyMatch(Recovery::isFailedBy);
+                && violationsIn(cause().shownBy(verdicts())).anyMatch(Recovery::hasReported);
     }
 
     /** Whether the checkers found nothing wrong, but had nothing to check, as no operation depends on another. */

@@ -162,7 +162,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration no
         Map<String, String> environment = new HashMap<>(launch.environment());
         environment.put("GOGC", GC_PERCENT);
         environment.put("GORACE", "atexit_sleep_ms=0 log_path=\"%s/%06d\"".formatted(logFolder, processNumber));
-        return new LaunchSpec(launch.of(binary.file()).words(), launch.folder(), environment);
+        return new LaunchSpec(launch.of(binary.file()).commandLine(), launch.folder(), environment);
     }
 
     /** Returns the races in all logs of a run, in the order in which the processes started. */

@@ -82,7 +82,7 @@ public final class StallRemover {
     }
 
     private Player playerFor(NodeFactory nodes) {
-        Duration timeout = engine.context().patience();
+        Duration timeout = engine.context().stuckTimeout();
         return new Player(nodes, timeout, engine.invariants(), /* fallback= */ Optional.empty(), engine.longTurns());
     }
 

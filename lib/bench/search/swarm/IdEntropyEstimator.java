@@ -98,7 +98,7 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
 
     /** Returns a sentence with the odds of a duplicate, if such ids are too short for a run with this many requests. */
     public static Optional<String> odds(List<?> ids, double requests) {
-        double possibleIds = different(ids).orElse(Double.POSITIVE_INFINITY);
+        double possibleIds = estimateDistinctIds(ids).orElse(Double.POSITIVE_INFINITY);
         // The birthday problem: n requests get a duplicate with a probability of 1 - exp(-n * n / 2 / possibleIds).
         double duplicateProbability = -Math.expm1(-requests * requests / 2 / possibleIds);
         double runsPerDuplicate = 1 / duplicateProbability;
@@ -116,7 +116,7 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
      *
      * @param ids in the order in which the node gave them out
      */
-    public static OptionalDouble different(List<?> ids) {
+    public static OptionalDouble estimateDistinctIds(List<?> ids) {
         List<SplitId> splitIds = split(ids);
         boolean allEndInNumbers = splitIds.size() == ids.size();
         if (!allEndInNumbers || ids.size() < MIN_SAMPLE) {

@@ -11,7 +11,7 @@ import bench.workload.larger.Sizes;
 /**
  * What the randomized runs of a search have shown so far.
  *
- * @param played how many runs have ended
+ * @param ended how many runs have ended
  * @param unjudged how many of the ended runs came to no verdict
  * @param givenUp how many runs have no verdict because the simulator could not go on
  * @param cutShort how many runs have no verdict because they were stopped for their cost
@@ -29,7 +29,7 @@ import bench.workload.larger.Sizes;
  * @param shortIds the evidence that the node's random ids are too short, which needs no failing run
  */
 public record SwarmResult(
-        int played,
+        int ended,
         int unjudged,
         int givenUp,
         int cutShort,
@@ -69,7 +69,7 @@ public record SwarmResult(
 
     /** Returns how many runs got a verdict. */
     public int judged() {
-        return played - unjudged;
+        return ended - unjudged;
     }
 
     /** Returns how many runs were valid, not counting the {@link #remade} ones. */

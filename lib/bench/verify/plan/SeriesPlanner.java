@@ -54,7 +54,7 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
 
     /** Returns a series that runs these variants in place of the test's search. */
     public Series soak(Variants variants) throws IOException {
-        UsageException.refuse(sim.refusalOfMany(plan.request()));
+        UsageException.refuse(sim.refusalOfManyRuns(plan.request()));
         return new Series(variants::run, FIRST_RUN, quietAndOfficialRun(), objectionIfNeedsRealTime(FIRST_RUN));
     }
 
@@ -64,7 +64,7 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
      * @param furtherFaults variants of the test with more faults. If there are any, they alternate with the search
      */
     public Series search(List<TestOptions> furtherFaults) throws IOException {
-        UsageException.refuse(sim.refusalOfMany(plan.request()));
+        UsageException.refuse(sim.refusalOfManyRuns(plan.request()));
         TestOptions official = plan.spec().options();
         SwarmSearch swarm = SwarmSearch.of(official, player(), CostModel.of(sim, plan.request()));
 

@@ -87,7 +87,7 @@ final class RaceCheck {
     private RaceResult runRaceDetector(int cores) throws IOException, InterruptedException {
         try (var _ = context.activities().begin("building and running with the race detector");
                 SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
-            RaceSearch search = new RaceSearch(program.launch(), raceBuild.await(), context.patience());
+            RaceSearch search = new RaceSearch(program.launch(), raceBuild.await(), context.stuckTimeout());
             TestOptions options = request.options().reset(TestOption.POWER_LOSS); // a race build reports no syncs
             return search.play(options, pool);
         }

@@ -77,7 +77,7 @@ class SearchPrinterTest {
         SwarmResult search = result.runs().search().orElseThrow().swarm().orElseThrow();
         assertTrue(search.cutShort() > 0, search::toString);
         String printed = out.toString(StandardCharsets.UTF_8);
-        assertTrue(printed.contains("no wrong answer in " + (search.played() - search.unjudged()) + " "), printed);
-        assertEquals(search.played(), result.search().orElseThrow().runs(), "the JSON counts every run");
+        assertTrue(printed.contains("no wrong answer in " + (search.ended() - search.unjudged()) + " "), printed);
+        assertEquals(search.ended(), result.search().orElseThrow().runs(), "the JSON counts every run");
     }
 }

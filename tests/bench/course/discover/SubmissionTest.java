@@ -79,7 +79,7 @@ class SubmissionTest {
                         List.of("/bin/sh", folder.resolve("echo").toString()),
                         List.of("sh", "-e", folder.resolve("kafka.py").toString()),
                         List.of("python3", folder.resolve("txn.py").toString())),
-                Submission.in(Contexts.in(folder), folder, false).stream().map(Submission::words).toList());
+                Submission.in(Contexts.in(folder), folder, false).stream().map(Submission::command).toList());
     }
 
     @Test

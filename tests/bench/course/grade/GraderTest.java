@@ -86,6 +86,6 @@ class GraderTest {
         assertEquals(
                 List.of("3b broken", "3c valid"),
                 results.stream().map(result -> result.test() + " " + result.ending()).toList());
-        assertLinesMatch(List.of(".*within 5 s.*"), results.getFirst().story());
+        assertLinesMatch(List.of(".*within 5 s.*"), results.getFirst().explanationLines());
     }
 }

@@ -125,7 +125,7 @@ class GoTraceTest implements StackListener {
             for (Question next = process.listen(); next.untilNanos() < END_NANOS; next = process.listen()) {
                 process.answer(next.untilNanos(), 1);
             }
-            process.stdout().goOn();
+            process.stdout().makeReadable();
             byte[] output = new byte[1 << 16];
             return new String(output, 0, process.stdout().read(output), StandardCharsets.UTF_8);
         } finally {

@@ -110,7 +110,7 @@ class ShrunkFailuresTest {
     private static void assertTraceAgreesWithJournal(TestResult result) {
         Trace trace = result.findings().trace();
         TraceOracle oracle = new TraceOracle(result.run().orElseThrow().store().orElseThrow().recording()::replay);
-        assertFalse(trace.steps().isEmpty(), result.story()::toString);
+        assertFalse(trace.steps().isEmpty(), result.explanationLines()::toString);
         assertEquals(List.of(), oracle.falseSteps(trace));
     }
 }

@@ -19,7 +19,7 @@ class IdEntropyEstimatorTest {
 
     private static OptionalDouble different(Function<RandomGenerator, Object> draw) {
         RandomGenerator random = new SplittableRandom(1);
-        return IdEntropyEstimator.different(Stream.generate(() -> draw.apply(random)).limit(COUNT).toList());
+        return IdEntropyEstimator.estimateDistinctIds(Stream.generate(() -> draw.apply(random)).limit(COUNT).toList());
     }
 
     @ParameterizedTest

@@ -146,7 +146,7 @@ class RunTableTest {
         SwarmSearch search = SwarmSearch.of(official, givingUp, CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> givingUp)) {
             SwarmResult result = search.playEarlyRuns(ENOUGH_RUNS, pool, (_, _) -> {});
-            assertEquals(List.of(1, 1), List.of(result.played(), result.unjudged()));
+            assertEquals(List.of(1, 1), List.of(result.ended(), result.unjudged()));
         }
     }
 

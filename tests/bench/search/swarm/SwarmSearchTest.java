@@ -187,8 +187,8 @@ void main() {
             try (SimulationPool pool = new SimulationPool(cores, () -> scripts.player("bulky"))) {
                 SwarmResult result =
                         search.play(OptionalInt.empty(), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> {});
-                assertTrue(result.played() >= minRuns && result.played() < search.plan().size() / 50, result::toString);
-                counts.add(result.played());
+                assertTrue(result.ended() >= minRuns && result.ended() < search.plan().size() / 50, result::toString);
+                counts.add(result.ended());
             }
         }
         assertEquals(1, counts.size(), counts::toString);
@@ -214,7 +214,7 @@ void main() {
             assertThrows(InterruptedException.class, () -> playUntil(search, 5, pool));
         }
         try (SimulationPool pool = new SimulationPool(2, () -> scripts.player("plain"))) {
-            assertEquals(5, playUntil(search, 5, pool).played());
+            assertEquals(5, playUntil(search, 5, pool).ended());
         }
     }
 

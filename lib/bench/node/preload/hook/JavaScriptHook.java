@@ -39,7 +39,7 @@ final class JavaScriptHook extends StackHook {
      * often called {@code node}, too.
      */
     static boolean supports(LaunchSpec launch) {
-        List<String> command = launch.words();
+        List<String> command = launch.commandLine();
         return NODE_COMMAND.matcher(command.getFirst()).matches()
                 && command.stream().anyMatch(SCRIPT_FILE.asMatchPredicate());
     }

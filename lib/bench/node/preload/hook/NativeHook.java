@@ -55,7 +55,7 @@ final class NativeHook extends StackHook {
     }
 
     private static Path executableOf(LaunchSpec launch) {
-        return launch.folder().resolve(launch.words().getFirst());
+        return launch.folder().resolve(launch.commandLine().getFirst());
     }
 
     /**
@@ -66,7 +66,7 @@ final class NativeHook extends StackHook {
         List<String> elfSections = ElfFile.sectionNames(executableOf(launch));
         boolean hasLineNumbers = elfSections.contains(".debug_line");
         boolean isGo = elfSections.contains(".go.buildinfo");
-        boolean isInterpreter = launch.words().stream().skip(1).anyMatch(INTERPRETED_FILE.asMatchPredicate());
+        boolean isInterpreter = launch.commandLine().stream().skip(1).anyMatch(INTERPRETED_FILE.asMatchPredicate());
         return hasLineNumbers && !isGo && !isInterpreter;
     }
 

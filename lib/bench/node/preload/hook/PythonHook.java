@@ -73,7 +73,7 @@ final class PythonHook extends StackHook {
 
     /** Whether the command names a Python interpreter or a Python file. */
     static boolean supports(LaunchSpec launch) {
-        return launch.words().stream().anyMatch(PYTHON_ARGUMENT.asMatchPredicate());
+        return launch.commandLine().stream().anyMatch(PYTHON_ARGUMENT.asMatchPredicate());
     }
 
     @Override

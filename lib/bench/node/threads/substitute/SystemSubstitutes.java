@@ -123,7 +123,7 @@ public final class SystemSubstitutes {
     }
 
     public static List<String> getInputArguments(RuntimeMXBean runtime) {
-        return ThreadedNode.current().program.command().options().words();
+        return ThreadedNode.current().program.command().options().options();
     }
 
     /** Replaces the static field {@code Logger.global}. */

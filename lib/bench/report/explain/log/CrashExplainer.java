@@ -61,7 +61,7 @@ public final class CrashExplainer {
      *
      * @param log the last lines of the node's log
      */
-    public static Explanation tell(NodeFailure failure, Run run, List<String> log) {
+    public static Explanation explainFailure(NodeFailure failure, Run run, List<String> log) {
         if (failure.isAboutTraffic()) {
             return RunawayExplainer.explain(failure, run);
         }

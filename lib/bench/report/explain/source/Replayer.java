@@ -127,7 +127,7 @@ record Replayer(SimEngine engine, Request request) {
     }
 
     private Duration turnTimeout() {
-        Duration usual = engine.context().patience();
+        Duration usual = engine.context().stuckTimeout();
         return engine.sharesJvm(request) ? usual.multipliedBy(IN_PROCESS_TIMEOUT_FACTOR) : usual;
     }
 

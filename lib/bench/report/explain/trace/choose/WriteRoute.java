@@ -40,7 +40,7 @@ public final class WriteRoute {
         // The value of a key can be overwritten, but only a restart loses an element of a set or a log. Without a
         // restart, a missing element was never sent, and the slice shows that already.
         boolean canBeOverwritten =
-                proof.invocations.stream().allMatch(op -> RegisterCall.isOne(op) || op.f().equals("txn"));
+                proof.invocations.stream().allMatch(op -> RegisterCall.isRegisterCall(op) || op.f().equals("txn"));
         boolean hasRestart = slice.entries.stream().anyMatch(Entry.NodeChange.class::isInstance);
         if (!canBeOverwritten && !hasRestart) {
             return Optional.empty();

@@ -45,7 +45,7 @@ public record TraceFile(Path file) {
      * Writes the file, and returns a phrase for the user: the path and the contents, as in {@code …/trace.txt (112
      * steps, with the code)}, or why the file could not be written.
      */
-    public String keep(Explanation explanation, Context context) {
+    public String writeAndDescribe(Explanation explanation, Context context) {
         try {
             write(explanation);
         } catch (IOException e) {
