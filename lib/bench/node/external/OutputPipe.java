@@ -7,7 +7,7 @@ import module java.base;
  *
  * <p>Bytes pass through two steps. {@link #drain} moves them from the pipe into the buffer, which keeps the process
  * from blocking on a full pipe. A background thread may do that at any time. {@link #makeReadable} then makes the
- * buffered bytes readable. A read returns only what had been written by the last call of {@code goOn}, and after that 0
+ * buffered bytes readable. A read returns only what had been written by the last call of {@code makeReadable}, and after that 0
  * bytes.
  */
 public final class OutputPipe extends InputStream {
