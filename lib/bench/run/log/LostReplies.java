@@ -7,8 +7,8 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.net.DeliveryCost;
 import bench.net.Header;
+import bench.run.log.ClientRequests.Request;
 
 /**
  * Decides whether an exception in a node is the reason why a client's request has failed. Both the verdict ({@code
@@ -27,109 +27,22 @@ public final class LostReplies implements Journal {
     /** Maelstrom's error code "crash", with which libraries answer a request whose handler has thrown. */
     private static final int CRASH_CODE = 13;
 
-    /**
-     * Events that are less far apart belong to the same turn of a node. Reading the clock takes a process a little
-     * virtual time, but less than any message takes.
-     */
-    private static final long TURN_NANOS = DeliveryCost.NORMAL_NANOS;
-
     /** A process logs on another pipe than it replies on, so its line may be read this much later than the reply. */
     private static final long LOG_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** The requests that have not ended yet, the oldest first. */
-    private final SequencedMap<String, Request> waitingByClient = new LinkedHashMap<>();
+    private final ClientRequests requests = new ClientRequests();
+    private final LastArrivals arrivals = new LastArrivals();
 
-    /** All requests, by the arrival of each message that their clients have sent. */
-    private final Map<Cause, Request> requestsByArrival = new HashMap<>();
-
-    /** The failed requests, by the index in the history of the operation's end. */
-    private final Map<Integer, Request> failedByIndex = new LinkedHashMap<>();
-
-    private final Map<String, Arrival> lastArrivalByReceiver = new HashMap<>();
-
-    /** The arrivals of the requests that were answered with the error "crash" at once. */
+    /** The arrivals of the requests that were answered with the error "crash" in the same turn. */
     private final Set<Cause> crashedAtOnce = new HashSet<>();
-
-    private record Arrival(long nanos, Cause cause) {}
-
-    /** An operation of a client, which may consist of several messages. */
-    private static final class Request {
-        private final String node;
-        private final long beginNanos;
-        private long endNanos = Long.MAX_VALUE;
-        private Event.Send lastMessage;
-
-        /** Null unless the request has failed. */
-        private OpError error;
-
-        /** Whether the task that this request started has sent the request's client a reply other than an error. */
-        private boolean isServedByItsTask;
-
-        /** Whether that task has also replied to another client, or has logged something after its own reply. */
-        private boolean taskHasFurtherWork;
-
-        Request(String node, long beginNanos) {
-            this.node = node;
-            this.beginNanos = beginNanos;
-        }
-
-        boolean wasWaitingAt(Occurrence exception) {
-            return wasWaitingAt(exception, 0);
-        }
-
-        /** Whether the request was waiting when an exception was logged, or had ended at most this long before. */
-        boolean wasWaitingAt(Occurrence exception, long lagNanos) {
-            return beginNanos <= exception.nanos() && exception.nanos() - lagNanos <= endNanos;
-        }
-    }
 
     @Override
     public void record(long nanos, Event event) {
+        requests.noteEvent(nanos, event);
         switch (event) {
-            case Event.Operation(Op op, String node, String client) when op.isInvoke() ->
-                    waitingByClient.put(client, new Request(node, nanos));
-            case Event.Operation(Op op, _, String client) -> noteEnd(nanos, op, client);
-            case Event.Send send when waitingByClient.containsKey(send.src()) -> noteClientMessage(send);
-            case Event.Send send -> {
-                noteReplyToClient(send);
-                noteCrashReply(nanos, send);
-            }
-            case Event.Log log -> noteLogLine(log);
-            case Event.Recv(long id, _, String dest) ->
-                    lastArrivalByReceiver.put(dest, new Arrival(nanos, new Cause.Arrival(id)));
+            case Event.Send send when !requests.isWaitingClient(send.src()) -> noteCrashReply(nanos, send);
+            case Event.Recv recv -> arrivals.noteArrival(nanos, recv);
             default -> {}
-        }
-    }
-
-    private void noteEnd(long nanos, Op end, String client) {
-        Request request = waitingByClient.remove(client);
-        if (request == null) {
-            return;
-        }
-        request.endNanos = nanos;
-        request.error = end.error();
-        if (end.error() != null) {
-            failedByIndex.put(end.index(), request);
-        }
-    }
-
-    private void noteClientMessage(Event.Send send) {
-        Request request = waitingByClient.get(send.src());
-        request.lastMessage = send;
-        requestsByArrival.put(new Cause.Arrival(send.id()), request);
-    }
-
-    /** If a request's task sends to a waiting client, notes whether it serves its own request or another one. */
-    private void noteReplyToClient(Event.Send send) {
-        Request answered = waitingByClient.get(send.dest());
-        if (answered == null) {
-            return;
-        }
-        Request ofTask = requestsByArrival.get(send.attribution().task());
-        if (ofTask == answered) {
-            ofTask.isServedByItsTask |= !Header.isError(send.body());
-        } else if (ofTask != null) {
-            ofTask.taskHasFurtherWork = true;
         }
     }
 
@@ -145,87 +58,63 @@ public final class LostReplies implements Journal {
         }
     }
 
-    private void noteLogLine(Event.Log log) {
-        Request ofTask = requestsByArrival.get(log.attribution().task());
-        if (ofTask != null && ofTask.isServedByItsTask) {
-            ofTask.taskHasFurtherWork = true;
-        }
+    /** Returns the clients' requests, as of the last recorded event. */
+    public ClientRequests requests() {
+        return requests;
     }
 
-    /**
-     * Fills in the unknown parts of the attribution of something that a node does now. A simulated process does not
-     * report its tasks, so it is assumed to handle the message that has only just arrived. That message also counts as
-     * the cause if a timer has woken the node at the same moment.
-     */
+    /** Fills in the unknown parts of an attribution with the message that has only just arrived at the node, if any. */
     public Attribution complete(long nanos, String node, Attribution reported) {
-        Arrival last = lastArrivalByReceiver.get(node);
-        if (last == null || nanos - last.nanos >= TURN_NANOS) {
-            return reported;
-        }
-        boolean isWokenByArrival = reported.cause() == Cause.UNKNOWN && nanos == last.nanos;
-        Cause cause = isWokenByArrival ? last.cause : reported.cause();
-        Cause task = reported.task() == Cause.UNKNOWN ? last.cause : reported.task();
-        return new Attribution(cause, task);
-    }
-
-    // ---- requests that wait ----
-
-    /** Whether this task belongs to a request whose client still waits. */
-    public boolean isWaiting(Cause task) {
-        return waitingByClient.containsValue(requestsByArrival.get(task));
-    }
-
-    /** Whether a message is the reply to the client's request that has started this task. */
-    public boolean answers(Event.Send reply, Cause task) {
-        Event.Send request = requestsByArrival.get(task).lastMessage;
-        return reply.dest().equals(request.src())
-                && Header.of(request.body()).msgId().equals(Header.of(reply.body()).inReplyTo());
-    }
-
-    /** Returns when the oldest waiting request began, or {@code nowNanos} if no request waits. */
-    public long waitingSinceNanos(long nowNanos) {
-        return waitingByClient.isEmpty() ? nowNanos : waitingByClient.firstEntry().getValue().beginNanos;
+        return arrivals.complete(nanos, node, reported);
     }
 
     // ---- which request an exception belongs to ----
 
     /** Whether the task or the cause of an exception is the request of the failed operation that ends with this op. */
     public boolean belongsTo(Occurrence exception, Op end) {
-        return isOwner(failedByIndex.get(end.index()), exception);
+        Request owner = ownerOf(exception);
+        return owner != null && owner == requests.failedWith(end);
     }
 
     /** Whether an exception that is logged right now belongs to a client's request that has only just arrived. */
-    public boolean followsArrival(Occurrence exception) {
-        Arrival last = lastArrivalByReceiver.get(exception.node());
-        boolean isSameTurn = last != null && exception.nanos() - last.nanos < TURN_NANOS;
-        return isSameTurn && isOwner(requestsByArrival.get(last.cause), exception);
-    }
-
-    /**
-     * Whether an exception belongs to this request, which may be null. An exception belongs to the request of its task
-     * if that was still waiting, and otherwise to the request of its cause if that was.
-     */
-    private boolean isOwner(Request request, Occurrence exception) {
-        Request ofTask = requestsByArrival.get(exception.by().task());
-        if (ofTask != null && ofTask.wasWaitingAt(exception)) {
-            return ofTask == request;
+    public boolean isThrownOnArrival(Occurrence exception) {
+        Optional<Cause> arrival = arrivals.inCurrentTurn(exception.nanos(), exception.node());
+        if (arrival.isEmpty()) {
+            return false;
         }
-        Request ofCause = requestsByArrival.get(exception.by().cause());
-        return ofCause != null && ofCause.wasWaitingAt(exception) && ofCause == request;
+        Request owner = ownerOf(exception);
+        return owner != null && owner == requests.ofArrival(arrival.get());
     }
 
-    // ---- whether an exception has made a request fail ----
+    /**
+     * Returns the request to which an exception belongs: that of its task if it was still waiting, or else that of its
+     * cause if it was. Returns null if neither was.
+     */
+    private Request ownerOf(Occurrence exception) {
+        Request ofTask = requests.ofArrival(exception.by().task());
+        if (ofTask != null && ofTask.wasWaitingAt(exception)) {
+            return ofTask;
+        }
+        Request ofCause = requests.ofArrival(exception.by().cause());
+        if (ofCause != null && ofCause.wasWaitingAt(exception)) {
+            return ofCause;
+        }
+        return null;
+    }
+
+    // ---- the strict test, for the verdict ----
 
     /**
-     * Whether an exception has left an operation without a reply, or with the error "crash". An exception on another
-     * node than the client's counts only if the error reply quotes the exception's text.
+     * Whether an exception explains why an operation has ended without a reply, or with the error "crash". An exception
+     * on another node than the client's counts only if the error reply quotes the exception's text, as when n1 forwards
+     * a write to n2, and passes n2's error on to the client.
      */
-    public boolean hasMadeFail(Occurrence exception, String text, Op end) {
-        Request request = failedByIndex.get(end.index());
+    public boolean explainsFailure(Occurrence exception, String text, Op end) {
+        Request request = requests.failedWith(end);
         if (request == null || !request.wasWaitingAt(exception) || hasRecovered(exception)) {
             return false;
         }
-        boolean isOnSameNode = request.node.equals(exception.node());
+        boolean isOnSameNode = request.node().equals(exception.node());
         if (end.error() instanceof OpError.Reply(int code, String errorText)) {
             return code == CRASH_CODE && (isOnSameNode || errorText.contains(text));
         }
@@ -233,34 +122,46 @@ public final class LostReplies implements Journal {
     }
 
     /**
-     * Whether an exception that has made an operation fail was thrown before its handler had waited for anything. Such
-     * an exception cannot be a timeout.
+     * Whether an exception that {@link #explainsFailure} was thrown before its handler had waited for anything. Such an
+     * exception cannot be a timeout.
      */
-    public boolean cameAtOnce(Occurrence exception, String text, Op end) {
-        Request request = failedByIndex.get(end.index());
-        boolean isCausedByRequest = requestsByArrival.get(exception.by().cause()) == request;
+    public boolean isThrownBeforeAnyWait(Occurrence exception, String text, Op end) {
+        Request request = requests.failedWith(end);
+        boolean isCausedByRequest = requests.ofArrival(exception.by().cause()) == request;
         if (end.error() instanceof OpError.Reply(_, String errorText)) {
             return crashedAtOnce.contains(exception.by().cause()) && (isCausedByRequest || errorText.contains(text));
         }
-        // There is no reply that shows which handler has thrown, and an arrival can also wake an earlier handler.
-        return isCausedByRequest && !mayHaveEarlierHandler(request, exception);
+        // No reply shows which handler has thrown. For example, the arrival of a read may wake the handler of an
+        // earlier write, which then finds that its deadline has passed.
+        return isCausedByRequest && !requests.mayHaveEarlierHandler(request, exception);
     }
 
-    /** Whether the request's node may still have been handling another request when the exception was thrown. */
-    private boolean mayHaveEarlierHandler(Request request, Occurrence exception) {
-        return Stream.concat(waitingByClient.values().stream(), failedByIndex.values().stream())
-                .filter(other -> other != request && other.node.equals(request.node))
-                .filter(other -> other.beginNanos <= exception.nanos())
-                .anyMatch(other -> other.wasWaitingAt(exception) || other.error instanceof OpError.Timeout);
-    }
+    // ---- the lenient test, for ranking the errors of a failed run ----
 
     /** Whether an error was logged on any node while a failed operation was waiting, and the node did not recover. */
     public boolean mayHaveMadeFail(Occurrence error, Op end) {
-        Request request = failedByIndex.get(end.index());
-        return request != null && mayHaveMadeFail(error, request);
+        Request request = requests.failedWith(end);
+        return request != null && isUnrecoveredDuring(error, request);
     }
 
-    private boolean mayHaveMadeFail(Occurrence error, Request request) {
+    /**
+     * Whether each of these occurrences of an exception can be matched with a failed request of its own. If not, the
+     * nodes are able to recover from the exception.
+     */
+    public boolean eachMadeARequestFail(Stream<Occurrence> exceptions) {
+        List<Request> unmatched = new LinkedList<>(requests.failed());
+        for (Occurrence exception : exceptions.toList()) {
+            Optional<Request> match =
+                    unmatched.stream().filter(request -> isUnrecoveredDuring(exception, request)).findFirst();
+            if (match.isEmpty()) {
+                return false;
+            }
+            unmatched.remove(match.get());
+        }
+        return true;
+    }
+
+    private boolean isUnrecoveredDuring(Occurrence error, Request request) {
         return request.wasWaitingAt(error, LOG_LAG_NANOS) && !hasRecovered(error);
     }
 
@@ -269,24 +170,7 @@ public final class LostReplies implements Journal {
         if (exception.effect() != Occurrence.Effect.PRINTED) {
             return false;
         }
-        Request ofTask = requestsByArrival.get(exception.by().task());
-        return ofTask != null && ofTask.isServedByItsTask && !ofTask.taskHasFurtherWork;
-    }
-
-    /**
-     * Whether each of these occurrences of an exception can be matched with a failed request of its own. If not, the
-     * nodes are able to recover from the exception.
-     */
-    public boolean eachMadeARequestFail(Stream<Occurrence> exceptions) {
-        List<Request> unmatched = new LinkedList<>(failedByIndex.values());
-        for (Occurrence exception : exceptions.toList()) {
-            Optional<Request> match =
-                    unmatched.stream().filter(request -> mayHaveMadeFail(exception, request)).findFirst();
-            if (match.isEmpty()) {
-                return false;
-            }
-            unmatched.remove(match.get());
-        }
-        return true;
+        Request ofTask = requests.ofArrival(exception.by().task());
+        return ofTask != null && ofTask.hasCompletedTask();
     }
 }

@@ -1,0 +1,234 @@
+package bench.run.monitor;
+
+import module java.base;
+import bench.base.text.Times;
+import bench.check.Phrases;
+import bench.check.Violation;
+import bench.check.liveness.Coordination;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.history.Event;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.history.Thrown;
+import bench.history.TimeoutMatcher;
+import bench.run.log.LostReplies;
+import bench.workload.Workload;
+import bench.workload.larger.Dimension;
+
+/**
+ * Detects a handler that sends a malformed reply, or whose exception leaves a request without a proper reply.
+ *
+ * <p>A correct node may throw, too: it forwards a write to a peer, gets no answer during a partition, and throws an
+ * exception of its own. So an exception must pass two stages before it fails the run:
+ *
+ * <ol>
+ *   <li>When it is logged, it becomes a <i>suspect</i>, unless the circumstances excuse it: see {@link #classify}.
+ *   <li>When an operation fails, a suspect that explains the failure is a violation, unless its text says "timeout" or
+ *       the like. If the journal shows nothing that could have timed out, that excuse comes with a warning.
+ * </ol>
+ */
+final class ExceptionChecker {
+
+    private static final TimeoutMatcher TIMEOUT_WORDING = TimeoutMatcher.LENIENT;
+
+    /** What an exception means, as far as can be told when it is logged. */
+    private enum Kind {
+        /** It has not ended a handler, or a correct node may throw it at any time. */
+        HARMLESS,
+        /** It was thrown just as its request arrived, so the handler has not waited for anything. */
+        THROWN_ON_ARRIVAL,
+        /** It was thrown later, and the node had no visible reason to give up. */
+        UNEXPLAINED,
+        /** The node had a reason to give up, and the exception says that it is a timeout. */
+        TIMEOUT,
+        /** The node had a reason to give up, and the exception may be the node's own way to say so. */
+        MAY_HAVE_GIVEN_UP
+    }
+
+    /**
+     * An exception that is a bug if it makes a request fail.
+     *
+     * @param isThrownOnArrival if so, the exception counts only against the request that had just arrived
+     * @param hadSignOfWaiting whether the journal showed anything that could have timed out
+     */
+    private record Suspect(NodeException exception, boolean isThrownOnArrival, boolean hadSignOfWaiting) {}
+
+    private final LostReplies replies;
+    private final WaitEvidence evidence;
+
+    /** Whether the workload's nodes usually need a leader, and so may throw for as long as they have none. */
+    private final boolean hasElections;
+
+    private final Set<String> nodesThatHaveServed = new HashSet<>();
+
+    /** The suspects that may still make a waiting request fail, the oldest first. */
+    private final List<Suspect> suspects = new ArrayList<>();
+
+    private Optional<Violation> violation = Optional.empty();
+
+    /** A supplier, because the exception's frames are on later lines of the log. */
+    private Optional<Supplier<Finding>> warning = Optional.empty();
+
+    ExceptionChecker(LostReplies replies, Workload workload) {
+        this.replies = replies;
+        this.evidence = new WaitEvidence(replies.requests());
+        this.hasElections = workload.coordination() == Coordination.CONSENSUS && !takesWritesWhileIsolated(workload);
+    }
+
+    /** Whether an isolated node is expected to accept writes. Such a node cannot depend on a leader. */
+    private static boolean takesWritesWhileIsolated(Workload workload) {
+        return workload.requests().ranges().ends().has(Dimension.BACKLOG);
+    }
+
+    /** Takes each event of the run, as evidence for later excuses. */
+    void noteEvent(long nanos, Event event) {
+        evidence.noteEvent(nanos, event);
+    }
+
+    // ---- stage 1: an exception is logged ----
+
+    void noteException(NodeException exception) {
+        Kind kind = classify(exception);
+        switch (kind) {
+            case THROWN_ON_ARRIVAL, UNEXPLAINED -> {
+                boolean hasSignOfWaiting = evidence.hasAnySign(exception.node(), exception.nanos());
+                suspects.add(new Suspect(exception, kind == Kind.THROWN_ON_ARRIVAL, hasSignOfWaiting));
+            }
+            case MAY_HAVE_GIVEN_UP -> dropSuspectsOf(exception.node());
+            case HARMLESS, TIMEOUT -> {}
+        }
+    }
+
+    /** Classifies an exception that is logged right now. The first rule that applies decides. */
+    private Kind classify(NodeException exception) {
+        Thrown thrown = exception.thrown();
+        if (thrown.fate().isHidden() && thrown.fate() != Thrown.Fate.FUTURE) {
+            return Kind.HARMLESS; // of the swallowed exceptions, only one in a future can have ended a handler
+        }
+        if (thrown.rpcError().isPresent()) {
+            return Kind.HARMLESS; // the helper only passes on the error or the timeout of an rpc
+        }
+        if (mayLackLeader(exception.node())) {
+            return Kind.HARMLESS;
+        }
+        if (replies.isThrownOnArrival(exception.occurrence())) {
+            return Kind.THROWN_ON_ARRIVAL;
+        }
+        if (!hasReasonToGiveUp(exception)) {
+            return Kind.UNEXPLAINED;
+        }
+        return TIMEOUT_WORDING.matches(thrown) ? Kind.TIMEOUT : Kind.MAY_HAVE_GIVEN_UP;
+    }
+
+    /** Whether a node may know of no leader, because a fault has deposed it or the first election is not over. */
+    private boolean mayLackLeader(String node) {
+        return hasElections && (evidence.hasHadFault() || !nodesThatHaveServed.contains(node));
+    }
+
+    private boolean hasReasonToGiveUp(NodeException exception) {
+        if (evidence.hasHadFault() || evidence.hasGotErrorReply(exception.node(), exception.nanos())) {
+            return true;
+        }
+        // A long wait alone does not excuse an exception such as a NullPointerException.
+        return evidence.hasClientWaitedLong(exception.nanos())
+                && !TimeoutMatcher.isProgrammingError(exception.thrown());
+    }
+
+    /**
+     * Drops a node's suspects, because a later, excused exception explains a failure just as well. For example, a timer
+     * of n1 throws just as a read arrives, and becomes a suspect. A second later, the read's handler gives up waiting
+     * for n2, and throws. The read fails, but not because of the timer.
+     */
+    private void dropSuspectsOf(String node) {
+        suspects.removeIf(suspect -> suspect.exception().node().equals(node));
+    }
+
+    // ---- stage 2: an operation ends ----
+
+    void noteEnd(EndedOperation operation) {
+        if (operation.end().isOk()) {
+            nodesThatHaveServed.add(operation.node());
+        } else if (violation.isEmpty()) {
+            violation = findViolation(operation);
+            if (warning.isEmpty()) {
+                warning = findWarning(operation);
+            }
+        }
+
+        // An exception cannot harm a request that began after it.
+        long oldestWaitingNanos = replies.requests().waitingSinceNanos(operation.end().time());
+        suspects.removeIf(suspect -> suspect.exception().nanos() < oldestWaitingNanos);
+    }
+
+    private Optional<Violation> findViolation(EndedOperation failed) {
+        Op end = failed.end();
+        if (end.error() instanceof OpError.Malformed) {
+            return Optional.of(failed.failedHandler(Phrases.because(end)));
+        }
+        for (Suspect suspect : suspects) {
+            NodeException exception = suspect.exception();
+            if (countsAgainst(suspect, end) && !isExcusedByWording(exception, end)) {
+                String because = ", because %s threw %s".formatted(exception.node(), Phrases.plain(exception.text()));
+                return Optional.of(failed.failedHandler(because));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Supplier<Finding>> findWarning(EndedOperation failed) {
+        for (Suspect suspect : suspects) {
+            if (!suspect.hadSignOfWaiting() && countsAgainst(suspect, failed.end())) {
+                return Optional.of(() -> warningAbout(suspect.exception(), failed.requestType()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a suspect is taken for the reason why an operation has failed. */
+    private boolean countsAgainst(Suspect suspect, Op end) {
+        NodeException exception = suspect.exception();
+        if (!replies.explainsFailure(exception.occurrence(), exception.text(), end)) {
+            return false;
+        }
+        return !suspect.isThrownOnArrival() || replies.belongsTo(exception.occurrence(), end);
+    }
+
+    /** Whether an exception claims to be a timeout, and its handler has had the time to run into one. */
+    private boolean isExcusedByWording(NodeException exception, Op end) {
+        return mentionsTimeout(exception, end)
+                && !replies.isThrownBeforeAnyWait(exception.occurrence(), exception.text(), end);
+    }
+
+    /** Whether the text of an exception speaks of a timeout, or that of an error reply which rewords the exception. */
+    private static boolean mentionsTimeout(NodeException exception, Op end) {
+        if (TIMEOUT_WORDING.matches(exception.thrown())) {
+            return true;
+        }
+        if (end.error() instanceof OpError.Reply(_, String errorText)) {
+            boolean quotesException = errorText.contains(exception.text());
+            return !quotesException && TIMEOUT_WORDING.matches(errorText);
+        }
+        return false;
+    }
+
+    private static Finding warningAbout(NodeException exception, String requestType) {
+        return Finding.of(Code.EXCUSED_EXCEPTION)
+                .at(exception.node(), exception.nanos())
+                .withStack(exception.withLaterFrames().get().stack().stream().limit(1).toList())
+                .with("exception", exception.text())
+                .with("request", "%s of a client at %s".formatted(requestType, Times.seconds(exception.nanos())));
+    }
+
+    // ---- results ----
+
+    /** Returns the first violation so far. */
+    Optional<Violation> violation() {
+        return violation;
+    }
+
+    /** Returns a warning about the first exception that has made a request fail without any sign of waiting. */
+    Optional<Finding> warning() {
+        return warning.map(Supplier::get);
+    }
+}
