@@ -21,7 +21,7 @@ import bench.verify.TestResult;
 import bench.verify.TestSpec.Policy;
 import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
-import bench.verify.steps.RememberedRuns.Replay;
+import bench.verify.steps.FixCheck.Replay;
 import bench.verify.steps.TestState.StepResult;
 
 /**
@@ -89,8 +89,9 @@ final class FailureSearch {
     StepResult replayRemembered(TestState state) {
         SearchResult search = state.search();
         Optional<Replay> worst = Optional.empty();
+        FixCheck fixCheck = new FixCheck(runs, remembered);
         for (FailureMemory.Entry entry : remembered.besidesOfficialRun()) {
-            Replay replay = remembered.replay(entry);
+            Replay replay = fixCheck.replay(entry);
             if (replay.failure().isEmpty()) {
                 search = search.withRemembered(replay.finding());
                 continue;

@@ -68,7 +68,8 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
 
         TestState next = state.withOfficialRun(result);
         if (savedFailure.isPresent()) {
-            Optional<Finding> whetherFixed = remembered.afterOfficialRun(savedFailure.get(), result);
+            FixCheck fixCheck = new FixCheck(runs, remembered);
+            Optional<Finding> whetherFixed = fixCheck.afterOfficialRun(savedFailure.get(), result);
             if (whetherFixed.isPresent()) {
                 next = next.with(state.search().withRemembered(whetherFixed.get()));
             }
