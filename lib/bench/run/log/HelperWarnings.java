@@ -1,0 +1,140 @@
+package bench.run.log;
+
+import module java.base;
+import bench.finding.Code;
+import bench.finding.Detail;
+import bench.finding.Finding;
+import bench.history.Thrown;
+import bench.net.Message;
+import bench.run.log.Occurrence.Effect;
+
+/**
+ * Turns the lines of the helper (the library on which scripts run) that report no exception into findings: wrong uses
+ * of the helper, sleeps that block a node, and messages that no handler can take. It also keeps the replies that the
+ * helper has dropped as too late.
+ */
+final class HelperWarnings {
+
+    /** Splits the helper's "mistake: X is an inner class. Fix it." for display. Matches any text. */
+    private static final Pattern MISUSE = Pattern.compile("(?:mistake: )?(?<problem>.*?)(?:\\. (?<advice>.+))?");
+
+    /**
+     * Splits the helper's "A message of n1 ends with error 10: REFUSAL" for display. The group "general" is the refusal
+     * without the message that it quotes. Matches any text.
+     */
+    private static final Pattern REFUSAL =
+            Pattern.compile("(?:.*? error \\d+: )?(?<refusal>(?<general>.*?)(?:(?:; it was| in \\{).*)?)");
+
+    /** A misuse that is recognized by its text, because released helpers have no code that tells it from others. */
+    private static final Pattern MISREAD_REPLY = Pattern.compile("the reply (?<type>\\S+) is read as ");
+
+    /** Maelstrom's error codes "not-supported" and "malformed-request", with which the helper refuses a message. */
+    private static final Set<String> NO_HANDLER_CODES = Set.of("10", "12");
+
+    /** A reply that the helper has not sent, because the client's request was so old that the client had given up. */
+    private record DroppedReply(String client, long nanos, Duration age) {
+
+        long requestNanos() {
+            return nanos - age.toNanos();
+        }
+    }
+
+    private final ErrorTally tally;
+    private final List<DroppedReply> droppedReplies = new ArrayList<>();
+
+    /** The text of the last misuse at each line of the script. */
+    private final Map<String, String> lastMisuseByPlace = new HashMap<>();
+
+    HelperWarnings(ErrorTally tally) {
+        this.tally = tally;
+    }
+
+    void noteLine(Occurrence occurrence, HelperLine line) {
+        switch (line.code()) {
+            case "reply-dropped" -> noteDroppedReply(occurrence, line);
+            case "error-reply" -> noteErrorReply(occurrence, line);
+            default -> noteWarningAboutScript(occurrence, line);
+        }
+    }
+
+    private void noteWarningAboutScript(Occurrence occurrence, HelperLine line) {
+        if (line.place() == null) {
+            return; // the script has no part in it
+        }
+        switch (line.code()) {
+            case "misuse" -> noteMisuse(occurrence, line);
+            case "blocked" -> noteBlockingSleep(occurrence, line);
+            case "handler" -> noteHandlerWarning(occurrence, line);
+            default -> {}
+        }
+    }
+
+    private void noteDroppedReply(Occurrence occurrence, HelperLine line) {
+        String client = line.arguments().getFirst();
+        Duration age = Duration.ofMillis(Long.parseLong(line.arguments().getLast()));
+        droppedReplies.add(new DroppedReply(client, occurrence.nanos(), age));
+    }
+
+    /**
+     * Notes a message from another node that fits no handler. Other error replies need no finding here: the history has
+     * the errors that clients got, and the exception behind an error 13 (crash) has a log line of its own.
+     */
+    private void noteErrorReply(Occurrence occurrence, HelperLine line) {
+        String sender = line.arguments().getFirst();
+        String errorCode = line.arguments().getLast();
+        if (NO_HANDLER_CODES.contains(errorCode) && !Message.isClient(sender)) {
+            MatchResult parts = line.parts(REFUSAL);
+            Finding finding = Finding.of(Code.UNHANDLED_MESSAGE).with("refusal", parts.group("refusal"));
+            tally.count(parts.group("general"), occurrence.with(Effect.ENDED_HANDLER), finding);
+        }
+    }
+
+    private void noteMisuse(Occurrence occurrence, HelperLine line) {
+        lastMisuseByPlace.put(line.place(), line.text());
+
+        MatchResult parts = line.parts(MISUSE);
+        String problem = parts.group("problem");
+        Matcher misread = MISREAD_REPLY.matcher(problem);
+        Detail detail = misread.lookingAt() ? new Detail.MisreadReply(misread.group("type")) : Detail.Plain.NONE;
+        Finding finding =
+                Finding.of(Code.MISUSE)
+                        .with(detail)
+                        .with("place", line.place())
+                        .with("mistake", problem)
+                        .with("advice", parts.group("advice"))
+                        .withStack(line.stack());
+        tally.count(problem, occurrence.with(Effect.OBJECTED), finding);
+    }
+
+    private void noteBlockingSleep(Occurrence occurrence, HelperLine line) {
+        Finding finding = Finding.of(Code.BLOCKING_SLEEP).with("place", line.place()).withStack(line.stack());
+        tally.count(line.sentence(), occurrence.with(Effect.BLOCKED), finding);
+    }
+
+    private void noteHandlerWarning(Occurrence occurrence, HelperLine line) {
+        Finding finding =
+                Finding.of(Code.UNHANDLED_MESSAGE)
+                        .with(Detail.Plain.HANDLER_WARNING)
+                        .with("handler", line.sentence())
+                        .withStack(line.stack());
+        tally.count(line.place(), occurrence.with(Effect.ENDED_HANDLER), finding);
+    }
+
+    /**
+     * Whether an exception only repeats the last misuse at its line of the script. The helper may log "mistake: X is an
+     * inner class", and then throw "IllegalArgumentException: X is an inner class".
+     */
+    boolean isRepeatedBy(Thrown thrown) {
+        String messageWithoutClass = thrown.text().substring(thrown.text().indexOf(' ') + 1);
+        return lastMisuseByPlace.getOrDefault(thrown.place(), "").endsWith(messageWithoutClass);
+    }
+
+    /** See {@link LoggedNodeErrors#droppedReply}. */
+    Optional<Duration> droppedReply(String client, long fromNanos, long toNanos) {
+        return droppedReplies.stream()
+                .filter(drop -> drop.client().equals(client))
+                .filter(drop -> fromNanos <= drop.nanos() && drop.requestNanos() < toNanos)
+                .map(DroppedReply::age)
+                .findFirst();
+    }
+}
