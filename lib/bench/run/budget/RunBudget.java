@@ -52,19 +52,15 @@ public final class RunBudget implements Journal {
     private final int nodes;
     private final ChainAccount chains;
     private final TimerAccount timers;
+    private final TurnTracker turns;
+    private final FaultTracker faults = new FaultTracker();
     private final Growth messageLength = new Growth();
 
     /** The ids of the messages in flight from a node to a node or a service. */
     private final Set<Long> inFlight = new HashSet<>();
 
-    /** The place in its chain of each message in flight that belongs to a chain. */
-    private final Map<Long, Link> linksByMessageId = new HashMap<>();
-
     /** The clients whose requests have reached a node, and who still wait for the reply. */
     private final Set<String> clientsBeingServed = new HashSet<>();
-
-    private final Set<String> activeFaults = new HashSet<>();
-    private final Set<String> nodesDown = new HashSet<>();
 
     /** The wake-ups and messages of each node. The busiest node is named in the failure. */
     private final Map<String, Long> workByNode = new TreeMap<>();
@@ -73,18 +69,6 @@ public final class RunBudget implements Journal {
     private long requestCharacters;
 
     private long windowEndNanos = WINDOW_NANOS;
-
-    /** The latest time at which a message was lost, or until which a message is delayed; -1 if there is none. */
-    private long faultUntilNanos = -1;
-
-    /** The number of the loop's latest event in which a timer fired; -1 before the first. */
-    private long timerTurn = -1;
-
-    /** The number of the loop's latest event in which a message of a chain arrived; -1 before the first. */
-    private long chainTurn = -1;
-
-    /** The place in its chain of the message that arrived in {@link #chainTurn}. */
-    private Link chainCause = Link.first();
 
     private boolean isStopping;
 
@@ -99,12 +83,13 @@ public final class RunBudget implements Journal {
         this.nodes = nodes;
         this.chains = new ChainAccount(nodes, parsesHeaders ? Header::isReply : Header::mentionsReply);
         this.timers = new TimerAccount(nodes);
+        this.turns = new TurnTracker(loop);
     }
 
     /** Notes that a timer gives this node a turn. */
     public void noteWakeUp(String node) {
         endPastWindows();
-        timerTurn = loop.handled();
+        turns.noteWakeUp();
         if (!isWorkForClient()) {
             workByNode.merge(node, 1L, Long::sum);
             timers.noteWakeUp();
@@ -117,16 +102,15 @@ public final class RunBudget implements Journal {
         switch (event) {
             case Event.Send send when Message.isClient(send.src()) -> noteClientRequest(send);
             case Event.Send send when Message.isClient(send.dest()) -> clientsBeingServed.remove(send.dest());
-            case Event.Send send when Service.NAMES.contains(send.src()) -> passChainOn(send);
+            case Event.Send send when Service.NAMES.contains(send.src()) -> turns.passChainOn(send);
             case Event.Send send -> noteNodeMessage(send);
             case Event.Recv recv when Message.isClient(recv.src()) -> clientsBeingServed.add(recv.src());
             case Event.Recv recv -> noteArrival(recv);
             case Event.Operation end when !end.op().isInvoke() -> noteOperationEnd(end);
             case Event.Lost lost -> noteLoss(lost);
-            case Event.Late late -> noteFaultUntil(late.untilNanos());
-            case Event.Fault fault when fault.begins() -> activeFaults.add(fault.name());
-            case Event.Fault fault -> activeFaults.remove(fault.name());
-            case Event.NodeChange change -> noteNodeChange(change);
+            case Event.Late late -> faults.noteMessageFault(late.untilNanos());
+            case Event.Fault fault -> faults.noteFault(fault);
+            case Event.NodeChange change -> faults.noteNodeChange(change);
             default -> {}
         }
     }
@@ -166,32 +150,16 @@ public final class RunBudget implements Journal {
 
     private void noteArrival(Event.Recv recv) {
         inFlight.remove(recv.id());
-        Link link = linksByMessageId.remove(recv.id());
-        if (link != null) {
-            chainCause = link;
-            chainTurn = loop.handled();
-        }
+        turns.noteArrival(recv);
     }
 
     private void noteLoss(Event.Lost lost) {
-        linksByMessageId.remove(lost.id());
+        turns.noteLoss(lost);
         boolean wasCounted = inFlight.remove(lost.id());
         if (wasCounted) {
             chains.noteLoss();
             timers.noteLoss();
-            noteFaultUntil(loop.now());
-        }
-    }
-
-    private void noteFaultUntil(long nanos) {
-        faultUntilNanos = Math.max(faultUntilNanos, nanos);
-    }
-
-    private void noteNodeChange(Event.NodeChange change) {
-        if (change.state() == Event.State.STARTED || change.state() == Event.State.RESUMED) {
-            nodesDown.remove(change.node());
-        } else {
-            nodesDown.add(change.node());
+            faults.noteMessageFault(loop.now());
         }
     }
 
@@ -200,20 +168,23 @@ public final class RunBudget implements Journal {
         inFlight.add(send.id());
         workByNode.merge(send.src(), 1L, Long::sum);
 
-        if (isTimerTurn() && !isWorkForClient()) {
+        if (turns.isTimerTurn() && !isWorkForClient()) {
             timers.noteSend();
         } else {
             timers.expectTimeout();
         }
         if (Service.NAMES.contains(send.dest())) {
-            passChainOn(send);
+            turns.passChainOn(send);
         } else {
             addToChain(send);
         }
-        if (activeFaults.isEmpty()) { // during a fault, a correct node resends a growing backlog
+        if (!faults.hasActiveFault()) { // during a fault, a correct node resends a growing backlog
             messageLength.sample(send.body().length());
         }
+        stopIfOverBudget(send);
+    }
 
+    private void stopIfOverBudget(Event.Send send) {
         if (chains.isExhausted()) {
             stopRun(this::storm);
         } else if (hasGrownTooLong(send)) {
@@ -225,26 +196,11 @@ public final class RunBudget implements Journal {
 
     /** Adds a message between nodes to the chain of the current turn, or lets it begin a new chain. */
     private void addToChain(Event.Send send) {
-        Link link = isChainTurn() ? chains.extend(chainCause, send, isWorkForClient()) : Link.first();
-        linksByMessageId.put(send.id(), link);
+        Link link = turns.isChainTurn() ? chains.extend(turns.chainCause(), send, isWorkForClient()) : Link.first();
+        turns.noteSend(send, link);
 
         boolean isCongestedWithoutFault = isCongested() && !hasFault() && !timers.isCatchingUp();
         chains.noteCongestion(link, isCongestedWithoutFault ? inFlight.size() : 0);
-    }
-
-    /** Lets a message to or from a service carry on the chain of the current turn, without making the chain longer. */
-    private void passChainOn(Event.Send send) {
-        if (isChainTurn()) {
-            linksByMessageId.put(send.id(), chainCause);
-        }
-    }
-
-    private boolean isTimerTurn() {
-        return timerTurn == loop.handled();
-    }
-
-    private boolean isChainTurn() {
-        return chainTurn == loop.handled();
     }
 
     private boolean hasGrownTooLong(Event.Send send) {
@@ -267,7 +223,7 @@ public final class RunBudget implements Journal {
     /** Whether a fault is active, or has lost or delayed a message in the current window. */
     private boolean hasFault() {
         long windowStartNanos = windowEndNanos - WINDOW_NANOS;
-        return !activeFaults.isEmpty() || !nodesDown.isEmpty() || faultUntilNanos >= windowStartNanos;
+        return faults.isDisturbedSince(windowStartNanos);
     }
 
     /** Closes the accounts of all windows that have ended since the last event. */

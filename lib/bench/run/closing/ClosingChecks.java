@@ -38,9 +38,6 @@ import bench.workload.model.QuietClient;
  */
 public final class ClosingChecks {
 
-    /** An hour of audits, at ten seconds each. Nodes whose answers keep changing for so long do not converge. */
-    private static final int MAX_AUDIT_ROUNDS = 360;
-
     private final TestOptions options;
     private final boolean toleratesLag;
     private final Workload workload;
@@ -50,9 +47,6 @@ public final class ClosingChecks {
     private final RecoveryPhase recovery;
     private final Executor whenNetworkIsHealthy;
     private final LateReplies lateReplies = new LateReplies();
-
-    /** The answers from all rounds of the replica audit. A new answer shows that the nodes still make progress. */
-    private final Set<String> auditAnswers = new HashSet<>();
 
     // What the phases have found.
     private final List<Finding> notes = new ArrayList<>();
@@ -109,7 +103,13 @@ public final class ClosingChecks {
             return;
         }
         beginPhase.accept("waiting for nodes that lag");
-        awaitBacklogs(backlogs, history, missingValues, next);
+        awaitBacklogs(
+                backlogs,
+                history,
+                violations -> {
+                    missingValues.addAll(violations);
+                    next.run();
+                });
     }
 
     /** Asks the nodes for their commits. A correct node usually gets a single request, because it lacks none. */
@@ -121,12 +121,14 @@ public final class ClosingChecks {
             return;
         }
         beginPhase.accept("auditing");
-        Runnable finish =
-                () -> {
+        awaitBacklogs(
+                backlogs,
+                history,
+                violations -> {
+                    lostCommits.addAll(violations);
                     noteUnauditedNodes(backlogs);
                     next.run();
-                };
-        awaitBacklogs(backlogs, history, lostCommits, finish);
+                });
     }
 
     /** Notes the nodes that have not listed their commits, if there is no proof that any commit is lost. */
@@ -137,13 +139,8 @@ public final class ClosingChecks {
         }
     }
 
-    /** Waits until the nodes show their missing values. The first that never does adds to {@code violations}. */
-    private void awaitBacklogs(List<Backlog> backlogs, History history, List<Violation> violations, Runnable next) {
-        Consumer<List<Violation>> done =
-                found -> {
-                    violations.addAll(found);
-                    next.run();
-                };
+    /** Waits until the nodes show their missing values. {@code done} gets the violations of a node that never does. */
+    private void awaitBacklogs(List<Backlog> backlogs, History history, Consumer<List<Violation>> done) {
         new CatchUp(loop, workload.timeoutMillis(), newTimeout(history), backlogs, done).start(clients);
     }
 
@@ -178,52 +175,29 @@ public final class ClosingChecks {
         }
         beginPhase.accept("auditing");
         ReplicaAudit audit = auditFactory.get().apply(history);
-        runAuditRound(audit, newTimeout(history), 1, next);
+        new AuditRounds(options, newTimeout(history)).repeat(onResult -> runAuditRound(audit, onResult), next);
     }
 
-    /** Gives the nodes time to converge, and audits them. Another round follows if more time may change the result. */
-    private void runAuditRound(ReplicaAudit audit, ProgressTimeout timeout, int round, Runnable next) {
+    /** Gives the nodes time to converge, asks all of them for their state, and compares the answers. */
+    private void runAuditRound(ReplicaAudit audit, Consumer<ClosingAudit.Result> onResult) {
         notes.clear(); // only the notes of the last round count
         boolean findsCycles = options.follows(Rule.CHECK_FINAL_WRITES) && canRecover();
-        Consumer<ClosingAudit.Result> onResult =
-                result -> {
-                    boolean hasNewAnswers = recordAudit(result, timeout);
-                    boolean hasTimeLeft = !timeout.isOver() && round < MAX_AUDIT_ROUNDS;
-                    if (hasTimeLeft && mayStillConverge(result, hasNewAnswers)) {
-                        runAuditRound(audit, timeout, round + 1, next);
-                    } else {
-                        next.run();
-                    }
-                };
         loop.after(options.rules().stress().recoveryNanos(), () -> askAllNodes(audit, findsCycles, onResult));
     }
 
-    /** Keeps the result of a round. Returns whether it has an answer that is new, which counts as progress. */
-    private boolean recordAudit(ClosingAudit.Result result, ProgressTimeout timeout) {
-        lastAudit = result;
-        boolean hasNewAnswers = auditAnswers.addAll(result.answers());
-        if (hasNewAnswers) {
-            timeout.noteProgress();
-        }
-        return hasNewAnswers;
-    }
-
     /**
-     * Asks all nodes for their state, and compares the answers.
+     * Asks all nodes for their state, and keeps the result as the last audit.
      *
      * @param findsCycles whether the final values are also checked for dependency cycles between transactions
      */
     private void askAllNodes(ReplicaAudit audit, boolean findsCycles, Consumer<ClosingAudit.Result> onResult) {
         ClosingAudit round = new ClosingAudit(loop, clients, workload, audit, findsCycles, lateReplies, notes::add);
-        round.ask(options.settings().nodes(), onResult);
-    }
-
-    /** Whether the nodes deserve another audit, because they are allowed to lag or may still be at work on a write. */
-    private boolean mayStillConverge(ClosingAudit.Result result, boolean hasNewAnswers) {
-        if (toleratesLag) {
-            return result.mayLag();
-        }
-        return options.follows(Rule.PATIENT_AUDITS) && result.differsByPendingWrite() && hasNewAnswers;
+        round.ask(
+                options.settings().nodes(),
+                result -> {
+                    lastAudit = result;
+                    onResult.accept(result);
+                });
     }
 
     // ---- the recovery phase ----
