@@ -38,7 +38,6 @@ final class BlindSpots {
     private final TestState state;
     private final SearchResult search;
     private final TestOptions options;
-    private final List<Finding> notes = new ArrayList<>();
 
     private BlindSpots(TestRuns runs, TestState state) {
         this.runs = runs;
@@ -52,92 +51,108 @@ final class BlindSpots {
         BlindSpots spots = new BlindSpots(runs, finalState);
         TestResult result = finalState.result();
         if (result.isValid()) {
-            spots.addForPass();
-        } else if (result.exceedsOnlyLimits()) {
-            // Such a test says that its search found no wrong answer, so it must also say what the search left out.
-            spots.addRunsLeftOut();
+            return spots.ofPass();
         }
-        return spots.notes;
+        if (result.exceedsOnlyLimits()) {
+            // Such a test says that its search found no wrong answer, so it must also say what the search left out.
+            return spots.runsLeftOut().stream().toList();
+        }
+        return List.of();
     }
 
-    private void addForPass() {
+    private List<Finding> ofPass() {
         if (options.hasPlan()) {
-            state.result().run().ifPresent(this::addForScenario);
-            return;
+            return state.result().run().map(BlindSpots::ofScenario).orElse(List.of());
         }
-        addMissingOrShortSearch();
-        addRunsLeftOut();
-        addRunsGivenUp();
-        addSizesNotReached();
+        List<Finding> notes = new ArrayList<>();
+        missingOrShortSearch().ifPresent(notes::add);
+        runsLeftOut().ifPresent(notes::add);
+        runsGivenUp().ifPresent(notes::add);
+        sizesNotReached().ifPresent(notes::add);
         notes.addAll(runs.parity.gaps());
         notes.addAll(runs.plan.omissions(Finding.Kind.UNCHECKED));
-        addIncompleteQuietRun();
-        addNotesOfRuns();
-        addMissingInvariants();
-        addUntestedDurability();
+        incompleteQuietRun().ifPresent(notes::add);
+        state.result().run().ifPresent(run -> notes.addAll(onlyUnchecked(run.findings())));
+
+        if (search.swarm().isPresent()) {
+            SwarmResult swarm = search.swarm().get();
+            if (swarm.hasTornWrites()) {
+                // The search has tested what the official run has not.
+                notes.removeIf(note -> note.is(Code.TORN_WRITES));
+            }
+            notes.addAll(onlyUnchecked(swarm.raftFindings()));
+        }
+
+        missingInvariants().ifPresent(notes::add);
+        notes.addAll(untestedCrashes());
+        return notes;
     }
 
     /** A scenario claims nothing beyond its own steps. So it only gets notes on the checks that it asks for. */
-    private void addForScenario(RunResult run) {
-        addUnchecked(RaftCheck.notesOn(run));
-        addUnchecked(run.findings().stream().filter(note -> note.is(Code.SYNCS_GUESSED)).toList());
+    private static List<Finding> ofScenario(RunResult run) {
+        List<Finding> notes = new ArrayList<>(RaftCheck.notesOn(run));
+        run.findings().stream().filter(note -> note.is(Code.SYNCS_GUESSED)).forEach(notes::add);
+        return onlyUnchecked(notes);
     }
 
-    private void addUnchecked(List<Finding> findings) {
-        findings.stream().filter(finding -> finding.kind() == Finding.Kind.UNCHECKED).forEach(notes::add);
+    private static List<Finding> onlyUnchecked(List<Finding> findings) {
+        return findings.stream().filter(finding -> finding.kind() == Finding.Kind.UNCHECKED).toList();
     }
 
-    private void addMissingOrShortSearch() {
+    private Optional<Finding> missingOrShortSearch() {
         if (search.showsBug()) {
-            return;
+            return Optional.empty();
+        }
+        if (search.swarm().isEmpty()) {
+            return Optional.of(Finding.of(Code.NO_SEARCH));
         }
         boolean hasUserChosenSize = runs.plan.spec().randomizedRuns().isPresent();
-        if (search.swarm().isEmpty()) {
-            notes.add(Finding.of(Code.NO_SEARCH));
-        } else if (search.swarm().get().valid() < FEW_RUNS && !hasUserChosenSize) {
-            notes.add(Finding.of(Code.FEW_RUNS));
-        }
+        boolean isShort = search.swarm().get().valid() < FEW_RUNS;
+        return isShort && !hasUserChosenSize ? Optional.of(Finding.of(Code.FEW_RUNS)) : Optional.empty();
     }
 
     /** Notes the randomized runs that were not made, because large messages had used up the search's budget. */
-    private void addRunsLeftOut() {
+    private Optional<Finding> runsLeftOut() {
         int count = search.swarm().map(SwarmResult::leftOut).orElse(0);
-        if (count > 0) {
-            notes.add(Finding.of(Code.LARGE_MESSAGES).with("runs", Nouns.count(count, "randomized run")));
-        }
+        return noteOnRuns(Code.LARGE_MESSAGES, count);
     }
 
     /** Notes the randomized runs on which the simulator gave up, even if they were then valid as processes. */
-    private void addRunsGivenUp() {
+    private Optional<Finding> runsGivenUp() {
         int count = search.swarm().map(swarm -> swarm.givenUp() + swarm.remade()).orElse(0);
-        if (count > 0) {
-            notes.add(Finding.of(Code.RUNS_GIVEN_UP).with("runs", Nouns.count(count, "randomized run")));
+        return noteOnRuns(Code.RUNS_GIVEN_UP, count);
+    }
+
+    private static Optional<Finding> noteOnRuns(Code code, int count) {
+        if (count <= 0) {
+            return Optional.empty();
         }
+        return Optional.of(Finding.of(code).with("runs", Nouns.count(count, "randomized run")));
     }
 
     /** Notes the sizes, such as the number of overlapping requests, that a search without failures has not reached. */
-    private void addSizesNotReached() {
+    private Optional<Finding> sizesNotReached() {
         if (search.swarm().isEmpty() || search.showsBug()) {
-            return;
+            return Optional.empty();
         }
         SwarmResult swarm = search.swarm().get();
         if (swarm.warning().isPresent()) {
-            return;
+            return Optional.empty();
         }
 
         Ranges ranges = options.ranges();
         Sizes goal = ranges.ends();
         List<String> blockingOptions = new LargerRuns(options).turnedOffBy();
         if (!blockingOptions.isEmpty() && goal.has(Dimension.OVERLAP)) {
-            notes.add(Finding.of(Code.NO_LARGER_RUNS).with("options", Nouns.list(blockingOptions)));
-            return;
+            return Optional.of(Finding.of(Code.NO_LARGER_RUNS).with("options", Nouns.list(blockingOptions)));
         }
 
         Sizes missed = goal.only(dimension -> isMissed(dimension, swarm.reached(), goal));
         String description = ranges.describeRuns(missed);
-        if (!description.isEmpty()) {
-            notes.add(Finding.of(Code.SIZES_NOT_REACHED).with("sizes", description));
+        if (description.isEmpty()) {
+            return Optional.empty();
         }
+        return Optional.of(Finding.of(Code.SIZES_NOT_REACHED).with("sizes", description));
     }
 
     /**
@@ -148,47 +163,32 @@ final class BlindSpots {
         return dimension != Dimension.SERVICE_LATENCY && reached.get(dimension) < goal.get(dimension);
     }
 
-    private void addIncompleteQuietRun() {
+    private Optional<Finding> incompleteQuietRun() {
         if (!runs.plan.has(Step.Kind.QUIET_RUN)) {
-            return;
+            return Optional.empty();
         }
         boolean isComplete = state.quietRun().isPresent() && hasServedAllRequests(state.quietRun().get().run());
-        if (!isComplete) {
-            notes.add(Finding.of(Code.NO_QUIET_RUN));
-        }
+        return isComplete ? Optional.empty() : Optional.of(Finding.of(Code.NO_QUIET_RUN));
     }
 
     private static boolean hasServedAllRequests(RunResult run) {
         return run.failure().isEmpty() && !run.advice().containsKey(Requirement.LIVENESS.toString());
     }
 
-    /** Adds the blind spots that the deciding run and the randomized runs have noted themselves. */
-    private void addNotesOfRuns() {
-        state.result().run().ifPresent(run -> addUnchecked(run.findings()));
-        if (search.swarm().isEmpty()) {
-            return;
-        }
-        SwarmResult swarm = search.swarm().get();
-        if (swarm.hasTornWrites()) {
-            notes.removeIf(note -> note.is(Code.TORN_WRITES)); // the search has tested what the official run has not
-        }
-        addUnchecked(swarm.raftFindings());
-    }
-
     /** Notes that the nodes implement consensus themselves, but that nothing has checked its internal rules. */
-    private void addMissingInvariants() {
+    private Optional<Finding> missingInvariants() {
         boolean implementsConsensus =
                 ChaosRuns.needsConsensus(options) && options.required().contains(Requirement.NO_SERVICES);
         boolean checksInvariants = !runs.engines.sim().invariants().isEmpty() || options.checksRaft();
         if (!implementsConsensus || checksInvariants) {
-            return;
+            return Optional.empty();
         }
         boolean isRaft = state.official().isPresent() && looksLikeRaft(state.official().get());
         String advice =
                 isRaft
                         ? "these messages look like Raft's, so add --invariants raft"
                         : "see \"Invariants\" in the manual's junit.md";
-        notes.add(Finding.of(Code.NO_INVARIANTS).with("advice", advice));
+        return Optional.of(Finding.of(Code.NO_INVARIANTS).with("advice", advice));
     }
 
     /** Whether the Raft checker recognizes a leader in the messages of a run. */
@@ -205,10 +205,11 @@ final class BlindSpots {
     }
 
     /** If the nodes must keep their data through kills, notes the kinds of crash that the search has not tried. */
-    private void addUntestedDurability() {
+    private List<Finding> untestedCrashes() {
         if (!ChaosRuns.needsDurability(options) || search.swarm().isEmpty()) {
-            return;
+            return List.of();
         }
+        List<Finding> notes = new ArrayList<>();
         if (!options.losesPower()) {
             notes.add(Finding.of(Code.POWER_LOSS));
         }
@@ -219,5 +220,6 @@ final class BlindSpots {
         } else if (!options.canAim()) {
             notes.add(noKillsInsideHandlers.with("why", "--sim-version is below 3"));
         }
+        return notes;
     }
 }
