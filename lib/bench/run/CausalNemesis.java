@@ -21,25 +21,11 @@ import bench.run.simulation.StartTimes;
  */
 final class CausalNemesis implements Journal {
 
-    /** A timer that fires at most this much later than a timer of the original run counts as the same timer. */
-    private static final long MAX_TIMER_SHIFT_NANOS = 500_000_000;
-
-    /**
-     * Under stress, a message may arrive this much later than its latency says. Without that delay, a timer that the
-     * message starts fires this much earlier than in the original run.
-     */
-    private static final long MAX_LATENESS_NANOS = 20_000_000;
-
     private final Fates fates;
     private final Fingerprinter fingerprinter;
+    private final TimerMatcher timers = new TimerMatcher();
     private final Map<Fingerprint, MessageFault> messageFaults = new HashMap<>();
     private final Map<List<String>, Link> linksBySrcAndDest = new HashMap<>();
-
-    /** When timers sent messages with a fault in the original run. A time is removed once this run has reached it. */
-    private final Map<Channel, NavigableSet<Long>> awaitedTimers = new HashMap<>();
-
-    /** For each timer of this run, the time of the original run's timer that it stands for; empty if there is none. */
-    private final Map<TimerFiring, Optional<Long>> matchedTimers = new HashMap<>();
 
     private final boolean hasFixedLatency;
 
@@ -51,17 +37,6 @@ final class CausalNemesis implements Journal {
 
     /** The longest time for which a message is kept in flight so that it arrives when it did in the original run. */
     private final long maxTransitNanos;
-
-    /** The messages of one type from one sender to one receiver. */
-    private record Channel(String src, String dest, String type) {
-
-        static Channel of(Fingerprint message) {
-            return new Channel(message.src(), message.dest(), message.type());
-        }
-    }
-
-    /** A moment at which a timer has sent messages on a channel. */
-    private record TimerFiring(Channel channel, long nanos) {}
 
     /** The state of the connection from one sender to one receiver. */
     private static final class Link {
@@ -78,13 +53,11 @@ final class CausalNemesis implements Journal {
         this.startNanos = StartTimes.lastNanos(options);
         this.minTransitNanos = DeliveryCost.NORMAL_NANOS + minLatencyNanos(options.latency());
 
-        long longestNanos = minTransitNanos + MAX_LATENESS_NANOS;
+        long longestNanos = minTransitNanos + TimerMatcher.MAX_LATENESS_NANOS;
         for (MessageFault fault : options.plan().causalMishaps()) {
             longestNanos = Math.max(longestNanos, fault.transitNanos());
             messageFaults.put(fault.message(), fault);
-            if (fault.message().cause() instanceof Fingerprint.Timer(long nanos)) {
-                awaitedTimers.computeIfAbsent(Channel.of(fault.message()), _ -> new TreeSet<>()).add(nanos);
-            }
+            timers.awaitTimerOf(fault.message());
         }
         this.maxTransitNanos = longestNanos;
     }
@@ -109,7 +82,7 @@ final class CausalNemesis implements Journal {
 
         long earliestNanos = sentNanos + minTransitNanos;
         long unblockedNanos = link.blockedUntilNanos + 1;
-        Optional<MessageFault> planned = inOriginalRun(message).map(messageFaults::get);
+        Optional<MessageFault> planned = timers.matchWithOriginal(message).map(messageFaults::get);
         if (planned.isEmpty()) {
             if (unblockedNanos > earliestNanos) { // the message must wait behind a delayed one
                 link.blockedUntilNanos = unblockedNanos;
@@ -146,28 +119,5 @@ final class CausalNemesis implements Journal {
 
     private void delay(Fingerprint message, long number, long untilNanos) {
         fates.force(new Mishap.Delay(message.src(), message.dest(), number, untilNanos));
-    }
-
-    /**
-     * Returns the fingerprint that a message had in the original run. It differs only if a timer has caused the
-     * message, because timers shift between runs. Empty if that timer matches no timer with a message fault.
-     */
-    private Optional<Fingerprint> inOriginalRun(Fingerprint message) {
-        if (!(message.cause() instanceof Fingerprint.Timer(long nanos))) {
-            return Optional.of(message);
-        }
-        TimerFiring firing = new TimerFiring(Channel.of(message), nanos);
-        Optional<Long> originalNanos = matchedTimers.computeIfAbsent(firing, this::takeNearestAwaitedTimer);
-        return originalNanos.map(original -> message.with(new Fingerprint.Timer(original)));
-    }
-
-    /** Returns the time of the awaited timer that matches best, and stops waiting for that timer and earlier ones. */
-    private Optional<Long> takeNearestAwaitedTimer(TimerFiring firing) {
-        NavigableSet<Long> awaited = awaitedTimers.getOrDefault(firing.channel(), new TreeSet<>());
-        long nanos = firing.nanos();
-        Set<Long> candidates = awaited.subSet(nanos - MAX_TIMER_SHIFT_NANOS, nanos + MAX_LATENESS_NANOS);
-        Optional<Long> nearest = candidates.stream().min(Comparator.comparingLong(time -> Math.abs(time - nanos)));
-        nearest.ifPresent(taken -> awaited.headSet(taken, /* inclusive= */ true).clear());
-        return nearest;
     }
 }

@@ -12,7 +12,6 @@ import bench.history.Event;
 import bench.history.FaultType;
 import bench.history.History;
 import bench.history.Journal;
-import bench.history.KillPoint;
 import bench.history.Op;
 import bench.net.Cluster;
 import bench.net.DeliveryCost;
@@ -22,12 +21,8 @@ import bench.net.Message;
 import bench.net.Network;
 import bench.net.Node;
 import bench.net.Service;
-import bench.net.StdoutLine;
-import bench.net.nemesis.AimedFaults;
 import bench.net.nemesis.Fates;
-import bench.net.nemesis.FaultTiming;
 import bench.net.nemesis.Faults;
-import bench.net.nemesis.PlannedKills;
 import bench.net.nemesis.WallClocks;
 import bench.node.LaunchSpec;
 import bench.node.NodeFailure;
@@ -95,13 +90,12 @@ public final class Testbed {
 
     private final Node.Launcher launcher;
     private final boolean isSimulated;
-    private final Fates.Dice serviceDice;
     private final Map<String, Service> services;
 
     /** Sends the nodes {@code init} and the workload's setup. */
     private final Introduction introduction;
 
-    private final PlannedKills plannedKills;
+    private final FaultScheduler faultScheduler;
 
     /** Collects notes on how the nodes use the protocol, such as a request that a service does not know. */
     private final Conduct conduct = new Conduct();
@@ -115,7 +109,6 @@ public final class Testbed {
     private final SafetyChecker safety;
     private final ServiceUseChecker serviceUse = new ServiceUseChecker();
     private final StartupRequests startupRequests = new StartupRequests();
-    private Optional<AimedFaults> aimedFaults = Optional.empty();
 
     /** A finding for each node whose output is ignored, because it has printed something invalid. */
     private final List<Finding> deafNodes = new ArrayList<>();
@@ -164,7 +157,7 @@ public final class Testbed {
         SplittableRandom seeds = new SplittableRandom(options.seed());
         this.random = seeds.split();
         this.fates = new Fates(options.latency(), seeds.nextLong());
-        this.serviceDice = new Fates.Dice(seeds.nextLong());
+        Fates.Dice serviceDice = new Fates.Dice(seeds.nextLong());
 
         fates.delayServices(options.get(TestOption.SERVICE_LATENCY));
         this.deliveryCost = newDeliveryCost();
@@ -187,8 +180,8 @@ public final class Testbed {
         this.interpreter = newInterpreter(recovery);
 
         this.faults = newFaults(wallClocks);
-        this.plannedKills = new PlannedKills(loop, target -> faults.begin(FaultType.KILL, target));
-        killSwitch().ifPresent(this::installKillSwitch);
+        this.faultScheduler = new FaultScheduler(options, loop, faults, fates, serviceDice, notes::add);
+        faultScheduler.installKillSwitch(launcher);
     }
 
     /**
@@ -203,29 +196,10 @@ public final class Testbed {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Wall());
         BiConsumer<String, String> log = (node, line) -> journal.record(loop.now(), new Event.Log(node, line));
         Node.Launcher processes = ProcessNode.launcher(loop, launch, disks, log);
-        Node.Launcher launcher = isDebugged ? withDebuggerOutputLogged(processes, log) : processes;
+        Node.Launcher launcher = isDebugged ? DebuggerOutput.divertToLog(processes, log) : processes;
 
         Testbed bed = new Testbed(options, loop, launcher, new WallClocks(), /* isSimulated= */ false, journal);
         return isDebugged ? bed.withoutTimeouts() : bed;
-    }
-
-    private static Node.Launcher withDebuggerOutputLogged(Node.Launcher launcher, BiConsumer<String, String> log) {
-        return (node, output) -> {
-            Node.Output filtered =
-                    line -> {
-                        if (isDebuggerOutput(line)) {
-                            log.accept(node, line.text());
-                        } else {
-                            output.hear(line);
-                        }
-                    };
-            return launcher.launch(node, filtered);
-        };
-    }
-
-    /** Whether a line of stdout is not a valid message, and does not begin like JSON either. */
-    private static boolean isDebuggerOutput(StdoutLine line) {
-        return line.mistake() != null && !line.text().startsWith("{");
     }
 
     /** Lets clients wait for ever. */
@@ -300,36 +274,11 @@ public final class Testbed {
         }
     }
 
-    /**
-     * Returns what decides whether a node is killed in the middle of a step, such as between a reply and a write. Empty
-     * if the run has no such kills, so that it does not pay for a question at each kill point.
-     */
-    private Optional<Node.KillSwitch> killSwitch() {
-        if (options.hasPlan()) {
-            return options.plan().killsInsideSteps() ? Optional.of(plannedKills) : Optional.empty();
-        }
-        if (options.get(TestOption.AIM) && options.nemesis().contains(FaultType.KILL)) {
-            return Optional.of((node, place) -> aimedFaults.isPresent() && aimedFaults.get().kills(node, place));
-        }
-        return Optional.empty();
-    }
-
-    /** Lets the nodes ask the switch at each kill point. A kill inside {@code Files.move} needs a rule of its own. */
-    private void installKillSwitch(Node.KillSwitch killSwitch) {
-        boolean killsInsideMoves = options.follows(Rule.KILL_INSIDE_MOVE);
-        launcher.connect((node, place) -> {
-            boolean isKillPoint = killsInsideMoves || !place.equals(KillPoint.INSIDE_MOVE);
-            return isKillPoint && killSwitch.kills(node, place);
-        });
-    }
-
     /** Passes an event on to all parts that follow the run. */
     private void recordEvent(long nanos, Event event) {
         observers.record(nanos, event);
         causalNemesis.record(nanos, event);
-        if (aimedFaults.isPresent()) {
-            aimedFaults.get().record(nanos, event);
-        }
+        faultScheduler.record(nanos, event);
         deliveryCost.record(nanos, event);
         if (!isInRecoveryPhase) { // a repeated request must not make up for what a client has missed
             safety.record(nanos, event);
@@ -436,53 +385,12 @@ public final class Testbed {
 
     /** Lets the nemesis inject random faults for as long as the clients work. */
     void drawFaults(long workNanos) {
-        long intervalNanos = (long) (options.nemesisIntervalSeconds() * 1e9);
-        boolean isChaotic = options.get(TestOption.CHAOS);
-        Set<FaultType> timedTypes = options.nemesis();
-        if (options.get(TestOption.AIM)) { // aimed faults follow the nodes' messages instead of the clock
-            List<FaultType> aimedTypes = AimedFaults.AIMABLE.stream().filter(timedTypes::contains).toList();
-            FaultTiming timing = FaultTiming.of(loop.now(), workNanos, intervalNanos, isChaotic);
-            aimedFaults = Optional.of(new AimedFaults(loop, nodes(), faults, fates, aimedTypes, timing, random));
-            timedTypes.removeAll(AimedFaults.AIMABLE);
-        }
-        faults.alternate(timedTypes, intervalNanos, workNanos, isChaotic);
+        faultScheduler.drawFaults(workNanos, random);
     }
 
-    /** Schedules the faults of a scenario, and its fork: the moment from which the run goes on with another seed. */
+    /** Schedules the faults of a scenario. */
     void scheduleFaults(Plan plan) {
-        plan.mishaps().forEach(fates::force);
-        for (Plan.FaultChange change : plan.faults()) {
-            if (!change.begins()) {
-                loop.at(change.nanos(), () -> endPlannedFault(change.fault()));
-            } else if (change.target() instanceof KillPoint point) {
-                plannedKills.add(change.nanos(), point);
-            } else if (plan.reaches(change.nanos())) {
-                loop.at(change.nanos(), () -> faults.begin(change.fault(), change.target()));
-            }
-        }
-        if (plan.fork() != null) {
-            loop.at(plan.fork().nanos(), () -> fork(plan.fork().seed()));
-        }
-    }
-
-    /** Stops all faults, and lets the network and the services draw from another seed. */
-    private void fork(long seed) {
-        plannedKills.cancel();
-        faults.stop(FaultType.OF_NEMESIS);
-        fates.fork(seed);
-        serviceDice.reseed(seed);
-    }
-
-    /** Ends a fault of a scenario. A node that has not reached its kill point is killed now, so that it can restart. */
-    private void endPlannedFault(FaultType fault) {
-        if (fault == FaultType.KILL) {
-            List<KillPoint> missed = plannedKills.killOverdue();
-            if (!missed.isEmpty() && notes.stream().noneMatch(note -> note.is(Code.KILL_POINT_MISSED))) {
-                KillPoint point = missed.getFirst();
-                notes.add(Finding.of(Code.KILL_POINT_MISSED).at(point.node(), loop.now()).with("point", point.write()));
-            }
-        }
-        faults.end(fault);
+        faultScheduler.scheduleFaults(plan);
     }
 
     /** Records in the history and the journal that a fault begins or ends. */

@@ -91,17 +91,21 @@ final class ProgressProbe {
     /** Handles a failed attempt: asks the next node at once, gives up, or tries again after a pause. */
     private void retryOrGiveUp(String node, OpError error, boolean isLastRound, Consumer<Optional<LastAttempt>> done) {
         String nextNode = isRefusalOfFollower(error) ? nodeAfter(node) : node;
-        boolean changesNode = !nextNode.equals(node);
-        boolean continuesRound = changesNode && !nextNode.equals(failed.node());
-        boolean isTimeUp = isOldVersion ? timeout.isOver() : isLastRound;
+        boolean isPassedOn = !nextNode.equals(node);
 
-        if (continuesRound && !isOldVersion) {
+        // For example, the request has failed on n1. Then a round asks n1, n2 and n0, without a pause between them.
+        boolean isRoundOver = !isPassedOn || nextNode.equals(failed.node());
+        if (!isRoundOver && !isOldVersion) {
             ask(nextNode, done);
-        } else if (isTimeUp) {
-            done.accept(Optional.of(new LastAttempt(node, error, changesNode)));
-        } else {
-            loop.after(QuietClient.MAX_RETRY.toNanos(), () -> ask(nextNode, done));
+            return;
         }
+
+        boolean isTimeUp = isOldVersion ? timeout.isOver() : isLastRound;
+        if (isTimeUp) {
+            done.accept(Optional.of(new LastAttempt(node, error, isPassedOn)));
+            return;
+        }
+        loop.after(QuietClient.MAX_RETRY.toNanos(), () -> ask(nextNode, done));
     }
 
     private String nodeAfter(String node) {
