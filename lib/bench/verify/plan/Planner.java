@@ -41,8 +41,21 @@ public final class Planner {
     private final TestSpec spec;
     private final Request request;
 
-    /** Collects the findings that tell the user which steps were left out, and why. */
-    private final List<Finding> omissions = new ArrayList<>();
+    /**
+     * A decision about the plan.
+     *
+     * @param omissions the findings that tell the user which steps this decision leaves out, and why
+     */
+    private record Decision<T>(T value, List<Finding> omissions) {
+
+        static <T> Decision<T> of(T value) {
+            return new Decision<>(value, List.of());
+        }
+
+        static <T> Decision<T> withOmission(T value, Finding omission) {
+            return new Decision<>(value, List.of(omission));
+        }
+    }
 
     private Planner(Engines engines, TestSpec spec, Request request) {
         this.engines = engines;
@@ -102,26 +115,28 @@ public final class Planner {
     }
 
     private TestPlan plan() throws IOException {
-        Engine engine = chooseEngine();
+        Decision<Engine> chosen = chooseEngine();
+        Engine engine = chosen.value();
         UsageException.require(
                 !needsSimulator(spec) || engine.isRepeatable(), "Scenarios, stress and shrinking need sim");
         UsageException.refuse(engine.refusal(request));
 
         Step official = Step.deciding(OFFICIAL_RUN, engine);
-        boolean searches = decideWhetherToSearch(official);
-        return searches ? planWithSearch(official) : planWithoutSearch(official);
+        Decision<Boolean> searches = decideWhetherToSearch(official);
+        List<Finding> omissions = concat(chosen.omissions(), searches.omissions());
+        return searches.value() ? planWithSearch(official, omissions) : planWithoutSearch(official, omissions);
     }
 
-    private TestPlan planWithoutSearch(Step official) {
-        List<Step> steps = new ArrayList<>(List.of(official));
-        if (hasRequirements()) {
-            addQuietRun(steps, official, /* decides= */ true);
-        }
-        return new TestPlan(
-                spec, request, List.copyOf(steps), List.copyOf(omissions), Optional.empty(), Optional.empty());
+    private TestPlan planWithoutSearch(Step official, List<Finding> earlierOmissions) {
+        Decision<List<Step>> steps =
+                hasRequirements()
+                        ? withQuietRun(List.of(official), official, /* decides= */ true)
+                        : Decision.of(List.of(official));
+        List<Finding> omissions = concat(earlierOmissions, steps.omissions());
+        return new TestPlan(spec, request, steps.value(), omissions, Optional.empty(), Optional.empty());
     }
 
-    private TestPlan planWithSearch(Step official) throws IOException {
+    private TestPlan planWithSearch(Step official, List<Finding> earlierOmissions) throws IOException {
         // If upstream Maelstrom runs, it alone gives the verdict, and a failure in the search is only a warning. The
         // exception is a graded test, unless the user has chosen upstream Maelstrom with --engine.
         boolean overrulesUpstream = spec.isGraded() && spec.engine().isEmpty();
@@ -136,15 +151,12 @@ public final class Planner {
             }
         }
 
-        List<Step> steps = new ArrayList<>(searchSteps(searchDecides, rememberedOfficialRun.isPresent()));
+        List<Step> search = searchSteps(searchDecides, rememberedOfficialRun.isPresent());
         boolean quietRunDecides = searchDecides && hasRequirements();
-        addQuietRun(steps, official, quietRunDecides);
-        if (official.isUpstream()) {
-            steps.add(official);
-        }
-
-        TestPlan plan =
-                new TestPlan(spec, request, List.copyOf(steps), List.copyOf(omissions), memory, rememberedOfficialRun);
+        Decision<List<Step>> benchSteps = withQuietRun(search, official, quietRunDecides);
+        List<Step> steps = official.isUpstream() ? concat(benchSteps.value(), List.of(official)) : benchSteps.value();
+        List<Finding> omissions = concat(earlierOmissions, benchSteps.omissions());
+        TestPlan plan = new TestPlan(spec, request, steps, omissions, memory, rememberedOfficialRun);
 
         // If the official run has failed before, the test takes over the seed of that failure.
         Optional<TestOptions> failedRun = rememberedOfficialRun.flatMap(FailureMemory.Entry::run);
@@ -185,57 +197,65 @@ public final class Planner {
     }
 
     /**
-     * Appends the quiet run to the steps, if the test can have one. A level also begins with the quiet run, because its
-     * failures are the easiest to understand.
+     * Returns these steps followed by the quiet run, if the test can have one. A level also begins with the quiet run,
+     * because its failures are the easiest to understand.
      */
-    private void addQuietRun(List<Step> steps, Step official, boolean decides) {
+    private Decision<List<Step>> withQuietRun(List<Step> steps, Step official, boolean decides) {
         boolean sendsRequests = spec.options().rate() > 0;
         if (isOneGivenRun() || !sendsRequests) {
-            return;
+            return Decision.of(steps);
         }
         Engine engine = official.isUpstream() ? engines.quickest(request) : official.engine();
         if (omitsSomeRequests()) { // the quiet run would send every kind of request
-            omissions.add(Finding.of(Code.NO_QUIET_RUN));
-            return;
+            return Decision.withOmission(steps, Finding.of(Code.NO_QUIET_RUN));
         }
+
+        List<Step> extended = new ArrayList<>(steps);
         if (spec.level().isPresent()) {
-            steps.addFirst(new Step(EARLY_QUIET_RUN, engine, decides));
+            extended.addFirst(new Step(EARLY_QUIET_RUN, engine, decides));
         }
-        steps.add(new Step(QUIET_RUN, engine, decides));
+        extended.add(new Step(QUIET_RUN, engine, decides));
+        return Decision.of(List.copyOf(extended));
     }
 
     /** Returns the engine that the user has named, or else upstream Maelstrom if possible, or else the quickest. */
-    private Engine chooseEngine() {
+    private Decision<Engine> chooseEngine() {
         if (spec.engine().isPresent()) {
-            return engines.get(spec.engine().get());
+            return Decision.of(engines.get(spec.engine().get()));
         }
         TestOptions options = spec.options();
         boolean needsOwnClients =
                 options.isQuietRun() || omitsSomeRequests() || options.optionOfOwnClients().isPresent();
-        if (engines.maelstrom().isPresent() && !needsOwnClients && !spec.avoidsUpstream()) {
-            Optional<String> missingTools = RealMaelstrom.needs(engines.context());
-            if (missingTools.isEmpty()) {
-                return engines.jepsen();
-            }
-            omissions.add(Finding.of(Code.BENCH_ALONE).with("reason", missingTools.get()));
+        if (engines.maelstrom().isEmpty() || needsOwnClients || spec.avoidsUpstream()) {
+            return Decision.of(engines.quickest(request));
         }
-        return engines.quickest(request);
+
+        Optional<String> missingTools = RealMaelstrom.needs(engines.context());
+        if (missingTools.isPresent()) {
+            Finding benchAlone = Finding.of(Code.BENCH_ALONE).with("reason", missingTools.get());
+            return Decision.withOmission(engines.quickest(request), benchAlone);
+        }
+        return Decision.of(engines.jepsen());
     }
 
-    /** Returns whether the test gets a search. Notes an omission if upstream Maelstrom has to run without one. */
-    private boolean decideWhetherToSearch(Step official) {
+    /** Decides whether the test gets a search. It is an omission if upstream Maelstrom has to run without one. */
+    private Decision<Boolean> decideWhetherToSearch(Step official) {
         if (!spec.policy().searches() || needsSimulator(spec) || isOneGivenRun()) {
-            return false;
+            return Decision.of(false);
         }
         if (!official.isUpstream()) {
-            return official.engine().isRepeatable() && engines.sim().unsimulatedDifference(request).isEmpty();
+            boolean isSimulated = official.engine().isRepeatable();
+            return Decision.of(isSimulated && engines.sim().unsimulatedDifference(request).isEmpty());
         }
         Optional<String> whyNotSimulated = engines.sim().whyNotSimulated(request);
         if (whyNotSimulated.isPresent()) {
-            omissions.add(Finding.of(Code.UPSTREAM_ALONE).with("reason", whyNotSimulated.get()));
-            return false;
+            return Decision.withOmission(false, Finding.of(Code.UPSTREAM_ALONE).with("reason", whyNotSimulated.get()));
         }
-        return true;
+        return Decision.of(true);
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     /** Whether the test is a scenario, a stress run, or a run to shrink, which only the simulator can make. */

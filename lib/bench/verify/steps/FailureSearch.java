@@ -82,29 +82,17 @@ final class FailureSearch {
         return new SimulationPool(cores, () -> engine.player(request));
     }
 
-    /**
-     * Replays the saved failures, and reports the worst that still occurs. That is the first with a wrong answer, which
-     * also ends the replays. Otherwise it is the first that exceeds a limit, unless the test has exceeded one already.
-     */
+    /** Replays the saved failures, and reports the worst that still occurs. */
     StepResult replayRemembered(TestState state) {
         SearchResult search = state.search();
-        Optional<Replay> worst = Optional.empty();
-        FixCheck fixCheck = new FixCheck(runs, remembered);
-        for (FailureMemory.Entry entry : remembered.besidesOfficialRun()) {
-            Replay replay = fixCheck.replay(entry);
+        List<Replay> replays = replayUntilWrongAnswer();
+        for (Replay replay : replays) {
             if (replay.failure().isEmpty()) {
                 search = search.withRemembered(replay.finding());
-                continue;
-            }
-            boolean hasWrongAnswer = !replay.failure().get().result().cause().isOnlyLimits();
-            if (hasWrongAnswer) {
-                worst = Optional.of(replay);
-                break;
-            }
-            if (worst.isEmpty() && state.result().isValid()) {
-                worst = Optional.of(replay);
             }
         }
+
+        Optional<Replay> worst = worstOf(replays, state);
         if (worst.isEmpty()) {
             return state.with(search).endStep(Outcome.PASSED);
         }
@@ -115,6 +103,36 @@ final class FailureSearch {
         }
         runs.noticeFallbacks(engine, request.withOptions(failure.test()));
         return state.with(search.withRemembered(worst.get().finding()).withFailure(failure)).endStep(Outcome.FOUND);
+    }
+
+    /** Replays the saved failures in order, up to and including the first that still gives a wrong answer. */
+    private List<Replay> replayUntilWrongAnswer() {
+        FixCheck fixCheck = new FixCheck(runs, remembered);
+        List<Replay> replays = new ArrayList<>();
+        for (FailureMemory.Entry entry : remembered.besidesOfficialRun()) {
+            Replay replay = fixCheck.replay(entry);
+            replays.add(replay);
+            if (hasWrongAnswer(replay)) {
+                break;
+            }
+        }
+        return replays;
+    }
+
+    /** Returns the replay with a wrong answer, or else the first that exceeds a limit. */
+    private static Optional<Replay> worstOf(List<Replay> replays, TestState state) {
+        Optional<Replay> wrongAnswer = replays.stream().filter(FailureSearch::hasWrongAnswer).findFirst();
+        if (wrongAnswer.isPresent()) {
+            return wrongAnswer;
+        }
+        if (!state.result().isValid()) {
+            return Optional.empty(); // the test has exceeded a limit already, and a second would say nothing new
+        }
+        return replays.stream().filter(replay -> replay.failure().isPresent()).findFirst();
+    }
+
+    private static boolean hasWrongAnswer(Replay replay) {
+        return replay.failure().isPresent() && !replay.failure().get().result().cause().isOnlyLimits();
     }
 
     /**
@@ -193,7 +211,7 @@ final class FailureSearch {
 
         // A failing run has been through the parity gate already, but a pass has not.
         boolean isPass = search.failure().isEmpty() && result.isValid();
-        if (isPass && !runs.parity.admitsPass()) {
+        if (isPass && !runs.parity.singleNodeMatchesProcess()) {
             return state.endStep(Outcome.DIFFERS);
         }
 

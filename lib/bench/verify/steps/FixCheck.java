@@ -75,7 +75,7 @@ record FixCheck(TestRuns runs, RememberedRuns remembered) {
         if (ofOriginal == Result.UNDECIDED || ofScenario == Result.UNDECIDED) {
             return undecided(entry);
         }
-        if (!runs.parity.admitsPass()) {
+        if (!runs.parity.singleNodeMatchesProcess()) {
             return undecided(entry); // the program behaves differently as a process, so the replays prove nothing
         }
         remembered.forget(entry);

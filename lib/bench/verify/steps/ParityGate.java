@@ -101,26 +101,26 @@ public final class ParityGate implements AutoCloseable {
         return isHelperScript ? run.brokenBy(failure.confirmed()) : run;
     }
 
-    /** Whether a pass counts. For that, a single node must behave the same as a process. */
-    boolean admitsPass() {
-        return findsNoDifference(ParityCheck::ofOneNode);
+    /** Waits for the comparison of a single node with a process. A pass counts only if they behave the same. */
+    boolean singleNodeMatchesProcess() {
+        return awaitMatch(ParityCheck::ofOneNode);
     }
 
     /** Whether any verdict on runs with these options counts. With several nodes, their messages are compared, too. */
     public boolean admitsAny(TestOptions options) {
         boolean isCluster = options.get(TestOption.NODE_COUNT) > 1;
-        return isCluster ? findsNoDifference(ParityCheck::ofCluster) : admitsPass();
+        return isCluster ? awaitMatch(ParityCheck::ofCluster) : singleNodeMatchesProcess();
     }
 
     /** Whether the verdict on this run counts. */
     boolean admits(RunResult run) {
         if (!run.ending().isFailure()) {
-            return admitsPass();
+            return singleNodeMatchesProcess();
         }
         if (run.gaveUp()) {
             return true; // the run has no verdict that could be wrong
         }
-        boolean behavesAlike = run.wasStopped() ? findsNoDifference(ParityCheck::ofHangingNode) : admitsAny(run.test());
+        boolean behavesAlike = run.wasStopped() ? awaitMatch(ParityCheck::ofHangingNode) : admitsAny(run.test());
         if (behavesAlike) {
             return true;
         }
@@ -128,8 +128,11 @@ public final class ParityGate implements AutoCloseable {
         return RaceDiagnosis.of(sim, plan.request().withOptions(run.test())).isPresent();
     }
 
-    /** Waits for one of the check's comparisons, and keeps the difference that it finds for {@link #onProcesses}. */
-    private boolean findsNoDifference(Function<ParityCheck, Optional<ProcessDifference>> comparison) {
+    /**
+     * Waits for one of the check's comparisons, and returns whether the program has behaved the same both ways. If not,
+     * keeps the difference for {@link #onProcesses}.
+     */
+    private boolean awaitMatch(Function<ParityCheck, Optional<ProcessDifference>> comparison) {
         difference = check.flatMap(comparison);
         return difference.isEmpty();
     }
