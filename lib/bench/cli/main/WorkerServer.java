@@ -3,42 +3,24 @@ package bench.cli.main;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.BackgroundTask;
-import bench.base.os.CpuAffinity;
 import bench.base.os.ShutdownHook;
-import bench.base.term.TerminalStream;
-import bench.base.term.Tty;
 import bench.check.Status;
-import bench.cli.print.ActivityPrinter;
 import bench.cli.watch.ReferenceJob;
 import bench.cli.watch.ScreenJob;
 import bench.cli.watch.WarmUp;
 import bench.cli.watch.WatchJob;
-import bench.engine.EngineKind;
-import bench.engine.SimEngine;
-import bench.engine.sim.Player;
 import bench.node.jvm.AbandonedThreads;
 import bench.program.BuildMemo;
-import bench.report.RunReport;
-import bench.run.TestOptions;
-import bench.run.log.LogHead;
 import bench.search.pool.HeapTrimmer;
-import bench.search.pool.SeedPool;
 import bench.search.pool.SeedPool.SeedJob;
 import bench.search.pool.WorkerMessage;
 import bench.search.pool.WorkerMessage.Done;
 import bench.search.pool.WorkerMessage.Failed;
 import bench.search.pool.WorkerMessage.Job;
-import bench.search.pool.WorkerMessage.Output;
 import bench.search.pool.WorkerMessage.Ready;
 import bench.search.pool.WorkerMessage.Spoiled;
-import bench.search.seeds.Tally;
 import bench.verify.BatchTest;
-import bench.verify.TestListener;
-import bench.verify.TestService;
-import bench.verify.TestSpec;
 import bench.verify.UserFacingError;
-import bench.verify.plan.TestPlan;
-import bench.verify.steps.Investigation;
 
 /**
  * The main loop of a worker process, which runs tests for another command of the bench, such as {@code watch} or {@code
@@ -62,6 +44,8 @@ public final class WorkerServer {
     /** The context with the real stdin and stdout, which carry the protocol. Each job gets a context of its own. */
     private final Context processContext;
 
+    private final JobContexts jobContexts;
+    private final SeedRunner seedRunner;
     private final WarmUp warmUp;
     private final HeapTrimmer heap = new HeapTrimmer();
 
@@ -71,20 +55,10 @@ public final class WorkerServer {
     /** Passes jobs from the reader thread to the main thread. Each job returns its serialized result. */
     private final BlockingQueue<FutureTask<String>> jobs = new LinkedBlockingQueue<>();
 
-    /** Null until the first {@link SeedJob}. All seeds use this one build, even if the source is edited meanwhile. */
-    private LoadedProgram program;
-
-    /** A program that has been built, and the {@link Player} that simulates its runs. */
-    private record LoadedProgram(TestService service, TestPlan plan, Player player) {}
-
-    /** The stream of the parent for which some output of a job is meant. */
-    private enum Channel {
-        STDOUT,
-        STDERR
-    }
-
     public WorkerServer(Context processContext) {
         this.processContext = processContext;
+        this.jobContexts = new JobContexts(processContext, this::send);
+        this.seedRunner = new SeedRunner(processContext, jobContexts);
         this.warmUp = new WarmUp(processContext);
     }
 
@@ -175,104 +149,16 @@ public final class WorkerServer {
         return switch (job) {
             case WatchJob test -> {
                 warmUp.expect(test.spec());
-                yield test.run(jobContext(test.window())).toJson();
+                yield test.run(jobContexts.forWindow(test.window())).toJson();
             }
             case ScreenJob test -> {
                 warmUp.expect(test.spec());
-                yield test.run(jobContextWithoutTerminal(), this::send).toJson();
+                yield test.run(jobContexts.withoutTerminal(), this::send).toJson();
             }
-            case ReferenceJob reference -> reference.run(jobContextWithoutTerminal());
-            case BatchTest test -> test.run(jobContextWithoutTerminal(), BuildMemo.NONE, () -> {}).toJson();
-            case SeedJob seed -> runSeed(seed);
+            case ReferenceJob reference -> reference.run(jobContexts.withoutTerminal());
+            case BatchTest test -> test.run(jobContexts.withoutTerminal(), BuildMemo.NONE, () -> {}).toJson();
+            case SeedJob seed -> seedRunner.run(seed);
             default -> throw new IllegalArgumentException("unknown job: " + job);
-        };
-    }
-
-    /**
-     * Simulates one run of a series, which is many runs of the same program, as for {@code --seeds}. Returns the run's
-     * verdict, and also its folder if the job asks to store the run.
-     */
-    private String runSeed(SeedJob job) throws IOException, InterruptedException {
-        TestOptions options = job.test().options();
-        if (program == null) {
-            program = load(job, options);
-        }
-        TestService service = program.service;
-        TestPlan plan = service.planOfRun(program.plan, options);
-
-        if (job.isToBeStored()) {
-            Investigation investigation = service.investigate(plan, TestListener.NONE);
-            RunReport report = investigation.store(investigation.replay(options));
-            return new SeedPool.Stored(report.folder(), report.run().reason()).toLine();
-        }
-
-        // The series may run as separate processes. A run that fails by a race between threads is still planned
-        // in-process, because only there do threads stall. Such a run needs a player of its own.
-        boolean isHostedLikeSeries = plan.spec().program().equals(job.program());
-        Player player = isHostedLikeSeries ? program.player : service.engines().sim().player(plan.request());
-        LogHead log = new LogHead();
-        return Tally.of(job.run(), player.play(options, log), log, job.origin()).toLine();
-    }
-
-    /** Builds the program of a series for the simulator. */
-    private LoadedProgram load(SeedJob job, TestOptions options) throws IOException, InterruptedException {
-        TestService service = new TestService(jobContextWithoutTerminal());
-        TestSpec spec =
-                TestSpec.of(job.program().bin(), options)
-                        .withArgs(job.program().args())
-                        .withDifference(job.program().difference())
-                        .withEngine(EngineKind.SIM);
-        TestPlan plan = service.prepare(spec);
-        SimEngine sim = service.engines().sim();
-        Player player = sim.player(plan.request());
-
-        // Nodes that are separate processes take turns with this worker, which is fastest on a single processor.
-        String workerNumber = processContext.environment().get(SeedPool.WORKER_NUMBER);
-        if (workerNumber != null && !sim.sharesJvm(plan.request())) {
-            CpuAffinity.pinToOneProcessor(Integer.parseInt(workerNumber));
-        }
-        return new LoadedProgram(service, plan, player);
-    }
-
-    private Context jobContextWithoutTerminal() {
-        return jobContext(Optional.empty());
-    }
-
-    /**
-     * Returns a context for one job. It has no stdin, and its stdout and stderr go to the parent as messages.
-     *
-     * @param window the size of the parent's terminal; empty if the output is not formatted for a terminal
-     */
-    private Context jobContext(Optional<Tty.Size> window) {
-        boolean isTerminal = window.isPresent();
-        OutputStream stdout = forwardingStream(Channel.STDOUT);
-        OutputStream stderr = forwardingStream(Channel.STDERR);
-
-        TerminalStream unsized = TerminalStream.of(stdout, isTerminal, processContext.environment());
-        TerminalStream out = window.map(unsized::in).orElse(unsized);
-        TerminalStream err = out.redirectedTo(stderr);
-        return new Context(
-                processContext.folder(),
-                processContext.environment(),
-                InputStream.nullInputStream(),
-                out,
-                err,
-                processContext.installation(),
-                processContext.processors(),
-                processContext.limits(),
-                new ActivityPrinter(err));
-    }
-
-    /** Returns a stream that collects bytes, and sends them to the parent as one message when it is flushed. */
-    private OutputStream forwardingStream(Channel channel) {
-        return new ByteArrayOutputStream() {
-            @Override
-            public synchronized void flush() {
-                if (size() > 0) {
-                    send(new Output(toByteArray(), channel == Channel.STDERR));
-                    reset();
-                }
-            }
         };
     }
 

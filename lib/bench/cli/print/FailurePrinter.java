@@ -5,9 +5,6 @@ import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.cli.print.FindingPrinter.Printed;
-import bench.course.Catalogue;
-import bench.course.LevelCommand;
-import bench.engine.EngineKind;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
@@ -16,11 +13,7 @@ import bench.report.RunReport;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
 import bench.report.explain.trace.print.TraceFile;
-import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.scenario.CommandWriter;
-import bench.scenario.SeedText;
-import bench.search.races.RaceResult;
 import bench.search.shrink.ShrinkResult;
 import bench.verify.RetainedRuns;
 import bench.verify.SearchResult;
@@ -31,10 +24,6 @@ import bench.verify.TestSpec;
  * Prints the failure of a test that consists of several runs, such as a level with its quiet run, its official run and
  * its search. The reader gets one verdict, one report, one explanation, and one command that repeats the failure. The
  * runs that have passed on the way are left out.
- *
- * <p>The <i>deciding run</i> is the run that has failed the test. It may be a shrunk version of the <i>original
- * run</i>, in which the failure was found. If the search has found the failure, {@link RetainedRuns#finder} has the
- * search's result at that moment. It is empty if the quiet run or the official run has failed.
  */
 public final class FailurePrinter {
 
@@ -47,6 +36,7 @@ public final class FailurePrinter {
     private final TestSpec spec;
     private final TestResult result;
     private final RetainedRuns runs;
+    private final FailureOrigin origin;
 
     public FailurePrinter(Context context, TestSpec spec, TestResult result) {
         this.context = context;
@@ -55,6 +45,7 @@ public final class FailurePrinter {
         this.spec = spec;
         this.result = result;
         this.runs = result.runs();
+        this.origin = new FailureOrigin(spec, result);
     }
 
     /**
@@ -82,13 +73,13 @@ public final class FailurePrinter {
 
     /** Returns a line such as {@code ✗ Invalid: lost (the official run; shrunk from 206 operations to 2)}. */
     private String verdictLine() {
-        RunResult original = originalRun();
-        if (searchHasFound(Code.MAP_RACE)) {
+        RunResult original = origin.originalRun();
+        if (origin.searchHasFound(Code.MAP_RACE)) {
             return out.bad("✗ Invalid: a data race");
         }
 
         List<String> facts = new ArrayList<>();
-        facts.add(describeOrigin(original));
+        facts.add(origin.describe());
         describeShrinking().ifPresent(facts::add);
         if (original.cause().isOnlyLimits()) {
             Optional<SearchResult> passingSearch = runs.search().filter(search -> !search.showsBug());
@@ -103,26 +94,10 @@ public final class FailurePrinter {
         if (firstError.is(Code.FLOOD)) { // the run was stopped early, because it could no longer meet a limit
             return out.bad("✗ Invalid: limits");
         }
-        boolean isFoundBySearch = runs.finder().isPresent();
-        if (isFoundBySearch && !original.isRunaway()) {
+        if (origin.isSearch() && !original.isRunaway()) {
             return summary.verdict(original.cause());
         }
         return summary.verdict(original);
-    }
-
-    /** Returns which run of the test has found the failure, such as {@code the official run}. */
-    private String describeOrigin(RunResult original) {
-        if (runs.finder().isPresent()) {
-            boolean isRemembered = runs.finder().get().error().isEmpty();
-            return isRemembered ? "a remembered failure" : labelOfSearchError() + ", --search-seed " + searchSeed();
-        }
-        if (original.upstream().isPresent()) {
-            return "the official run, on upstream Maelstrom";
-        }
-        if (runBeforeElectionCheck().isPresent()) {
-            return "a run without clients";
-        }
-        return original.test().isQuietRun() ? "the quiet run" : "the official run";
     }
 
     /** Returns a text such as {@code shrunk from 206 operations to 2}, if shrinking has removed any operation. */
@@ -165,7 +140,7 @@ public final class FailurePrinter {
 
     /** Whether the findings are the whole explanation, so that it has neither a data race nor a profile of costs. */
     public boolean needsOnlyFindings() {
-        if (searchHasFound(Code.MAP_RACE) || searchHasFound(Code.HARMFUL_RACE)) {
+        if (origin.searchHasFound(Code.MAP_RACE) || origin.searchHasFound(Code.HARMFUL_RACE)) {
             return false;
         }
         Optional<RunReport> deciding = runs.deciding();
@@ -179,14 +154,14 @@ public final class FailurePrinter {
      * @param findingPrinter must print to the same stream as this printer
      */
     public Printed printExplanation(FindingPrinter findingPrinter) {
-        if (searchHasFound(Code.MAP_RACE)) {
-            String headline = "✗ Go's race detector found " + labelOfSearchError() + ".";
+        if (origin.searchHasFound(Code.MAP_RACE)) {
+            String headline = "✗ Go's race detector found " + origin.labelOfSearchError() + ".";
             out.println("\n" + out.bad(out.fitted(headline, WRAP_INDENT)));
-            new RacePrinter(context).printFatal(dataRaces());
+            new RacePrinter(context).printFatal(origin.dataRaces());
             return Printed.NOTHING;
         }
-        if (searchHasFound(Code.HARMFUL_RACE)) {
-            new RacePrinter(context).printHarmful(dataRaces());
+        if (origin.searchHasFound(Code.HARMFUL_RACE)) {
+            new RacePrinter(context).printHarmful(origin.dataRaces());
         }
 
         if (runs.deciding().isPresent()) {
@@ -209,89 +184,7 @@ public final class FailurePrinter {
      * when it is copied from the log of a CI pipeline.
      */
     public String repeatLine() throws IOException {
-        return "Repeat      maelstrom " + ShellWords.join(repeatArguments());
-    }
-
-    /** Returns the arguments after {@code maelstrom} that repeat the failure: by its seed, if it was simulated. */
-    private List<String> repeatArguments() throws IOException {
-        if (searchHasFound(Code.MAP_RACE)) { // only a search runs the race detector
-            return commandArguments(spec.options(), List.of("--search-seed", searchSeed()));
-        }
-        TestOptions options = runBeforeElectionCheck().orElseGet(this::originalRun).test();
-        if (result.ranOn(EngineKind.SIM)) {
-            return commandArguments(options, List.of("--seed", SeedText.of(options)));
-        }
-        return commandArguments(options, List.of("--engine", result.engine()));
-    }
-
-    /**
-     * Returns the arguments of a {@code challenge} command if possible, and otherwise those of a {@code test} command.
-     *
-     * @param runSelection the options that select the failing run among the runs of the test
-     */
-    private List<String> commandArguments(TestOptions options, List<String> runSelection) throws IOException {
-        boolean needsLevel = runBeforeElectionCheck().isPresent(); // only a level tests the elections alone
-        if (needsLevel || isUnchangedLevel(options)) {
-            Catalogue.Challenge level = Catalogue.require(spec.level().orElseThrow());
-            return new LevelCommand(context, level).arguments(spec, runSelection);
-        }
-
-        List<String> furtherOptions = new ArrayList<>(runSelection);
-        furtherOptions.addAll(List.of("--bin", spec.bin()));
-        boolean hasSeed = false; // the run selection has the seed, if one is needed
-        return CommandWriter.write(options, hasSeed, furtherOptions, spec.args());
-    }
-
-    /** Whether a run is the quiet or the official run of a level, with that level's requirements and arguments. */
-    private boolean isUnchangedLevel(TestOptions options) throws IOException {
-        if (spec.level().isEmpty()) {
-            return false;
-        }
-        Catalogue.Challenge level = Catalogue.require(spec.level().get());
-        boolean isRunOfLevel = options.isQuietRun() || options.identity().equals(level.test().identity());
-        return isRunOfLevel
-                && spec.options().required().equals(level.test().required())
-                && spec.args().equals(level.headerOf(context, spec.bin()).args());
-    }
-
-    /** Returns the deciding run as it was before shrinking. */
-    private RunResult originalRun() {
-        if (runs.shrunk().isPresent()) {
-            return runs.shrunk().get().counterexample().original();
-        }
-        return result.run().orElseThrow();
-    }
-
-    /**
-     * Returns the run that has led to the election check, if that check has decided the test. When the clients of an
-     * unfinished Raft get error 10 (not supported), a level goes on to test the elections alone, without clients.
-     */
-    private Optional<RunResult> runBeforeElectionCheck() {
-        if (runs.shrunk().isPresent()) {
-            return Optional.empty();
-        }
-        return result.wholeRun().flatMap(TestResult::run).filter(spec::testsElectionsAfter);
-    }
-
-    /** Whether the search has failed the test, with an error of this code. */
-    private boolean searchHasFound(Code code) {
-        Optional<Finding> error = searchError();
-        return error.isPresent() && error.get().is(code);
-    }
-
-    private Optional<Finding> searchError() {
-        return runs.finder().flatMap(SearchResult::error);
-    }
-
-    private String labelOfSearchError() {
-        return FindingText.of(searchError().orElseThrow()).label();
-    }
-
-    private String searchSeed() {
-        return SeedText.ofSearch(runs.finder().orElseThrow().seed(), spec.options());
-    }
-
-    private RaceResult dataRaces() {
-        return runs.finder().orElseThrow().races().orElseThrow();
+        List<String> arguments = new FailureCommand(context, spec, result).arguments();
+        return "Repeat      maelstrom " + ShellWords.join(arguments);
     }
 }

@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.ShutdownHook;
 import bench.base.shell.Arguments;
-import bench.base.term.HeldOutput;
 import bench.base.term.StatusLine;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
@@ -13,16 +12,13 @@ import bench.engine.Engine;
 import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
 import bench.engine.RunFlag;
-import bench.engine.SimEngine;
 import bench.engine.jepsen.JepsenEngine;
-import bench.engine.jepsen.RealMaelstrom;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.program.ShellWords;
 import bench.report.RunReport;
 import bench.report.explain.Explanations;
-import bench.report.explain.FindingText;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.Judge;
@@ -51,7 +47,7 @@ public final class TestPrinter implements TestListener {
     private final TerminalStream console;
 
     /** The buffer between {@link #out} and the {@link #console}. It passes output on unless it is told to hold it. */
-    private final HeldOutput held;
+    private final TestOutput buffer;
 
     /** The stream for all output that may be held. */
     private final TerminalStream out;
@@ -63,18 +59,10 @@ public final class TestPrinter implements TestListener {
     private final boolean isWatched;
     private final ProgressPrinter progressPrinter;
     private final InterruptPrinter interruptPrinter;
+    private final PendingErrors pendingErrors;
 
     /** When the test began. This is not the time of the last build, because a test that restarts is built again. */
     private final LocalDateTime began = LocalDateTime.now();
-
-    /** The notes in the held output. They are printed even if a failure discards the rest of that output. */
-    private final List<Finding> heldNotes = new ArrayList<>();
-
-    /**
-     * The fallbacks that have been printed. A fallback says that the nodes run in a weaker or slower way than the bench
-     * prefers. It is printed only once, although planning, a run and a restart may all report it.
-     */
-    private final Set<Finding> printedFallbacks = new HashSet<>();
 
     /** Null until the node is built. */
     private TestPlan plan;
@@ -88,14 +76,8 @@ public final class TestPrinter implements TestListener {
     /** The result of the search, until the next run begins. */
     private Optional<SearchResult> precedingSearch = Optional.empty();
 
-    /** The last run, until its errors are printed. They wait so that they come last, and stay on the screen. */
-    private Optional<RunReport> pendingReport = Optional.empty();
-
-    /** The line with the command that repeats the pending run, if that line has been printed. */
-    private Optional<String> repeatLine = Optional.empty();
-
     /** Whether the run that is being shrunk has been printed with its verdict. */
-    private boolean isVerdictPrinted;
+    private boolean hasVerdictBeforeShrinking;
 
     /** Whether the last run that was printed is a shrunk run. */
     private boolean isLastRunShrunk;
@@ -111,13 +93,14 @@ public final class TestPrinter implements TestListener {
      */
     public TestPrinter(Context context, String preface, boolean isWatched) {
         this.console = context.out();
-        this.held = new HeldOutput(console);
-        this.out = console.redirectedTo(held);
+        this.buffer = new TestOutput(console);
+        this.out = buffer.stream();
         this.context = context.printingTo(out);
         this.preface = preface;
         this.isWatched = isWatched;
-        this.progressPrinter = new ProgressPrinter(context, held::isHolding);
+        this.progressPrinter = new ProgressPrinter(context, buffer::isHolding);
         this.interruptPrinter = new InterruptPrinter(context);
+        this.pendingErrors = new PendingErrors(this.context);
     }
 
     /** Runs a test, and prints it up to its verdict. {@link #printExplanation} prints the rest. */
@@ -129,7 +112,7 @@ public final class TestPrinter implements TestListener {
             throw e; // in a watch session, a save has replaced this test, so its held output is out of date
         } catch (IOException | RuntimeException e) {
             progressPrinter.clear();
-            releaseHeldOutput();
+            buffer.release();
             throw e;
         } finally {
             progressPrinter.clear();
@@ -151,11 +134,10 @@ public final class TestPrinter implements TestListener {
     public void printVerdict(TestResult result) {
         showsOnlyFailure = runsShareVerdict() && FailurePrinter.explains(result);
         if (showsOnlyFailure) {
-            held.discard();
-            new FindingPrinter(out).printAlone(heldNotes);
+            buffer.releaseOnlyNotes();
             failurePrinter(result).printVerdict();
         } else {
-            releaseHeldOutput();
+            buffer.release();
             new Summary(context).unchecked(result.findings());
             boolean hasSeveralSteps = plan.steps().size() > 1;
             if (result.isValid() && hasSeveralSteps) {
@@ -186,7 +168,7 @@ public final class TestPrinter implements TestListener {
     public void printExplanation(TestResult result, Arguments whyCommand) throws IOException {
         if (!showsOnlyFailure) {
             printCommandForFailure(result, whyCommand);
-            printFailure();
+            pendingErrors.flush();
             printNextStep(result);
             return;
         }
@@ -218,8 +200,9 @@ public final class TestPrinter implements TestListener {
         boolean isSimulated = result.ranOn(EngineKind.SIM);
         if (options.isQuietRun()) {
             TestOptions repeated = isSimulated ? options : options.reset(TestOption.SEED, TestOption.SIM_VERSION);
-            repeatLine = Optional.of(RepeatLine.of(plan.spec(), repeated));
-            out.println(repeatLine.get());
+            String repeatLine = RepeatLine.of(plan.spec(), repeated);
+            pendingErrors.setRepeatLine(repeatLine);
+            out.println(repeatLine);
             return;
         }
 
@@ -232,13 +215,7 @@ public final class TestPrinter implements TestListener {
 
     /** Prints the errors of the last run with their trace or profile, if it has errors that are not printed yet. */
     public void printFailure() {
-        if (pendingReport.isPresent() && !pendingReport.get().findings().errors().isEmpty()) {
-            RunReport report = pendingReport.get();
-            FindingPrinter.Printed errors = new FindingPrinter(out).print(report);
-            FooterPrinter.of(report, context).printAfter(errors, repeatLine);
-        }
-        pendingReport = Optional.empty();
-        repeatLine = Optional.empty();
+        pendingErrors.flush();
     }
 
     /** Prints the last line of a failed test, which suggests what to do next. A watch session has its keys instead. */
@@ -267,12 +244,13 @@ public final class TestPrinter implements TestListener {
     private synchronized void interrupt() {
         isInterrupted = true;
         progressPrinter.clear();
-        releaseHeldOutput();
+        buffer.release();
         interruptPrinter.print();
     }
 
     // ---- Events while the test runs ----
 
+    /** Prints an event. It is synchronized with {@link #interrupt}, which runs on the thread of a shutdown hook. */
     @Override
     public synchronized void on(TestEvent event) {
         if (isInterrupted) {
@@ -280,7 +258,7 @@ public final class TestPrinter implements TestListener {
         }
         interruptPrinter.on(event);
         if (event instanceof TestEvent.Searching) {
-            printFailure(); // the errors of a run that only exceeds a limit do not wait for the search
+            pendingErrors.flush(); // the errors of a run that only exceeds a limit do not wait for the search
         }
         progressPrinter.on(event);
 
@@ -299,7 +277,7 @@ public final class TestPrinter implements TestListener {
             case TestEvent.ShrinkingBegan(RunResult original) -> onShrinkingBegan(original);
             case TestEvent.FoundSmaller _ -> {} // only for the interruptPrinter
             case TestEvent.Shrunk shrunk -> onShrunk(shrunk);
-            case TestEvent.Noticed(Finding finding) -> onNoticed(finding);
+            case TestEvent.Noticed(Finding finding) -> buffer.printFinding(finding);
             case TestEvent.Restart restart -> onRestart(restart);
         }
     }
@@ -332,12 +310,12 @@ public final class TestPrinter implements TestListener {
 
         // Without a search, holding begins only when a run has ended, so that the user sees the official run begin.
         if (runsShareVerdict() && plan.has(Step.Kind.SEARCH)) {
-            held.hold();
+            buffer.hold();
         }
     }
 
     private void onRunBegan(Engine engine, Request request) {
-        printFailure();
+        pendingErrors.flush();
         precedingSearch.ifPresent(this::printEndOfSearch);
         precedingSearch = Optional.empty();
         isLastRunShrunk = false;
@@ -345,10 +323,10 @@ public final class TestPrinter implements TestListener {
         if (request.options().isQuietRun()) {
             out.println("Quiet run: no faults, and one request at a time");
         }
-        if (held.isHolding()) {
+        if (buffer.isHolding()) {
             new StatusLine(console).show(() -> "Engine: " + engine.name());
         }
-        printEngine(engine, request);
+        new EnginePrinter(context).print(engine, request);
     }
 
     /** Separates a search from the run that follows it. Warns if the search has failed without failing the test. */
@@ -359,25 +337,6 @@ public final class TestPrinter implements TestListener {
         } else if (search.showsBug() || progressPrinter.verdictSoFar() == VerdictSoFar.OVER_LIMITS) {
             String warning = "\n! Warning: the node fails in simulated runs. Upstream Maelstrom may still accept it.\n";
             out.println(out.doubtful(warning));
-        }
-    }
-
-    private void printEngine(Engine engine, Request request) {
-        switch (engine) {
-            case SimEngine sim -> {
-                String place = sim.sharesJvm(request) ? "in this JVM, " : "";
-                String seed = SeedText.of(request.options());
-                String repeats = sim.isDeterministic(request) ? "repeats" : "may not repeat";
-                out.printf("Engine: sim (%svirtual time; --seed %s %s this run)%n", place, seed, repeats);
-            }
-            case JepsenEngine jepsen -> {
-                Optional<Path> installed = jepsen.maelstrom();
-                if (installed.isPresent()) {
-                    out.println("Engine: jepsen (upstream Maelstrom, " + installed.get() + ")");
-                    RealMaelstrom.needs(context).ifPresent(out::println);
-                }
-            }
-            default -> out.println("Engine: live (processes, in real time)");
         }
     }
 
@@ -393,59 +352,44 @@ public final class TestPrinter implements TestListener {
      */
     private void onRunEnded(RunReport report, boolean getsShrunk) {
         if (runsShareVerdict()) {
-            held.hold();
+            buffer.hold();
         }
         new Summary(context).print(report, began, getsShrunk);
         if (report.pass().isPresent()) { // a short scenario that has passed shows its steps
             FindingPrinter.Printed steps = new FindingPrinter(out).printSteps(report.pass().get());
             FooterPrinter.of(report, context).printAfter(steps, Optional.empty());
         }
-        isVerdictPrinted = getsShrunk;
-        pendingReport = Optional.of(report);
+        hasVerdictBeforeShrinking = getsShrunk;
+        pendingErrors.setReport(report);
     }
 
     private void onSearched(SearchResult result) {
         if (result.showsBug()) {
-            printFailure(); // prints an exceeded limit, before the search's failure replaces it as the pending report
+            pendingErrors
+                    .flush(); // prints an exceeded limit, before the search's failure replaces it as the pending report
         }
         precedingSearch = Optional.of(result);
         new SearchPrinter(context, plan.spec()).print(result, progressPrinter.verdictSoFar());
     }
 
     private void onShrinkingBegan(RunResult original) {
-        if (!isVerdictPrinted) {
+        if (!hasVerdictBeforeShrinking) {
             out.println("\n" + new Summary(context).verdict(original.cause()));
         }
-        isVerdictPrinted = true;
+        hasVerdictBeforeShrinking = true;
     }
 
     private void onShrunk(TestEvent.Shrunk shrunk) {
         AutoShrinkPrinter printer = new AutoShrinkPrinter(context, plan.spec());
-        printer.print(shrunk, isVerdictPrinted, began);
-        repeatLine = Optional.of(printer.repeatLine(shrunk.counterexample()));
-        isVerdictPrinted = false;
+        printer.print(shrunk, hasVerdictBeforeShrinking, began);
+        pendingErrors.setRepeatLine(printer.repeatLine(shrunk.counterexample()));
+        hasVerdictBeforeShrinking = false;
         isLastRunShrunk = true;
-        pendingReport = Optional.of(shrunk.replay());
-    }
-
-    /** Prints a finding that belongs to no single run. A fallback is never held. */
-    private void onNoticed(Finding finding) {
-        if (finding.kind() == Finding.Kind.FALLBACK) {
-            boolean isNew = printedFallbacks.add(finding);
-            if (isNew) {
-                new FindingPrinter(console).printAlone(FindingText.of(finding));
-            }
-            return;
-        }
-
-        new FindingPrinter(out).printAlone(FindingText.of(finding));
-        if (held.isHolding() && finding.severity() == Finding.Severity.NOTE) {
-            heldNotes.add(finding);
-        }
+        pendingErrors.setReport(shrunk.replay());
     }
 
     private void onRestart(TestEvent.Restart restart) {
-        printFailure();
+        pendingErrors.flush();
         precedingSearch = Optional.empty();
         switch (restart) {
             case REPETITION -> {
@@ -458,7 +402,7 @@ public final class TestPrinter implements TestListener {
             case REAL_TIME -> {
                 passedRepetitions = 0;
                 out.println("\nThis run is unsupported by the simulator. The test restarts in real time.\n");
-                releaseHeldOutput();
+                buffer.release();
             }
             case PROCESSES -> startOver("The test restarts: its in-process runs do not count.");
             case SERIAL -> {
@@ -471,12 +415,9 @@ public final class TestPrinter implements TestListener {
     /** Forgets the runs so far, with their held output, and prints why. */
     private void startOver(String why) {
         passedRepetitions = 0;
-        held.discard();
-        heldNotes.clear();
+        buffer.discardAll();
         out.println("\n" + why + "\n");
     }
-
-    // ---- Held output ----
 
     /**
      * Whether the test has several runs that get one common verdict, so that their output is held. That is not done for
@@ -488,12 +429,6 @@ public final class TestPrinter implements TestListener {
         boolean showsUpstream = plan.engine() instanceof JepsenEngine && !JepsenEngine.isQuiet(spec.options());
         boolean hasLiveOutput = plan.request().isLogged() || showsUpstream;
         return hasSeveralRuns && !spec.asksForShrink() && !hasLiveOutput;
-    }
-
-    /** Prints the held output, and stops holding. */
-    private void releaseHeldOutput() {
-        held.release();
-        heldNotes.clear();
     }
 
     /** Returns a printer that bypasses the held output. */

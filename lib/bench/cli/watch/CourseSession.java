@@ -13,9 +13,7 @@ import bench.course.Catalogue.Challenge;
 import bench.course.Progress;
 import bench.course.ProgressFiles;
 import bench.course.RunRetention;
-import bench.course.Solution;
 import bench.engine.RunFlag;
-import bench.program.BuildException;
 import bench.run.storage.Store;
 import bench.verify.TestResult;
 
@@ -32,7 +30,8 @@ final class CourseSession implements WatchLoop.Session {
     private final CourseView view;
     private final WatchLoop loop;
     private final CoursePrinter printer;
-    private final SolutionPrinter solutionPrinter;
+    private final LevelMenu levelMenu;
+    private final SolutionViewer solutionViewer;
     private final RunRetention retention;
     private final ProgressFiles progress;
 
@@ -51,15 +50,6 @@ final class CourseSession implements WatchLoop.Session {
     /** Whether a test of the learner's file is running. A run of our solution does not count. */
     private boolean isTesting;
 
-    /** What has been typed so far in the menu of levels, such as "" or "3". Absent while no level is being chosen. */
-    private Optional<String> typedLevel = Optional.empty();
-
-    /**
-     * The solution that is on the screen and is still being measured, for a comparison with the learner's metrics.
-     * Another command key empties this field, so that a late comparison does not appear below something else.
-     */
-    private Optional<Solution> awaitingMetrics = Optional.empty();
-
     /** @param requestedLevel the level to begin with; empty to continue where the learner has stopped */
     CourseSession(WatchLoop loop, CourseView view, Optional<Challenge> requestedLevel, Set<RunFlag> flags) {
         this.loop = loop;
@@ -68,7 +58,8 @@ final class CourseSession implements WatchLoop.Session {
         this.context = view.context();
         this.progress = Levels.progress(context);
         this.printer = new CoursePrinter(context.out());
-        this.solutionPrinter = new SolutionPrinter(context.out());
+        this.levelMenu = new LevelMenu(printer, this::enterLevel);
+        this.solutionViewer = new SolutionViewer(loop, view, this::passOfCurrentLevel);
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
 
         Challenge firstLevel = requestedLevel.or(this::lastTriedLevel).orElse(Catalogue.levels().getFirst());
@@ -130,7 +121,7 @@ final class CourseSession implements WatchLoop.Session {
     private void startTest(Trigger trigger) {
         Exercise tested = exercise;
         isTesting = true;
-        typedLevel = Optional.empty();
+        levelMenu.close();
 
         loop.cancelTasks();
         Callable<TestResult> test = view.beginTest(tested, () -> tested.spec(seed, flags), trigger);
@@ -168,12 +159,12 @@ final class CourseSession implements WatchLoop.Session {
         if (isHandledByView) {
             return;
         }
-        boolean isHandledByMenu = handleLevelMenuKey(key);
+        boolean isHandledByMenu = levelMenu.handleKey(key);
         if (isHandledByMenu) {
             return;
         }
 
-        awaitingMetrics = Optional.empty();
+        solutionViewer.dropPendingComparison();
         switch (key) {
             case 'r' -> startTest(Trigger.RERUN_KEY);
             case 'h' -> showHint();
@@ -187,7 +178,9 @@ final class CourseSession implements WatchLoop.Session {
             case 'c' -> createStarterFile();
             case 'o' -> openReport();
             case 'n' -> enterNextLevel();
-            case 's', 'f', 'd' -> revealSolution(key);
+            case 's' -> revealSolution(SolutionViewer.Form.SIMPLEST);
+            case 'f' -> revealSolution(SolutionViewer.Form.FULL);
+            case 'd' -> revealSolution(SolutionViewer.Form.DIFF);
             case '?' -> showKeys();
             default -> {}
         }
@@ -272,30 +265,7 @@ final class CourseSession implements WatchLoop.Session {
     private void showLevelMenu() {
         Progress current = progress.read();
         view.show(out -> new CoursePrinter(out).levelMenu(exercise, current));
-        typedLevel = Optional.of("");
-    }
-
-    /**
-     * Treats a key as the next character of a level's number, if a level is being chosen. A key that fits no level ends
-     * the choice. No number is a prefix of another, so the user never needs to press Enter.
-     *
-     * @return whether the key was part of a level's number
-     */
-    private boolean handleLevelMenuKey(char key) {
-        if (typedLevel.isEmpty()) {
-            return false;
-        }
-        String typed = typedLevel.get() + Character.toLowerCase(key);
-        List<Challenge> matches = Catalogue.levels().stream().filter(level -> level.level().startsWith(typed)).toList();
-
-        typedLevel = Optional.empty();
-        if (matches.size() == 1) {
-            enterLevel(matches.getFirst());
-        } else if (matches.size() > 1) {
-            typedLevel = Optional.of(typed);
-            printer.askForLetter(matches);
-        }
-        return !matches.isEmpty();
+        levelMenu.open();
     }
 
     /** Returns the learner's latest pass of the current level, which may be from an earlier session. */
@@ -311,63 +281,13 @@ final class CourseSession implements WatchLoop.Session {
         }
     }
 
-    /**
-     * Shows this project's solution: the simplest one for the key s, the full one for f, and for d the diff against the
-     * earlier level. The files are read on the loop's thread, because a task would have to wait for a running test.
-     */
-    private void revealSolution(char key) {
-        boolean isUnlocked = passOfCurrentLevel().isPresent() || hasSeenAllHints();
-        if (!isUnlocked) {
-            printer.solutionIsLocked(exercise);
-            return;
-        }
-
-        Solution solution = exercise.lesson().solution();
-        try {
-            if (key == 's') {
-                showSolution(solution);
-            } else if (key == 'f' && solution.full().isPresent()) {
-                showSolution(solution.full().get());
-            } else if (key == 'd' && solution.buildsOn().isPresent()) {
-                showDiff(solution, solution.buildsOn().get());
-            } else {
-                printer.noSuchSolutionView();
-            }
-        } catch (IOException | BuildException e) {
-            context.out().println(context.out().bad("Our solution cannot be read: " + e.getMessage()));
-        }
-    }
-
-    private void showSolution(Solution solution) throws IOException {
-        String source = solution.source(context);
-        view.show(out -> new SolutionPrinter(out).source(solution, source));
-        solutionPrinter.offerOtherViews(solution);
-
-        Optional<Progress.Pass> pass = passOfCurrentLevel();
-        if (pass.isPresent()) {
-            compareMetrics(pass.get(), solution);
+    /** Shows this project's solution, once the learner has passed the level or has seen all of its hints. */
+    private void revealSolution(SolutionViewer.Form form) {
+        if (passOfCurrentLevel().isPresent() || hasSeenAllHints()) {
+            solutionViewer.show(exercise.lesson().solution(), form);
         } else {
-            view.prompt();
+            printer.solutionIsLocked(exercise);
         }
-    }
-
-    /** Runs our solution in the background, and prints its metrics unless the learner has pressed another key. */
-    private void compareMetrics(Progress.Pass pass, Solution solution) {
-        awaitingMetrics = Optional.of(solution);
-        Consumer<ReferenceJob.Result> printIfStillAwaited =
-                ours -> {
-                    if (awaitingMetrics.equals(Optional.of(solution))) {
-                        awaitingMetrics = Optional.empty();
-                        solutionPrinter.comparison(pass, ours.test());
-                    }
-                };
-        loop.submit(() -> view.runner().measure(solution), printIfStillAwaited);
-    }
-
-    private void showDiff(Solution solution, String earlierLevel) throws IOException {
-        List<String> diff = solution.changesSince(Solution.of(earlierLevel), context);
-        view.show(out -> new SolutionPrinter(out).diff(earlierLevel, diff));
-        view.prompt();
     }
 
     @Override

@@ -11,9 +11,8 @@ import bench.base.text.Printable;
 import bench.cli.course.HintPrinter;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.Summary;
+import bench.cli.watch.ScreenBars.State;
 import bench.cli.watch.ScreenJob.Account;
-import bench.course.Catalogue;
-import bench.course.Catalogue.Challenge;
 import bench.course.Lesson;
 import bench.course.Progress;
 import bench.course.Solution;
@@ -61,7 +60,7 @@ final class ScreenView implements CourseView {
     private String activity = "";
 
     /** The findings and the output of the latest finished test; null until there is one. */
-    private Account account;
+    private Account lastAccount;
 
     /** The page about the last save: its result, or what is known while its test is running. */
     private Screen.Page savePage = BLANK_PAGE;
@@ -80,17 +79,6 @@ final class ScreenView implements CourseView {
 
     /** Whether a key has been pressed since the test began, so that {@link #answers} has the answer to that key. */
     private boolean hasAnsweredKey;
-
-    /** The state of the last save. */
-    private enum State {
-        TESTING,
-        PASSES,
-        FAILS,
-        /** The test has ended, but the program has neither passed nor failed. */
-        NO_VERDICT,
-        /** The test could not run, for example because the file does not compile. */
-        UNTESTABLE
-    }
 
     ScreenView(Context terminal, CommandLauncher launcher, Keys keys, WatchLoop loop) {
         this.loop = loop;
@@ -118,7 +106,7 @@ final class ScreenView implements CourseView {
         }
         if (newTrigger == Trigger.RERUN_KEY && state == State.PASSES) {
             // The user has asked for details. Show those of the last pass until the new test has ended.
-            savePage = detailsPage(account);
+            savePage = detailsPage(lastAccount);
         } else {
             savePage = out -> new CoursePrinter(out).testing(tested.fileName());
         }
@@ -136,6 +124,7 @@ final class ScreenView implements CourseView {
         loop.report(() -> apply(update));
     }
 
+    /** Takes in what the worker reports during a test. Its last update is the {@link Account}, before the result. */
     private void apply(WorkerMessage.Update update) {
         if (update instanceof ScreenJob.Status(String text)) {
             activity = text;
@@ -143,7 +132,7 @@ final class ScreenView implements CourseView {
             savePage = out -> printHighlightingFailures(text, out);
             exitPage = savePage;
         } else if (update instanceof Account finished) {
-            account = finished;
+            lastAccount = finished;
         }
     }
 
@@ -171,17 +160,17 @@ final class ScreenView implements CourseView {
             showPass(result, previous);
         } else {
             State outcome = result.ending().isFailure() ? State.FAILS : State.NO_VERDICT;
-            showOutcome(outcome, detailsPage(account).then(out -> printChanges(out, previous, result)));
+            showOutcome(outcome, detailsPage(lastAccount).then(out -> printChanges(out, previous, result)));
         }
     }
 
     private void showPass(TestResult result, Optional<TestResult> previous) {
         Lesson lesson = exercise.lesson();
-        double bytes = exercise.countsBytes() ? account.bytesPerOperation() : 0;
+        double bytes = exercise.countsBytes() ? lastAccount.bytesPerOperation() : 0;
         Screen.Page summary = passSummaryPage(lesson, result, previous, bytes);
 
         boolean wantsDetails = trigger == Trigger.RERUN_KEY;
-        showOutcome(State.PASSES, wantsDetails ? summary.then(detailsPage(account)) : summary);
+        showOutcome(State.PASSES, wantsDetails ? summary.then(detailsPage(lastAccount)) : summary);
 
         // If a level passes as soon as it is entered, say so above its statement, unless the user has scrolled down.
         if (trigger == Trigger.LEVEL_ENTERED && screen.isAtTop()) {
@@ -287,62 +276,11 @@ final class ScreenView implements CourseView {
             needsScrollToFailure = false;
         }
 
-        screen.setBars(topBar(), relevantKeys() + "  q quit  ? keys");
+        ScreenBars bars = new ScreenBars(exercise, progress, state, trigger, activity);
+        screen.setBars(bars.topBar(loop, screen), bars.bottomBar(chosenPage.isPresent()));
 
-        String exitLine = exitLine();
+        String exitLine = bars.exitLine();
         screen.leaveBehind(exitPage.then(out -> out.println("\n" + exitLine)));
-    }
-
-    /** Returns the last line that stays in the terminal if the user quits now. */
-    private String exitLine() {
-        String status =
-                state == State.TESTING ? "the last save has no verdict yet (" + activity + ")" : describeState();
-        return "Level %s: %s".formatted(exercise.level(), status);
-    }
-
-    /** Returns the top bar. The count of passed levels is left out if the line would be too long. */
-    private String topBar() {
-        String status = describeState();
-        if (loop.hasTask()) {
-            // The only task besides a test of the user's file is a run of our solution.
-            String otherTask = state == State.TESTING ? "" : "running our solution │ ";
-            status = loop.secondsOfTask() + " s │ " + otherTask + status;
-        }
-
-        List<Challenge> course = exercise.challenge().isFlyIos() ? Catalogue.challenges() : Catalogue.levels();
-        long passedCount = course.stream().map(Challenge::level).filter(progress.passed()::containsKey).count();
-        String withCount = "Level %s │ %d/%d done │ %s".formatted(exercise.level(), passedCount, course.size(), status);
-        return screen.fitsInBar(withCount) ? withCount : "Level %s │ %s".formatted(exercise.level(), status);
-    }
-
-    private String describeState() {
-        String file = exercise.fileName();
-        return switch (state) {
-            case TESTING -> activity;
-            case PASSES -> "✓ " + file + " passes";
-            case FAILS -> "✗ " + file + " fails" + remarkOnFailure();
-            case NO_VERDICT -> "? the test of " + file + " has no verdict";
-            case UNTESTABLE -> "✗ " + file + " cannot be tested";
-        };
-    }
-
-    /** Returns what the top bar adds after "fails", which may be nothing. */
-    private String remarkOnFailure() {
-        if (progress.passed().containsKey(exercise.level())) {
-            return " now; an earlier save passed";
-        }
-        return trigger == Trigger.LEVEL_ENTERED ? "; edit it and save" : "";
-    }
-
-    /** Returns the few keys for the bottom bar that are most useful in the current state. */
-    private String relevantKeys() {
-        boolean isResultHidden = chosenPage.isPresent();
-        if (state == State.PASSES) {
-            return "n next  s solution  r details  " + (isResultHidden ? "w result" : "l levels");
-        }
-        String firstKey = isResultHidden ? "w result" : "o report";
-        String lastKey = progress.hasSeenAllHints(exercise.lesson()) ? "s solution" : "l levels";
-        return firstKey + "  h hint  t task  " + lastKey;
     }
 
     @Override

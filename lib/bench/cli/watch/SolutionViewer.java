@@ -1,0 +1,95 @@
+package bench.cli.watch;
+
+import module java.base;
+import bench.base.Context;
+import bench.course.Progress;
+import bench.course.Solution;
+import bench.program.BuildException;
+
+/**
+ * Shows this project's solution of a level in {@code maelstrom watch}, and compares its metrics with the learner's. All
+ * methods run on the thread of the {@link WatchLoop}.
+ */
+final class SolutionViewer {
+
+    /** The forms in which a solution can be shown. Not every level has all of them. */
+    enum Form {
+        SIMPLEST,
+        FULL,
+        /** The changes since the solution of the earlier level that it builds on. */
+        DIFF
+    }
+
+    private final WatchLoop loop;
+    private final CourseView view;
+    private final Context context;
+    private final SolutionPrinter solutionPrinter;
+
+    /** Gives the learner's latest pass of the current level. */
+    private final Supplier<Optional<Progress.Pass>> learnersPass;
+
+    /** The solution that is on the screen and is still being measured, for a comparison with the learner's metrics. */
+    private Optional<Solution> awaitingMetrics = Optional.empty();
+
+    SolutionViewer(WatchLoop loop, CourseView view, Supplier<Optional<Progress.Pass>> learnersPass) {
+        this.loop = loop;
+        this.view = view;
+        this.context = view.context();
+        this.solutionPrinter = new SolutionPrinter(context.out());
+        this.learnersPass = learnersPass;
+    }
+
+    /** Shows a solution. Its files are read at once, because a task would have to wait for a running test. */
+    void show(Solution solution, Form form) {
+        try {
+            if (form == Form.SIMPLEST) {
+                showSolution(solution);
+            } else if (form == Form.FULL && solution.full().isPresent()) {
+                showSolution(solution.full().get());
+            } else if (form == Form.DIFF && solution.buildsOn().isPresent()) {
+                showDiff(solution, solution.buildsOn().get());
+            } else {
+                new CoursePrinter(context.out()).noSuchSolutionView();
+            }
+        } catch (IOException | BuildException e) {
+            context.out().println(context.out().bad("Our solution cannot be read: " + e.getMessage()));
+        }
+    }
+
+    /** Drops a comparison that is still being measured, so that it does not appear below something else. */
+    void dropPendingComparison() {
+        awaitingMetrics = Optional.empty();
+    }
+
+    private void showSolution(Solution solution) throws IOException {
+        String source = solution.source(context);
+        view.show(out -> new SolutionPrinter(out).source(solution, source));
+        solutionPrinter.offerOtherViews(solution);
+
+        Optional<Progress.Pass> pass = learnersPass.get();
+        if (pass.isPresent()) {
+            compareMetrics(pass.get(), solution);
+        } else {
+            view.prompt();
+        }
+    }
+
+    /** Runs our solution in the background, and prints its metrics unless the comparison was dropped meanwhile. */
+    private void compareMetrics(Progress.Pass pass, Solution solution) {
+        awaitingMetrics = Optional.of(solution);
+        Consumer<ReferenceJob.Result> printIfStillAwaited =
+                ours -> {
+                    if (awaitingMetrics.equals(Optional.of(solution))) {
+                        awaitingMetrics = Optional.empty();
+                        solutionPrinter.comparison(pass, ours.test());
+                    }
+                };
+        loop.submit(() -> view.runner().measure(solution), printIfStillAwaited);
+    }
+
+    private void showDiff(Solution solution, String earlierLevel) throws IOException {
+        List<String> diff = solution.changesSince(Solution.of(earlierLevel), context);
+        view.show(out -> new SolutionPrinter(out).diff(earlierLevel, diff));
+        view.prompt();
+    }
+}
