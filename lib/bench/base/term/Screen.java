@@ -12,6 +12,9 @@ import org.jline.utils.AttributedString;
  *
  * <p>The user can select text as usual, because the view does not capture the mouse, and redraws the page only when it
  * changes.
+ *
+ * <p>The methods are synchronized because other threads draw, too: the handler of a resized window, the thread that
+ * reads Ctrl-Z, and the shutdown hook.
  */
 public final class Screen implements AutoCloseable {
 
@@ -23,26 +26,17 @@ public final class Screen implements AutoCloseable {
     private static final String LEAVE_ALTERNATE_SCREEN = "\033[?25h\033[?1049l";
     private static final String GO_TO_ROW = "\033[%d;1H";
     private static final String CLEAR_BELOW = "\033[J";
-    private static final String CLEAR_ROW = "\033[2K";
-    private static final String REVERSE_VIDEO = "\033[7m";
-    private static final String RESET_STYLE = "\033[0m";
 
     // The terminal counts its rows from 1.
     private static final int TOP_BAR_ROW = 1;
     private static final int FIRST_PAGE_ROW = 2;
-
-    /**
-     * The columns of a bar that hold no text: a space before each of its two texts, and the last column. Writing to the
-     * last column would make some terminals scroll.
-     */
-    private static final int BAR_MARGINS = 3;
 
     /** The size to assume if the terminal does not know its own. */
     private static final Tty.Size DEFAULT_SIZE = new Tty.Size(24, 80);
 
     private final TerminalStream out;
     private final Keys keys;
-    private final ShutdownHook onExit = ShutdownHook.of(this::leaveForGood);
+    private final ShutdownHook onExit = ShutdownHook.of(this::restoreNormalScreen);
 
     private Tty.Size size;
     private String topText = "";
@@ -88,7 +82,7 @@ public final class Screen implements AutoCloseable {
         write(ENTER_ALTERNATE_SCREEN);
         resize();
         keys.onResize(this::resize);
-        keys.aroundSuspension(this::leaveDuring);
+        keys.aroundSuspension(this::showNormalScreenDuring);
     }
 
     public synchronized void setBars(String topLine, String bottomLine) {
@@ -98,7 +92,7 @@ public final class Screen implements AutoCloseable {
     }
 
     public synchronized boolean fitsInBar(String line) {
-        return Printable.width(line) <= size.columns() - BAR_MARGINS;
+        return new StatusBar(size.columns()).fits(line);
     }
 
     /**
@@ -211,7 +205,10 @@ public final class Screen implements AutoCloseable {
     }
 
     private String renderBars() {
-        return renderBar(TOP_BAR_ROW, topText, "") + renderBar(size.rows(), bottomText, describeScrollPosition());
+        StatusBar bar = new StatusBar(size.columns());
+        String top = GO_TO_ROW.formatted(TOP_BAR_ROW) + bar.render(topText, "");
+        String bottom = GO_TO_ROW.formatted(size.rows()) + bar.render(bottomText, describeScrollPosition());
+        return top + bottom;
     }
 
     private String describeScrollPosition() {
@@ -222,15 +219,6 @@ public final class Screen implements AutoCloseable {
         return offset > 0 ? "↑ end" : "";
     }
 
-    /** Returns the codes that draw a bar with a text at each end. The left text is shortened if both do not fit. */
-    private String renderBar(int row, String left, String right) {
-        int leftWidth = Math.max(1, size.columns() - right.length() - BAR_MARGINS);
-        String fittedLeft = Printable.fitted(Printable.text(left), leftWidth);
-        String padding = " ".repeat(leftWidth - Printable.width(fittedLeft));
-        String line = Printable.fitted(" " + fittedLeft + padding + " " + right, size.columns());
-        return GO_TO_ROW.formatted(row) + CLEAR_ROW + REVERSE_VIDEO + line + RESET_STYLE;
-    }
-
     private void write(String codes) {
         if (!isClosed) {
             out.writeBytes(codes.getBytes(StandardCharsets.UTF_8));
@@ -239,7 +227,7 @@ public final class Screen implements AutoCloseable {
     }
 
     /** Shows the normal screen while the process is suspended, as by Ctrl-Z. */
-    private synchronized void leaveDuring(Runnable suspension) {
+    private synchronized void showNormalScreenDuring(Runnable suspension) {
         write(LEAVE_ALTERNATE_SCREEN);
         suspension.run();
         write(ENTER_ALTERNATE_SCREEN);
@@ -247,7 +235,7 @@ public final class Screen implements AutoCloseable {
     }
 
     /** Returns to the normal screen, and prints the final page there. Further calls do nothing. */
-    private synchronized void leaveForGood() {
+    private synchronized void restoreNormalScreen() {
         if (!isClosed) {
             write(LEAVE_ALTERNATE_SCREEN);
             isClosed = true;
@@ -257,7 +245,7 @@ public final class Screen implements AutoCloseable {
 
     @Override
     public void close() {
-        leaveForGood();
+        restoreNormalScreen();
         onExit.close();
     }
 }

@@ -13,21 +13,30 @@ import module java.base;
  */
 public final class LineWrapper {
 
-    /** Splits a line into a margin and its text. A margin is {@code //}, a label like "Usage:", or indentation. */
-    private static final Pattern MARGIN_AND_TEXT = Pattern.compile("(?<margin>// |[A-Z][\\w .]{3,9}: +| *)(?<text>.*)");
+    /** Matches a label with the spaces after it, such as "Usage: ". */
+    private static final String LABEL = "[A-Z][\\w .]{3,9}: +";
 
-    /**
-     * Matches prose, as opposed to code and tables: text that begins like a sentence, and has no double space, brace,
-     * equals sign or final semicolon.
-     */
-    private static final Pattern PROSE = Pattern.compile("(?!.*(?: {2}|[{}=]|;$))[\\w\"(`].*");
+    /** Splits a line into a margin and its text. A margin is {@code //}, a label, or indentation. */
+    private static final Pattern MARGIN_AND_TEXT = Pattern.compile("(?<margin>// |" + LABEL + "| *)(?<text>.*)");
 
-    /**
-     * Matches a word and the spaces before it. Text in quotes, as in a shell command or JSON, counts as part of one
-     * word, but the apostrophe in "node's" opens no quote. At the end of a line, the word may be empty.
-     */
-    private static final Pattern WORD =
-            Pattern.compile("(?<spaces> *+)(?<word>(?:(?<!\\w)'[^']*+'|\"[^\"]*+\"|[^ ])++|$)");
+    /** Matches what gives away code or a table: a double space, a brace, an equals sign or a final semicolon. */
+    private static final String SIGN_OF_CODE = "(?: {2}|[{}=]|;$)";
+
+    private static final String START_OF_SENTENCE = "[\\w\"(`]";
+
+    /** Matches prose, as opposed to code and tables. */
+    private static final Pattern PROSE = Pattern.compile("(?!.*" + SIGN_OF_CODE + ")" + START_OF_SENTENCE + ".*");
+
+    /** Matches text in single quotes. The apostrophe in "node's" follows a letter, and so opens no quote. */
+    private static final String SINGLE_QUOTED = "(?<!\\w)'[^']*+'";
+
+    private static final String DOUBLE_QUOTED = "\"[^\"]*+\"";
+
+    /** Matches text that must stay in one row. Spaces in quotes do not end it, as in {@code --bin='java Main'}. */
+    private static final String UNBREAKABLE = "(?:" + SINGLE_QUOTED + "|" + DOUBLE_QUOTED + "|[^ ])++";
+
+    /** Matches a word and the spaces before it. At the end of a line, the word may be empty. */
+    private static final Pattern WORD = Pattern.compile("(?<spaces> *+)(?<word>" + UNBREAKABLE + "|$)");
 
     private static final Pattern LINE = Pattern.compile(".+");
 

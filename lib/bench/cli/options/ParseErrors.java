@@ -24,14 +24,14 @@ public final class ParseErrors {
     /** Matches arguments that lack their command, such as {@code -w echo ...} or {@code echo.java ...}. */
     private static final Pattern WITHOUT_COMMAND = Pattern.compile("(-w|--workload|--bin|\\S+\\.\\w+)\\b.*");
 
-    /**
-     * Finds an option that takes a list, followed by two or more items with spaces in place of commas, up to the next
-     * option or the end. An example is {@code --nemesis partition kill}.
-     */
+    private static final String LIST_OPTION = "--(?:nemesis|nodes|consistency-models|require|without)";
+    private static final String ITEM = "\\w[\\w-]*";
+    private static final String SEVERAL_ITEMS = ITEM + "(?: " + ITEM + ")+";
+    private static final String BEFORE_OPTION_OR_END = "(?= -|$)";
+
+    /** Finds a list with spaces in place of commas, such as {@code --nemesis partition kill}. */
     private static final Pattern LIST_WITH_SPACES =
-            Pattern.compile(
-                    "(?<option>--(?:nemesis|nodes|consistency-models|require|without))"
-                            + " (?<items>\\w[\\w-]*(?: \\w[\\w-]*)+)(?= -|$)");
+            Pattern.compile("(?<option>" + LIST_OPTION + ") (?<items>" + SEVERAL_ITEMS + ")" + BEFORE_OPTION_OR_END);
 
     private ParseErrors() {}
 
@@ -92,9 +92,9 @@ public final class ParseErrors {
 
         // Any short option of a node's command, such as -cp, resembles one of the bench's short options. So within such
         // a command, only the resemblance to a long option counts.
-        boolean isMisspelt = nearest.isPresent() && (nodeCommand.isEmpty() || nearest.get().startsWith("--"));
-        if (isMisspelt) {
-            return error.getMessage() + "; did you mean " + nearest.get() + "?";
+        Optional<String> meant = nodeCommand.isPresent() ? nearest.filter(option -> option.startsWith("--")) : nearest;
+        if (meant.isPresent()) {
+            return error.getMessage() + "; did you mean " + meant.get() + "?";
         }
         if (nodeCommand.isPresent()) {
             String quoted = UserShell.CURRENT.quote(nodeCommand.get());

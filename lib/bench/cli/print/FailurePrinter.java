@@ -83,7 +83,7 @@ public final class FailurePrinter {
         describeShrinking().ifPresent(facts::add);
         if (original.cause().isOnlyLimits()) {
             Optional<SearchResult> passingSearch = runs.search().filter(search -> !search.showsBug());
-            passingSearch.flatMap(SearchPrinter::describeCorrectRuns).ifPresent(facts::add);
+            passingSearch.flatMap(SwarmPrinter::describeCorrectRuns).ifPresent(facts::add);
         }
         return verdictOf(original) + " (" + String.join("; ", facts) + ")";
     }

@@ -4,17 +4,8 @@ import module java.base;
 import bench.base.Context;
 import bench.base.shell.Arguments;
 import bench.base.text.Nouns;
-import bench.base.text.Printable;
-import bench.check.Status;
-import bench.finding.Code;
-import bench.finding.Finding;
 import bench.program.ShellWords;
 import bench.report.RunReport;
-import bench.report.StoredRun;
-import bench.report.explain.Explanation;
-import bench.report.explain.ExplanationFile;
-import bench.report.explain.FindingText;
-import bench.report.explain.StarvationNote;
 import bench.scenario.SeedText;
 import bench.search.seeds.SeriesRunner;
 import bench.search.seeds.Tally;
@@ -42,7 +33,10 @@ public record SweepPrinter(Context context, boolean isShard) {
 
         printTally(tally, tally.unseen(), stored);
         out.print(speed(result));
-        stored.forEach((seed, folder) -> out.println("Results     " + context.shown(folder) + seedSuffix(tally, seed)));
+        for (Map.Entry<Long, Path> run : stored.entrySet()) {
+            String seed = SweepNotePrinter.seedSuffix(tally, run.getKey());
+            out.println("Results     " + context.shown(run.getValue()) + seed);
+        }
         int failingRuns = tally.failures().size();
         if (failingRuns > stored.size()) {
             out.println("Note        of " + failingRuns + " failing runs, " + stored.size() + " are stored");
@@ -79,16 +73,7 @@ public record SweepPrinter(Context context, boolean isShard) {
     /** Prints the counts, notes on the failures, and the command that repeats the first failure. */
     private void printTally(Tally tally, long notRun, Map<Long, Path> stored) {
         printCounts(tally, notRun);
-        printFirstCause(tally, stored);
-        for (Tally.Failure failure : tally.failures()) {
-            if (stored.containsKey(failure.seed())) {
-                warnIfReplayPassed(failure, stored.get(failure.seed()));
-            }
-        }
-        printStarvation(tally, stored);
-        for (Finding stricterCheck : tally.stricterChecks()) {
-            context.out().println("Note        " + asOneLine(stricterCheck));
-        }
+        new SweepNotePrinter(context, tally, stored).print();
         printCommand(tally);
     }
 
@@ -99,51 +84,6 @@ public record SweepPrinter(Context context, boolean isShard) {
             line += ". Not run: " + notRun + why;
         }
         context.out().println(line);
-    }
-
-    /**
-     * Prints the cause of the first run that broke or has no verdict; only such failures have a cause. If the run is
-     * stored, this adds the last log lines of the node that broke it.
-     */
-    private void printFirstCause(Tally tally, Map<Long, Path> stored) {
-        Optional<Tally.Failure> first = tally.failures().stream().filter(run -> !run.cause().isEmpty()).findFirst();
-        if (first.isEmpty()) {
-            return;
-        }
-        long seed = first.get().seed();
-        context.out().println("Reason      " + Printable.brief(first.get().cause()) + seedSuffix(tally, seed));
-
-        if (stored.containsKey(seed)) {
-            for (Explanation error : readErrors(stored.get(seed))) {
-                error.log().forEach(line -> context.out().println("    | " + Printable.brief(line)));
-            }
-        }
-    }
-
-    /** Prints a note if the stored files of a failure show a valid run. They come from a replay, which may differ. */
-    private void warnIfReplayPassed(Tally.Failure failure, Path replayFolder) {
-        boolean hasPassed = new StoredRun(replayFolder).ending().equals(Optional.of(Status.VALID));
-        if (hasPassed) {
-            Finding finding =
-                    Finding.of(Code.VALID_REPLAY)
-                            .with("cause", failure.reason())
-                            .with("exception", failure.exception());
-            context.out().println("Note        " + Printable.text(asOneLine(finding)));
-        }
-    }
-
-    /** Prints the note of the first stored run that shows starvation: every request of one kind fell into a fault. */
-    private void printStarvation(Tally tally, Map<Long, Path> stored) {
-        for (long seed : new TreeSet<>(stored.keySet())) {
-            for (Explanation error : readErrors(stored.get(seed))) {
-                List<String> note = StarvationNote.linesIn(error);
-                if (!note.isEmpty()) {
-                    context.out().println("Note        " + error.title() + seedSuffix(tally, seed));
-                    note.forEach(line -> context.out().println("            " + line));
-                    return;
-                }
-            }
-        }
     }
 
     /** Prints the command that repeats the first failure, if there is a failure. */
@@ -170,22 +110,5 @@ public record SweepPrinter(Context context, boolean isShard) {
 
         Arguments sweep = new Arguments(tally.command()).without("--sim-version"); // the seed's name has the version
         return ShellWords.join(sweep.startingWith("maelstrom").with(seedOptions).all());
-    }
-
-    private static String seedSuffix(Tally tally, long seed) {
-        return " (seed " + tally.name(seed) + ")";
-    }
-
-    private static String asOneLine(Finding finding) {
-        return String.join(" ", FindingText.of(finding).text());
-    }
-
-    /** Returns the errors of a stored run, or none if they cannot be read. */
-    private static List<Explanation> readErrors(Path folder) {
-        try {
-            return ExplanationFile.read(folder).errors();
-        } catch (IOException | IllegalArgumentException e) {
-            return List.of(); // a full disk leaves half a file, and the verdict is known without it
-        }
     }
 }

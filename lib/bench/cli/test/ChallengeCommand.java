@@ -3,7 +3,6 @@ package bench.cli.test;
 import static bench.base.UsageException.require;
 
 import module java.base;
-import bench.base.UsageException;
 import bench.base.shell.Arguments;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;
@@ -70,8 +69,10 @@ public final class ChallengeCommand extends Subcommand {
         }
 
         TestOptions official = challenge.test().reset(TestOption.SEED);
-        TestInput input = mergeWithLevel(challenge, official);
+        ChallengeArguments arguments = new ChallengeArguments(typed(), file, flags, new Validation(spec, context()));
+        TestInput input = arguments.mergeWith(challenge, official);
         TestInvocation invocation = new TestInvocation(this, input);
+        // The name is chosen only after an error, because runLevel may have set levelToPass by then.
         Supplier<String> testName = () -> levelToPass.orElseGet(invocation::name);
         return invocation.reportingErrors(testName, () -> runLevel(challenge, official, input, invocation));
     }
@@ -100,58 +101,6 @@ public final class ChallengeCommand extends Subcommand {
     /** Returns a test that is graded as strictly as a level, even if it cannot pass one. */
     private TestSpec withGrading(TestSpec test) {
         return levelToPass.isPresent() ? test.withLevel(levelToPass.get()) : test.graded();
-    }
-
-    /**
-     * Combines what the user has typed with the level's options, and with what the program's header comments add for
-     * this level. What the user has typed takes precedence.
-     */
-    private TestInput mergeWithLevel(Challenge challenge, TestOptions official) throws IOException {
-        // The operands are LEVEL, and FILE unless --bin names the program. Picocli also puts them into flags.args.
-        int operandCount = flags.bin == null ? 2 : 1;
-        Arguments userOptions = withoutOperands(typed().without("--bin"), operandCount);
-
-        String bin = flags.bin != null ? flags.bin : file;
-        if (bin == null) {
-            String example =
-                    "maelstrom challenge " + challenge.level() + " my_script.java " + userOptions.all().getFirst();
-            throw new UsageException("The script comes right after the level: " + example);
-        }
-
-        LevelHeader header = challenge.headerOf(context(), bin);
-        Arguments levelOptions = challenge.optionsWith(header).with(challenge.requireOption());
-        Arguments merged = userOptions.after(levelOptions.all()).startingWith("--bin", bin);
-
-        List<String> nodeArgs = new ArrayList<>(flags.args.stream().skip(operandCount).toList());
-        boolean replacesHeaderArgs = userOptions.all().contains("--");
-        if (!replacesHeaderArgs) {
-            nodeArgs.addAll(levelOptions.args());
-        }
-        return new TestInput(flags, bin, merged, official, header, List.copyOf(nodeArgs));
-    }
-
-    /**
-     * Removes the first operands from the arguments. The commands that repeat a run are printed as {@code test} or
-     * {@code why}, which take no LEVEL and no FILE.
-     */
-    private Arguments withoutOperands(Arguments arguments, int operandCount) {
-        List<String> remaining = new ArrayList<>(arguments.all());
-        for (String operand : flags.args.stream().limit(operandCount).toList()) {
-            removeOperand(remaining, operand);
-        }
-        return new Arguments(remaining);
-    }
-
-    /** Removes the first occurrence of an operand that is not an option's value, as the 1 in {@code --rate 1} is. */
-    private void removeOperand(List<String> arguments, String operand) {
-        Validation validation = new Validation(spec, context());
-        for (int i = 0; i < arguments.size(); i++) {
-            boolean isValueOfOption = i > 0 && validation.takesValue(arguments.get(i - 1));
-            if (arguments.get(i).equals(operand) && !isValueOfOption) {
-                arguments.remove(i);
-                return;
-            }
-        }
     }
 
     /**

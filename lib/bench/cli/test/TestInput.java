@@ -4,17 +4,10 @@ import static bench.base.UsageException.require;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.UsageException;
 import bench.base.shell.Arguments;
-import bench.cli.options.ArgumentNotes;
-import bench.cli.options.Validation;
 import bench.course.LevelHeader;
-import bench.course.OwnTest;
 import bench.engine.EngineKind;
 import bench.engine.RunFlag;
-import bench.program.BinParser;
-import bench.program.Program;
-import bench.program.StaleBinary;
 import bench.run.Plan;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -22,17 +15,12 @@ import bench.scenario.Scenario;
 import bench.scenario.SeedText;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
-import bench.workload.Workloads;
 
 /**
  * Turns the arguments of {@code test}, {@code challenge} or {@code why} into a {@link TestSpec}.
  *
- * <p>What the user has typed takes precedence. The remaining options get their defaults from the level, from the
- * command at the top of a scenario, or from the program's <i>test line</i>, a comment such as {@code // test: -w
- * broadcast}. Call {@link #complete} once to read these defaults, and then {@link #toSpec}.
- *
- * <p>A <i>stray</i> argument stands before {@code --}, and belongs to no option. Like upstream Maelstrom, the bench
- * passes such arguments to the nodes.
+ * <p>What the user has typed takes precedence. The remaining options get their defaults from the level, or from a file
+ * that an {@link InputCompleter} reads.
  */
 final class TestInput {
 
@@ -51,13 +39,13 @@ final class TestInput {
     private final LevelHeader header;
 
     /** The values of the options that the user has not typed. */
-    private TestOptions defaults;
+    private final TestOptions defaults;
 
-    /** The arguments that every node gets: first the stray ones, and then those after {@code --}. */
-    private List<String> nodeArgs;
+    /** The arguments that every node gets: first those that belong to no option, and then those after {@code --}. */
+    private final List<String> nodeArgs;
 
     /** The options that a scenario or a test line names, even if it gives them their default values. */
-    private List<TestOption<?>> givenInFile = List.of();
+    private final List<TestOption<?>> givenInFile;
 
     /** Creates the input of a test that is not a level. */
     TestInput(TestFlags flags, String bin, Arguments typed) {
@@ -77,6 +65,27 @@ final class TestInput {
         this.header = header;
         this.defaults = header.addTo(defaults);
         this.nodeArgs = nodeArgs;
+        this.givenInFile = List.of();
+    }
+
+    private TestInput(
+            TestInput original, TestOptions defaults, List<TestOption<?>> givenInFile, List<String> nodeArgs) {
+        this.flags = original.flags;
+        this.bin = original.bin;
+        this.typed = original.typed;
+        this.header = original.header;
+        this.defaults = defaults;
+        this.nodeArgs = nodeArgs;
+        this.givenInFile = givenInFile;
+    }
+
+    /** Returns a copy with other defaults and node arguments, which include those of a scenario or a test line. */
+    TestInput withValuesOfFile(TestOptions newDefaults, List<TestOption<?>> namedInFile, List<String> newNodeArgs) {
+        return new TestInput(this, newDefaults, namedInFile, newNodeArgs);
+    }
+
+    TestOptions defaults() {
+        return defaults;
     }
 
     List<String> nodeArgs() {
@@ -107,104 +116,8 @@ final class TestInput {
         return has(TestOption.SEED) ? Optional.of("--seed") : simOnly;
     }
 
-    /**
-     * Refuses misplaced arguments, and adds the defaults of the scenario or of the test line.
-     *
-     * @return lines to print before the test. They say where the defaults come from, and what may be a mistake
-     */
-    String complete(Validation validation) throws IOException {
-        Context context = validation.context();
-        List<String> stray = nodeArgs.subList(0, nodeArgs.size() - typed.args().size());
-        UsageException.refuse(validation.refusal(bin, stray, typed));
-        String notesOnArguments = new ArgumentNotes(validation).lines(bin, flags.test.rangeOfNodes(), stray, typed);
-
-        Program program = BinParser.parse(bin, context);
-        String notesOnDefaults = addDefaults(program, validation);
-
-        // This note goes to stderr, because existing scripts with such seeds read stdout.
-        context.err().print(noteOnSeedWithoutVersion());
-
-        String noteOnStaleBinary = StaleBinary.warning(program.file(), context).map("Note: %s\n"::formatted).orElse("");
-        return notesOnArguments + notesOnDefaults + flags.ignored.note() + noteOnStaleBinary;
-    }
-
-    /** Adds the defaults of the scenario, or those of the test line if no workload is given. Returns notes on them. */
-    private String addDefaults(Program program, Validation validation) throws IOException {
-        Optional<Scenario> scenario = readUncheckedScenario();
-        if (scenario.isPresent()) {
-            return addDefaultsOfScenario(scenario.get(), validation.context());
-        }
-        if (has(TestOption.WORKLOAD)) {
-            return "";
-        }
-        return addDefaultsOfTestLine(program, validation);
-    }
-
-    private String addDefaultsOfScenario(Scenario scenario, Context context) {
-        List<String> command = scenario.command();
-        List<String> arguments = command.subList(1, command.size()); // without the subcommand
-        String note = addArgumentsOfFile("the command of the scenario", arguments, context);
-        require(
-                has(TestOption.WORKLOAD) || scenario.plan().hasOwnRequests(),
-                "the command of the scenario names no workload, as in: -w broadcast");
-        return "Scenario: " + String.join(" ", command) + "\n" + note;
-    }
-
-    private String addDefaultsOfTestLine(Program program, Validation validation) throws IOException {
-        Context context = validation.context();
-        OwnTest testLine = OwnTest.of(context.home(), program.files()).orElseThrow(() -> missingWorkload(validation));
-        String source = testLine.source();
-
-        String note = addArgumentsOfFile(source, testLine.options(), context);
-        require(has(TestOption.WORKLOAD), source + " names no workload, as in: -w broadcast");
-        String options = String.join(" ", testLine.options());
-        return "Workload: %s (no -w; %s says %s)\n".formatted(defaults.workload(), source, options) + note;
-    }
-
-    /**
-     * Returns the error for a test without a workload. If an option such as {@code -w} has slipped into the quotes of
-     * {@code --bin}, the error says that instead.
-     */
-    private UsageException missingWorkload(Validation validation) {
-        Optional<String> noteOnQuotes = new ArgumentNotes(validation).onQuotedOption(bin, typed);
-        String withOption = "Which workload? Name it with -w, one of " + String.join(", ", Workloads.names());
-        String withTestLine = ", or in the script with a line such as: // test: -w broadcast --node-count 5";
-        return new UsageException(noteOnQuotes.orElse(withOption + withTestLine));
-    }
-
-    /**
-     * Takes the arguments of a scenario or a test line as defaults. Returns a note on their stray arguments, or "".
-     *
-     * @param source where the arguments come from, for notes and error messages
-     */
-    private String addArgumentsOfFile(String source, List<String> arguments, Context context) {
-        TestFlags fromFile = TestFlags.parse(source, arguments, context);
-        flags.fillFrom(fromFile);
-        givenInFile = fromFile.test.given();
-        try {
-            defaults = fromFile.test.over(defaults);
-        } catch (UsageException e) {
-            throw new UsageException(source + ": " + e.getMessage());
-        }
-
-        List<String> fileNodeArgs = new Arguments(arguments).args();
-        List<String> stray = fromFile.args.subList(0, fromFile.args.size() - fileNodeArgs.size());
-        List<String> merged = new ArrayList<>(stray);
-        merged.addAll(nodeArgs);
-        if (!typed.all().contains("--")) { // a typed -- replaces what the file has after its own --
-            merged.addAll(fileNodeArgs);
-        }
-        nodeArgs = List.copyOf(merged);
-
-        if (stray.isEmpty()) {
-            return "";
-        }
-        return "Note: %s has arguments that are not options. They are passed to the nodes: %s\n"
-                .formatted(source, String.join(" ", stray));
-    }
-
     /** Returns a note if a typed seed has no version, or else "". The user may not know that it selects version 1. */
-    private String noteOnSeedWithoutVersion() {
+    String noteOnSeedWithoutVersion() {
         if (!flags.test.given().contains(TestOption.SEED) || namesSimVersion()) {
             return "";
         }

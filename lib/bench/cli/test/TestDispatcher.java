@@ -1,0 +1,148 @@
+package bench.cli.test;
+
+import static bench.base.UsageException.require;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.UsageException;
+import bench.cli.PrintedTest;
+import bench.cli.course.Levels;
+import bench.cli.options.HuntOptions;
+import bench.cli.print.Summary;
+import bench.cli.watch.RerunSession;
+import bench.cli.watch.WatchRunner;
+import bench.engine.EngineKind;
+import bench.program.BinParser;
+import bench.program.Program;
+import bench.run.TestOption;
+import bench.scenario.Scenario;
+import bench.verify.TestResult;
+import bench.verify.TestService;
+import bench.verify.TestSpec;
+import bench.verify.TestSpec.Policy;
+import bench.verify.plan.TestPlan;
+
+/**
+ * Carries out a {@code test} or {@code challenge} command. From the options, it decides whether that means a watch
+ * session, a debugger, many runs or a single test. It then hands the test to the {@link TestService}, and the result to
+ * the console and to the files that the user has asked for.
+ */
+final class TestDispatcher {
+
+    private final CompletedCommand command;
+    private final TestService service;
+    private final Context context;
+    private final TestInput input;
+
+    /** Adds to the test what a level requires beyond its options. */
+    private final UnaryOperator<TestSpec> grading;
+
+    TestDispatcher(CompletedCommand command, TestService service, UnaryOperator<TestSpec> grading) {
+        this.command = command;
+        this.service = service;
+        this.context = command.cli.context;
+        this.input = command.input;
+        this.grading = grading;
+    }
+
+    /** Runs the command, and returns its exit status. */
+    int run() throws IOException, InterruptedException {
+        if (input.flags.watch) {
+            return watch();
+        }
+        TestSpec spec = grading.apply(command.buildSpec(input.simOnlyOption()));
+
+        if (spec.policy() == Policy.DEBUG) {
+            TestPlan plan = service.prepare(spec);
+            boolean needsOwnDebugger = !plan.request().usesHelper() && !plan.engine().isRepeatable();
+            if (needsOwnDebugger) { // the nodes run live, and the user attaches to their processes
+                String advice = input.flags.search.aboutDebuggers(spec.options().settings().nodes().size());
+                return runSingleTest(spec, command.notes + advice);
+            }
+            if (command.needsJvmForDebugger(plan)) {
+                return command.restartForDebugger("test", plan);
+            }
+        }
+
+        if (asksForManyRuns()) {
+            TestPlan plan = service.prepareSeries(spec);
+            command.printNotes();
+            command.printFallbacks(plan);
+            return command.manyRuns(plan).run().status();
+        }
+        return runSingleTest(spec, command.notes);
+    }
+
+    /**
+     * Whether the options ask for many runs in place of one test. If they contradict each other, this prints the notes
+     * before it throws, because the notes say which file the options have come from.
+     */
+    private boolean asksForManyRuns() {
+        HuntOptions search = input.flags.search;
+        try {
+            // exhaustive() and seeds() also validate the options that belong to them.
+            return search.exhaustive().isPresent() || search.seeds().isPresent() || search.ofMany().isPresent();
+        } catch (UsageException e) {
+            command.printNotes();
+            throw e;
+        }
+    }
+
+    /**
+     * Runs and prints one test, and returns the exit status.
+     *
+     * @param preface text that is printed once the node is built
+     */
+    private int runSingleTest(TestSpec spec, String preface) throws IOException, InterruptedException {
+        boolean isWatched = false;
+        PrintedTest test = new PrintedTest(service, spec, command.whyCommand(), expectedVerdict(), isWatched);
+        TestResult result = test.run(preface, beforeShrinking -> publish(spec, beforeShrinking));
+        return result.ending().status();
+    }
+
+    /** Runs the test again on every save, until the user quits. Returns the exit status of the last test. */
+    private int watch() throws IOException, InterruptedException {
+        context.out().print(command.notes);
+        Optional<String> simOnly = input.simOnlyOption();
+        if (simOnly.isPresent()) {
+            require(simOnly.get().equals("--scenario"), "--watch cannot be combined with " + simOnly.get());
+        }
+
+        long firstSeed = command.buildSpec(simOnly).options().seed();
+        Program program = BinParser.parse(input.bin, context);
+        try (WatchRunner runner = new WatchRunner(context, command.cli.launcher)) {
+            RerunSession session = new RerunSession(context, program, firstSeed, seed -> runWatched(runner, seed));
+            return session.run().status();
+        }
+    }
+
+    /**
+     * Runs one test of a watch session. Its specification is built again, because its scenario may have been edited.
+     */
+    private TestResult runWatched(WatchRunner runner, long seed) throws IOException, InterruptedException {
+        TestSpec spec = grading.apply(command.buildSpec(input.simOnlyOption()));
+        TestResult result = runner.run(spec.withSeed(seed), Optional.of(command.whyCommand()), expectedVerdict());
+        publish(spec, result);
+        return result;
+    }
+
+    /**
+     * Returns the verdict that the scenario expects, if there is one. Call this before the run: the scenario may be in
+     * {@code store/latest}, which points to another folder afterwards.
+     */
+    private Optional<String> expectedVerdict() throws IOException {
+        return input.readUncheckedScenario().map(Scenario::expected).filter(verdict -> !verdict.isEmpty());
+    }
+
+    /** Records a level's result in the user's progress, and hands the result to the browser and the result files. */
+    private void publish(TestSpec spec, TestResult result) throws IOException {
+        if (spec.level().isPresent()) {
+            Path program = BinParser.parse(spec.bin(), context).file();
+            Levels.conclude(context, spec.level().get(), program, result);
+        }
+        if (input.has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
+            new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
+        }
+        input.flags.output.publish(context, result);
+    }
+}

@@ -1,0 +1,78 @@
+package bench.cli.test;
+
+import static bench.base.UsageException.require;
+
+import module java.base;
+import bench.base.Context;
+import bench.check.Status;
+import bench.cli.WhyInvestigation;
+import bench.cli.options.HuntOptions;
+import bench.verify.TestResult;
+import bench.verify.TestService;
+import bench.verify.TestSpec;
+import bench.verify.plan.TestPlan;
+
+/** Carries out a {@code why} command: explains the run that the options name, or the first of several that fails. */
+final class WhyRunner {
+
+    private final CompletedCommand command;
+    private final TestService service;
+    private final Context context;
+    private final TestInput input;
+
+    WhyRunner(CompletedCommand command, TestService service) {
+        this.command = command;
+        this.service = service;
+        this.context = command.cli.context;
+        this.input = command.input;
+    }
+
+    /** Runs the command, and returns its exit status. */
+    int run() throws IOException, InterruptedException {
+        HuntOptions search = input.flags.search;
+        Optional<String> simOnly = Optional.of("why");
+        search.check(input.singleRunOption(simOnly));
+        require(!input.flags.watch, "--watch cannot be combined with why");
+
+        TestSpec spec = command.buildSpec(simOnly).askingForShrink();
+        TestPlan series = service.prepareSeries(spec);
+        boolean hasSeeds = search.seeds().isPresent();
+        TestPlan plan = hasSeeds ? series : service.planOfRun(series, spec.options());
+        if (command.needsJvmForDebugger(plan)) {
+            require(
+                    command.cli.engines.sim().isDebuggable(plan.request()),
+                    "why --debug needs in-process nodes: "
+                            + "other programs are debugged in real time, with maelstrom test --debug");
+            return command.restartForDebugger("why", plan);
+        }
+
+        command.printNotes();
+        require(
+                search.exhaustive().isEmpty(),
+                "why explains one run: use test --exhaustive to find a failing run and save its scenario");
+        command.printFallbacks(plan);
+        if (hasSeeds) {
+            return explainFirstFailingSeed(plan);
+        }
+        TestResult result = new WhyInvestigation(service, plan).explain();
+        return publishExplanation(result);
+    }
+
+    /** Runs the seeds of {@code --seeds}, explains the first that fails, if any, and returns the exit status. */
+    private int explainFirstFailingSeed(TestPlan series) throws IOException, InterruptedException {
+        ManyRuns runs = command.manyRuns(series);
+        ManyRuns.SweepResult sweep = runs.sweep();
+        if (sweep.firstFailure().isEmpty()) {
+            return Status.VALID.status();
+        }
+        TestResult result = new WhyInvestigation(service, sweep.firstFailure().get()).explain();
+        runs.printCommandAgain(sweep);
+        return publishExplanation(result);
+    }
+
+    /** Writes the result of {@code why} to the files that the user has asked for, and returns the exit status. */
+    private int publishExplanation(TestResult result) throws IOException {
+        input.flags.output.publish(context, result);
+        return result.ending().status();
+    }
+}
