@@ -179,6 +179,6 @@ public final class LenientText {
      * Empty if there is no such argument.
      */
     public static Optional<String> mistyped(List<String> arguments) {
-        return arguments.stream().flatMap(argument -> PastedLines.findPasteError(argument).stream()).findFirst();
+        return arguments.stream().flatMap(argument -> PasteErrors.find(argument).stream()).findFirst();
     }
 }

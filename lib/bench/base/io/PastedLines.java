@@ -10,12 +10,12 @@ import module java.base;
 final class PastedLines {
 
     /** Typographic hyphens, dashes and minus signs. */
-    private static final String DASHES = "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\uFE58\uFE63\uFF0D";
+    static final String DASHES = "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\uFE58\uFE63\uFF0D";
 
     // Typographic quotation marks: curly, low, angled and full-width.
     private static final String SINGLE_QUOTES = "\u2018\u2019\u201A\u201B\u2039\u203A\uFF07";
     private static final String DOUBLE_QUOTES = "\u201C\u201D\u201E\u201F\u00AB\u00BB\uFF02";
-    private static final String QUOTES = SINGLE_QUOTES + DOUBLE_QUOTES;
+    static final String QUOTES = SINGLE_QUOTES + DOUBLE_QUOTES;
 
     private static final String RIGHT_ARROW = "\u2192";
     private static final int MAX_ASCII = 0x7F;
@@ -29,11 +29,13 @@ final class PastedLines {
     /** Matches a horizontal rule: at least three of the characters {@code -=_*}, or typographic dashes. */
     private static final Pattern RULE = Pattern.compile("\\s*([-=_*]{3,}|" + DASH_RUN + ")\\s*");
 
-    /**
-     * Matches text in ASCII quotes, up to the end of the line if they are not closed. Inside double quotes, a backslash
-     * escapes the next character.
-     */
-    private static final String IN_ASCII_QUOTES = "'[^']*'?|\"[^\"\\\\]*(?:\\\\.[^\"\\\\]*)*\"?";
+    private static final String IN_SINGLE_QUOTES = "'[^']*'?";
+
+    /** Inside double quotes, a backslash escapes the next character, so an escaped quote does not end the text. */
+    private static final String IN_DOUBLE_QUOTES = "\"[^\"\\\\]*(?:\\\\.[^\"\\\\]*)*\"?";
+
+    /** Matches text in ASCII quotes, up to the end of the line if they are not closed. */
+    private static final String IN_ASCII_QUOTES = IN_SINGLE_QUOTES + "|" + IN_DOUBLE_QUOTES;
 
     private static final String IN_TYPOGRAPHIC_QUOTES = "[%1$s][^%1$s]*[%1$s]?".formatted(QUOTES);
     private static final String UNQUOTED = "[^'\"" + QUOTES + "]+";
@@ -105,7 +107,7 @@ final class PastedLines {
     }
 
     /** Whether a character only affects formatting, like a zero-width space or a soft hyphen. */
-    private static boolean isInvisible(char c) {
+    static boolean isInvisible(char c) {
         return Character.getType(c) == Character.FORMAT;
     }
 
@@ -126,51 +128,5 @@ final class PastedLines {
     private static String originalDashes(String next) {
         boolean isLongOption = next.matches("\\p{L}[\\p{L}-].*");
         return next.isEmpty() || isLongOption ? "--" : "-";
-    }
-
-    /** Returns a hint for the user if a shell has misread this argument because of a character that was pasted. */
-    static Optional<String> findPasteError(String argument) {
-        if (argument.isEmpty()) {
-            return Optional.empty();
-        }
-        String plain = toPlain(argument);
-        if (plain.isBlank()) {
-            return Optional.of(
-                    "One argument is only a space: is there a space after the backslash at the end of a line? "
-                            + "Delete it");
-        }
-        boolean beginsWithDash = argument.matches("-*[" + DASHES + "].*");
-        if (beginsWithDash) {
-            return Optional.of("'" + argument + "' begins with a typographic dash, as on web pages: type " + plain);
-        }
-        boolean beginsOrEndsWithQuote = argument.matches("[%1$s].*|.*[%1$s]".formatted(QUOTES));
-        if (beginsOrEndsWithQuote) {
-            return Optional.of(
-                    "'" + argument + "' has a typographic quotation mark, as on web pages: type ' on both sides");
-        }
-
-        String shown = "'" + plain.strip() + "'";
-        if (argument.indexOf('\r') >= 0) {
-            String cause = "because its file has Windows line endings: save it with Unix line endings";
-            return Optional.of(shown + " ends with a carriage return, " + cause);
-        }
-        return findHiddenCharacter(argument, shown);
-    }
-
-    /**
-     * Returns a hint for the first character that is invisible, or that only looks like a space.
-     *
-     * @param shown how the hint quotes the argument
-     */
-    private static Optional<String> findHiddenCharacter(String argument, String shown) {
-        for (char c : argument.toCharArray()) {
-            boolean isUnusualSpace = c != ' ' && Character.isSpaceChar(c);
-            if (isUnusualSpace || isInvisible(c)) {
-                String name = Character.getName(c).toLowerCase(Locale.ROOT);
-                String advice = isUnusualSpace ? "type a plain space" : "delete it";
-                return Optional.of(shown + " has a " + name + " in it, which a shell treats as a letter: " + advice);
-            }
-        }
-        return Optional.empty();
     }
 }

@@ -46,7 +46,7 @@ final class JobControl implements AutoCloseable {
 
     /** Handles Ctrl-Z: restores the terminal, and only then stops the whole job, as the terminal itself would. */
     void suspendJob() {
-        suspend(() -> {
+        runAndReenterRawMode(() -> {
             restoreTerminal.run();
             sendStopSignal(WHOLE_JOB);
         });
@@ -61,7 +61,7 @@ final class JobControl implements AutoCloseable {
      */
     private void onStopSignal() {
         continueSignals.drainPermits();
-        suspend(() -> {
+        runAndReenterRawMode(() -> {
             restoreTerminal.run();
             boolean wasStoppedAlready = awaitContinueSignal();
             if (!wasStoppedAlready) {
@@ -77,7 +77,7 @@ final class JobControl implements AutoCloseable {
     private void onContinueSignal() {
         continueSignals.release();
         Runnable alreadyContinued = () -> {};
-        suspend(alreadyContinued);
+        runAndReenterRawMode(alreadyContinued);
     }
 
     /** Waits briefly for the handler of SIGCONT, and returns whether it has run. */
@@ -90,8 +90,11 @@ final class JobControl implements AutoCloseable {
         }
     }
 
-    /** Runs an action that returns when the process continues, and then sets raw mode again. */
-    private synchronized void suspend(Runnable stopUntilContinued) {
+    /**
+     * Runs an action that returns when the process continues, and then sets raw mode again. The lock keeps a signal
+     * handler from setting raw mode after {@link #close}, when the terminal belongs to the shell again.
+     */
+    private synchronized void runAndReenterRawMode(Runnable stopUntilContinued) {
         if (isClosed) {
             return;
         }

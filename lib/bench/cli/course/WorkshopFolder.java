@@ -2,15 +2,11 @@ package bench.cli.course;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.AtomicFile;
-import bench.base.io.FileTree;
 import bench.base.io.Resource;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.course.WorkloadPage;
 import bench.history.format.Json;
-import bench.testkit.ReportOnFailure;
-import org.junit.jupiter.api.extension.Extension;
 
 /**
  * Fills the folder of a workshop participant, for {@code maelstrom init}. The folder gets a starter (the skeleton of a
@@ -38,16 +34,13 @@ public final class WorkshopFolder {
     /** The language of the starters, as a file extension such as {@code py}. */
     private final String extension;
 
-    private int keptFiles;
-
-    private interface FileCreator {
-        void create(Path file) throws IOException;
-    }
+    private final MissingFileWriter files;
 
     WorkshopFolder(Context context, Path folder, String extension) {
         this.context = context;
         this.folder = folder.toAbsolutePath();
         this.extension = extension;
+        this.files = new MissingFileWriter(this.folder);
     }
 
     /** Whether {@code maelstrom init} has created this folder. */
@@ -57,7 +50,7 @@ public final class WorkshopFolder {
 
     /** Returns how many files {@link #write} has left alone because they already existed. */
     int keptFiles() {
-        return keptFiles;
+        return files.keptFiles();
     }
 
     /** Creates the folder if necessary, and writes the files that it lacks. */
@@ -71,9 +64,9 @@ public final class WorkshopFolder {
             addJavaFiles();
             readme += "\n" + template("readme_java.md.txt");
         }
-        addText("README.md", readme);
-        addText(".gitignore", "store/\n.ide/\n.idea/\n.vscode/\n");
-        addText(MARKER, "This file marks a folder that maelstrom init has made.\n");
+        files.addText("README.md", readme);
+        files.addText(".gitignore", "store/\n.ide/\n.idea/\n.vscode/\n");
+        files.addText(MARKER, "This file marks a folder that maelstrom init has made.\n");
     }
 
     /** Adds one starter for each script. Several challenges share a script, as all those on broadcast do. */
@@ -86,7 +79,7 @@ public final class WorkshopFolder {
             if (isNewScript) {
                 WorkloadPage page = WorkloadPage.of(challenge.workload()).orElseThrow();
                 String name = challenge.script().replace(".java", "." + extension);
-                addIfMissing(name, file -> new NewCommand.Starter(file, page, helper).write(header));
+                files.addIfMissing(name, file -> new NewCommand.Starter(file, page, helper).write(header));
             }
         }
     }
@@ -94,21 +87,21 @@ public final class WorkshopFolder {
     private void addStatements() throws IOException {
         for (Catalogue.Challenge challenge : Catalogue.levels()) {
             Lesson lesson = Lesson.of(challenge.level());
-            addText("levels/" + lesson.level() + ".txt", lesson.heading() + "\n\n" + lesson.statement() + "\n");
+            files.addText("levels/" + lesson.level() + ".txt", lesson.heading() + "\n\n" + lesson.statement() + "\n");
         }
     }
 
     private void addJavaFiles() throws IOException {
-        addCopy(HELPER, context.home().resolve(HELPER));
-        addText("tests/BroadcastTest.java", template("BroadcastTest.java.txt"));
+        files.addCopy(HELPER, context.home().resolve(HELPER));
+        files.addText("tests/BroadcastTest.java", template("BroadcastTest.java.txt"));
 
-        addText(".vscode/settings.json", vsCodeSettings());
-        addText(".editorconfig", template("editorconfig.txt"));
-        addText(".idea/modules.xml", template("idea_modules.xml"));
-        addText(".idea/workshop.iml", template("idea_workshop.xml"));
+        files.addText(".vscode/settings.json", vsCodeSettings());
+        files.addText(".editorconfig", template("editorconfig.txt"));
+        files.addText(".idea/modules.xml", template("idea_modules.xml"));
+        files.addText(".idea/workshop.iml", template("idea_workshop.xml"));
 
-        updateJarsForIdes();
-        addIfMissing(".ide/jars/report-on-failure.jar", WorkshopFolder::writeJUnitSettings);
+        IdeJars.copyBench(context, folder);
+        files.addIfMissing(".ide/jars/report-on-failure.jar", IdeJars::writeJUnitSettings);
     }
 
     /** Returns settings that point VS Code to the JDK on which the bench runs. */
@@ -118,60 +111,7 @@ public final class WorkshopFolder {
                 .replace("{jdk}", Json.write(System.getProperty("java.home")));
     }
 
-    /**
-     * Copies the bench and its libraries into the folder, and replaces copies from earlier versions. The IDEs cannot
-     * use the originals, because the cache deletes a build of the bench when a newer build replaces it.
-     */
-    private void updateJarsForIdes() throws IOException {
-        Path build = context.installation().build().orElseThrow();
-        Path target = Files.createDirectories(folder.resolve(".ide/jars"));
-
-        List<Path> jars = new ArrayList<>();
-        jars.add(build.resolve("bench.jar"));
-        // The compiled helper is left out, because the folder has its source.
-        jars.addAll(FileTree.children(build.resolve("lib")).filter(jar -> !jar.endsWith("helper.jar")).toList());
-
-        for (Path jar : jars) {
-            Path copy = target.resolve(jar.getFileName());
-            boolean isMissingOrStale = Files.notExists(copy) || Files.mismatch(jar, copy) >= 0;
-            if (isMissingOrStale) {
-                AtomicFile.write(copy, Files.readAllBytes(jar));
-            }
-        }
-    }
-
-    /**
-     * Writes a jar that registers {@link ReportOnFailure} with JUnit. With this jar on the class path, any JUnit
-     * launcher adds the trace and the report to a failing test.
-     */
-    private static void writeJUnitSettings(Path jar) throws IOException {
-        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
-            out.putNextEntry(new ZipEntry("junit-platform.properties"));
-            out.write("junit.jupiter.extensions.autodetection.enabled=true\n".getBytes(StandardCharsets.UTF_8));
-            out.putNextEntry(new ZipEntry("META-INF/services/" + Extension.class.getName()));
-            out.write(ReportOnFailure.class.getName().getBytes(StandardCharsets.UTF_8));
-        }
-    }
-
     private static String template(String name) {
         return Resource.text(TEMPLATES + name);
-    }
-
-    private void addText(String name, String text) throws IOException {
-        addIfMissing(name, file -> AtomicFile.create(file, text));
-    }
-
-    private void addCopy(String name, Path source) throws IOException {
-        addIfMissing(name, file -> AtomicFile.write(file, Files.readAllBytes(source)));
-    }
-
-    private void addIfMissing(String name, FileCreator creator) throws IOException {
-        Path file = folder.resolve(name);
-        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            keptFiles++;
-        } else {
-            Files.createDirectories(file.getParent());
-            creator.create(file);
-        }
     }
 }

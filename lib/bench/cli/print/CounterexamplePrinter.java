@@ -5,13 +5,9 @@ import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
-import bench.net.nemesis.Fates.Mishap;
 import bench.program.ShellWords;
 import bench.report.RunReport;
-import bench.run.Plan;
 import bench.run.TestOptions;
-import bench.run.result.Figures;
-import bench.run.result.Judge;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
 import bench.scenario.Scenario;
@@ -24,10 +20,6 @@ import bench.search.why.RaceDiagnosis.Race;
  */
 public final class CounterexamplePrinter {
 
-    // The keys of the quantiles in a workload's stable latencies. One is a Double and one an Integer, as in that map.
-    private static final Double MEDIAN_QUANTILE = 0.5;
-    private static final Integer MAX_QUANTILE = 1;
-
     private final Context context;
     private final TerminalStream out;
 
@@ -36,52 +28,11 @@ public final class CounterexamplePrinter {
         this.out = context.out();
     }
 
-    /** Prints what shrinking has achieved, such as {@code operations 206 to 2, nodes 5 to 2, in 40 runs}. */
+    /** Prints what shrinking has achieved. */
     public void printSizes(ShrinkResult result) {
-        TestOptions before = result.before();
-        TestOptions after = result.after();
-
-        List<String> facts = new ArrayList<>();
-        facts.add(change("operations", result.operationsBefore(), result.operationsAfter()));
-        facts.add(change("nodes", before.settings().nodes().size(), after.settings().nodes().size()));
-        if (countFaults(before) > 0) {
-            facts.add(change("faults", countFaults(before), countFaults(after)));
-        }
-        int messageFaults = before.plan().mishaps().size();
-        if (messageFaults > 0) {
-            String name = kindsOfMessageFaults(before.plan()) + " messages";
-            facts.add(change(name, messageFaults, after.plan().mishaps().size()));
-        }
-        facts.add("in " + Nouns.count(result.runs(), "run"));
-
+        String sizes = ShrinkSummary.of(result);
         out.println();
-        new Summary(context).figure("Shrunk", List.of(String.join(", ", facts)));
-    }
-
-    private static String change(String name, long before, long after) {
-        return "%s %d to %d".formatted(name, before, after);
-    }
-
-    /** Returns how many faults, such as partitions, begin in a scenario. */
-    private static long countFaults(TestOptions scenario) {
-        return scenario.plan().faults().stream().filter(Plan.FaultChange::begins).count();
-    }
-
-    /** Returns what a plan does to single messages, such as {@code late or lost}. */
-    private static String kindsOfMessageFaults(Plan plan) {
-        SortedSet<String> kinds = new TreeSet<>();
-        for (Mishap messageFault : plan.mishaps()) {
-            kinds.add(adjectiveFor(messageFault));
-        }
-        return String.join(" or ", kinds);
-    }
-
-    private static String adjectiveFor(Mishap messageFault) {
-        return switch (messageFault) {
-            case Mishap.Loss _ -> "lost";
-            case Mishap.Duplication _ -> "duplicated";
-            case Mishap.Delay _ -> "late";
-        };
+        new Summary(context).figure("Shrunk", List.of(sizes));
     }
 
     /** Prints a scenario and the notes of its replay. Warns if the replay did not fail for the expected reason. */
@@ -111,36 +62,9 @@ public final class CounterexamplePrinter {
                 originalVerdict, replayVerdict);
     }
 
-    /**
-     * Prints the metrics of a short randomized run beside the limits of the official run. Only the largest latency can
-     * fail such a run, but the node's author also needs to know whether the other limits are within reach.
-     */
+    /** Prints the metrics of a short randomized run beside the limits of the official run. */
     public void printMetrics(RunResult run, TestOptions.Limits limits) {
-        Map<?, ?> latencies = Judge.stableLatencies(run.verdicts().get("workload"));
-        Object messagesPerOp = run.stats().serverMessagesPerOp(run.operations());
-        Object medianMillis = latencies.get(MEDIAN_QUANTILE);
-        Object maxMillis = latencies.get(MAX_QUANTILE);
-
-        List<String> lines = new ArrayList<>();
-        String caveat = "the randomized run lasted %d s, so its averages only estimate those of the official run:";
-        lines.add(caveat.formatted(run.test().timeLimitSeconds()));
-        metricLine(messagesPerOp, "server messages per operation", limits.maxMsgsPerOp()).ifPresent(lines::add);
-        metricLine(medianMillis, "ms median stable latency", limits.maxMedianMillis()).ifPresent(lines::add);
-        metricLine(maxMillis, "ms largest stable latency", limits.maxLatencyMillis()).ifPresent(lines::add);
-        new Summary(context).figure("Limits", lines);
-    }
-
-    /**
-     * Returns a line such as {@code 450 ms median stable latency (limit 400, exceeded)}. There is no line if the limit
-     * is null, or if the run has not measured a number.
-     */
-    private static Optional<String> metricLine(Object measured, String name, Double limit) {
-        if (limit == null || !(measured instanceof Number number)) {
-            return Optional.empty();
-        }
-        double value = number.doubleValue();
-        String remark = value >= limit ? ", exceeded" : "";
-        return Optional.of("%s %s (limit %s%s)".formatted(Figures.digits(value), name, Figures.digits(limit), remark));
+        new Summary(context).figure("Limits", LimitComparison.lines(run, limits));
     }
 
     /**

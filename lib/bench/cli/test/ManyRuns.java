@@ -1,9 +1,7 @@
 package bench.cli.test;
 
 import module java.base;
-import bench.base.os.ShutdownHook;
 import bench.base.shell.Arguments;
-import bench.base.term.StatusLine.ProgressBar;
 import bench.base.term.TerminalStream;
 import bench.check.Status;
 import bench.cli.FailingRun;
@@ -12,15 +10,12 @@ import bench.cli.options.HuntOptions;
 import bench.cli.print.DeterminismPrinter;
 import bench.cli.print.ExhaustivePrinter;
 import bench.cli.print.FindingPrinter;
-import bench.cli.print.SweepPrinter;
 import bench.run.TestOptions;
 import bench.search.exhaustive.ExhaustiveResult;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.DeterminismCheck;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
-import bench.search.seeds.SeriesRunner;
-import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
 import bench.verify.TestListener;
 import bench.verify.TestService;
@@ -45,15 +40,6 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments co
     /** The columns by which the continuation lines of a warning are indented. */
     private static final int WRAP_INDENT = 2;
 
-    /**
-     * The result of a sweep.
-     *
-     * @param tally        how many seeds ran, and which of them failed
-     * @param stored       the folders of the first failing runs, by seed
-     * @param firstFailure the plan that repeats the first failing run; empty if all runs were valid
-     */
-    record SweepResult(Tally tally, SequencedMap<Long, Path> stored, Optional<TestPlan> firstFailure) {}
-
     /** Makes the runs that the options ask for, and returns the status with which the command ends. */
     Status run() throws IOException, InterruptedException {
         Optional<HuntOptions.Bounds> exhaustiveBounds = search.exhaustive();
@@ -61,83 +47,15 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments co
             return runExhaustive(exhaustiveBounds.get());
         }
         Optional<Seeds> seeds = search.seeds();
-        return seeds.isPresent() ? runSeeds(seeds.get()) : checkDeterminism();
+        return seeds.isPresent() ? seedSweep().run(seeds.get()) : checkDeterminism();
     }
 
-    /** Runs a sweep. Then shrinks its first failure if the user asks for that, or else shows a failing scenario. */
-    private Status runSeeds(Seeds seeds) throws IOException, InterruptedException {
-        TestOptions options = plan.spec().options();
-        boolean isScenario = options.hasPlan();
-
-        // A sample run shows how much --invariants raft can check of these nodes. Only its notes are printed here. If
-        // nothing can be checked, the sweep reports that with its first seed.
-        TestPlan sample = isScenario ? plan : plan.withOptions(options.withSeed(seeds.first()));
-        TerminalStream notesOut = search.isShard() ? cli.context.err() : cli.context.out();
-        new FindingPrinter(notesOut).printAlone(planner(sample).raftCoverage().notes());
-
-        SweepResult result = sweep();
-        if (!result.stored.isEmpty()) {
-            Path folder = result.stored.firstEntry().getValue();
-            if (plan.spec().asksForShrink()) {
-                failingRun(result.firstFailure.orElseThrow()).shrink(folder);
-                printCommandAgain(result);
-            } else if (isScenario && !search.isShard()) {
-                failingRun(result.firstFailure.orElseThrow()).show(folder);
-            }
-        }
-        return result.tally.worst().ending();
-    }
-
-    /** Runs the seeds on all cores, stores the first failing runs, and prints the result. */
-    SweepResult sweep() throws IOException, InterruptedException {
-        Seeds seeds = search.seeds().orElseThrow();
-        ProgressBar bar = new ProgressBar(cli.context.out(), seeds.count(), "seeds");
-        SweepPrinter printer = new SweepPrinter(cli.context, search.isShard());
-        SeriesRunner runner = new SeriesRunner(search.keepsGoing(), bar::update);
-        Runnable printResultSoFar =
-                () -> {
-                    Tally soFar = Tally.sum(command.all(), seeds, runner.interrupt().pieces());
-                    bar.clear();
-                    printer.printInterrupted(soFar);
-                };
-
-        try (SeedPool pool = pool(planner(plan).seeds(seeds.first()))) {
-            try (ShutdownHook _ = ShutdownHook.onSignal(printResultSoFar)) {
-                Stream<Seeds> oneSeedPerJob = seeds.stream().mapToObj(Seeds::only);
-                UnaryOperator<Tally> withoutLabel = UnaryOperator.identity();
-                SeedPool.Listener noListener = _ -> {};
-                runner.run(pool, oneSeedPerJob, withoutLabel, noListener);
-            }
-            SeriesRunner.Result result = runner.end();
-            bar.clear();
-
-            Tally tally = Tally.sum(command.all(), seeds, result.pieces());
-            SequencedMap<Long, Path> stored = pool.storeFirst(tally.failures());
-            printer.print(tally, result, stored);
-            return new SweepResult(tally, stored, planOfFirstFailure(pool, tally, stored));
-        }
-    }
-
-    /** Returns the plan of the first stored run, or of the first failure if no run could be stored. */
-    private Optional<TestPlan> planOfFirstFailure(SeedPool pool, Tally tally, SequencedMap<Long, Path> stored) {
-        if (tally.failures().isEmpty()) {
-            return Optional.empty();
-        }
-        long seed = stored.isEmpty() ? tally.failures().getFirst().seed() : stored.firstEntry().getKey();
-        return Optional.of(service().planOfRun(plan, pool.shown(seed).test()));
-    }
-
-    /**
-     * Prints the command of the first failure again, after its scenario and its trace have pushed it off the screen.
-     */
-    void printCommandAgain(SweepResult result) {
-        cli.context.out().println();
-        boolean isShard = false;
-        new SweepPrinter(cli.context, isShard).printCommand(result.tally);
+    SeedSweep seedSweep() {
+        return new SeedSweep(cli, plan, search, command);
     }
 
     private Status runExhaustive(HuntOptions.Bounds bounds) throws IOException, InterruptedException {
-        boolean canBeChecked = printCoverage(planner(plan), cli.context.out());
+        boolean canBeChecked = printCoverage(service().series(plan), cli.context.out());
         if (!canBeChecked) {
             return Status.UNKNOWN;
         }
@@ -150,7 +68,7 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments co
         if (result.counterexample().isPresent()) {
             ExhaustiveResult.Counterexample found = result.counterexample().get();
             TestOptions failingScenario = plan.spec().options().withPlan(found.plan());
-            failingRun(plan.withOptions(failingScenario)).store(found.reason());
+            new FailingRun(service(), plan.withOptions(failingScenario)).store(found.reason());
         }
         printer.printClosingLine(result);
         return result.ending();
@@ -170,25 +88,17 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments co
 
     private Status checkDeterminism() throws IOException, InterruptedException {
         TestOptions options = plan.spec().options();
-        DeterminismCheck check = DeterminismCheck.run(() -> pool(Series.of(Variants.only(options))), options.seed());
+        DeterminismCheck check = DeterminismCheck.run(() -> poolForOneRun(options), options.seed());
 
         DeterminismPrinter printer = new DeterminismPrinter(cli.context, options);
         printer.printComparison(check);
         printer.printEngine(cli.engines.sim().sharesJvm(plan.request()));
-        printer.printVerdict(check, planner(plan).failingQuietRun());
+        printer.printVerdict(check, service().series(plan).failingQuietRun());
         return check.status();
     }
 
-    private SeriesPlanner planner(TestPlan test) {
-        return service().series(test);
-    }
-
-    private SeedPool pool(Series runs) {
-        return cli.seedPool(plan.spec().program(), runs);
-    }
-
-    private FailingRun failingRun(TestPlan run) {
-        return new FailingRun(service(), run);
+    private SeedPool poolForOneRun(TestOptions options) {
+        return cli.seedPool(plan.spec().program(), Series.of(Variants.only(options)));
     }
 
     private TestService service() {

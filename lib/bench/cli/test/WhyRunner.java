@@ -60,8 +60,8 @@ final class WhyRunner {
 
     /** Runs the seeds of {@code --seeds}, explains the first that fails, if any, and returns the exit status. */
     private int explainFirstFailingSeed(TestPlan series) throws IOException, InterruptedException {
-        ManyRuns runs = command.manyRuns(series);
-        ManyRuns.SweepResult sweep = runs.sweep();
+        SeedSweep runs = command.manyRuns(series).seedSweep();
+        SeedSweep.SweepResult sweep = runs.sweep();
         if (sweep.firstFailure().isEmpty()) {
             return Status.VALID.status();
         }

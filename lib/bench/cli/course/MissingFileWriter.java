@@ -1,0 +1,42 @@
+package bench.cli.course;
+
+import module java.base;
+import bench.base.io.AtomicFile;
+
+/** Adds files to a folder, but leaves alone those that exist, because the user may have edited them. */
+final class MissingFileWriter {
+
+    private final Path folder;
+    private int keptFiles;
+
+    interface FileCreator {
+        void create(Path file) throws IOException;
+    }
+
+    MissingFileWriter(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Returns how many files were not written because they already existed. */
+    int keptFiles() {
+        return keptFiles;
+    }
+
+    void addText(String name, String text) throws IOException {
+        addIfMissing(name, file -> AtomicFile.create(file, text));
+    }
+
+    void addCopy(String name, Path source) throws IOException {
+        addIfMissing(name, file -> AtomicFile.write(file, Files.readAllBytes(source)));
+    }
+
+    void addIfMissing(String name, FileCreator creator) throws IOException {
+        Path file = folder.resolve(name);
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            keptFiles++;
+        } else {
+            Files.createDirectories(file.getParent());
+            creator.create(file);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package bench.cli.test;
+
+import module java.base;
+import bench.base.os.ShutdownHook;
+import bench.base.shell.Arguments;
+import bench.base.term.StatusLine.ProgressBar;
+import bench.base.term.TerminalStream;
+import bench.check.Status;
+import bench.cli.FailingRun;
+import bench.cli.RootCommand;
+import bench.cli.options.HuntOptions;
+import bench.cli.print.FindingPrinter;
+import bench.cli.print.SweepPrinter;
+import bench.run.TestOptions;
+import bench.search.pool.SeedPool;
+import bench.search.seeds.Seeds;
+import bench.search.seeds.Series;
+import bench.search.seeds.SeriesRunner;
+import bench.search.seeds.Tally;
+import bench.verify.TestService;
+import bench.verify.plan.TestPlan;
+
+/**
+ * Runs and prints a <i>sweep</i>, which is the same test on the range of seeds that {@code --seeds} names.
+ *
+ * @param command the arguments that repeat one of the runs, once a seed is added
+ */
+record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions search, Arguments command) {
+
+    /**
+     * The result of a sweep.
+     *
+     * @param tally        how many seeds ran, and which of them failed
+     * @param stored       the folders of the first failing runs, by seed
+     * @param firstFailure the plan that repeats the first failing run; empty if all runs were valid
+     */
+    record SweepResult(Tally tally, SequencedMap<Long, Path> stored, Optional<TestPlan> firstFailure) {}
+
+    /** Runs the sweep. Then shrinks its first failure if the user asks for that, or else shows a failing scenario. */
+    Status run(Seeds seeds) throws IOException, InterruptedException {
+        printRaftCoverage(seeds);
+        SweepResult result = sweep();
+        if (!result.stored.isEmpty()) {
+            investigateFirstFailure(result);
+        }
+        return result.tally.worst().ending();
+    }
+
+    /**
+     * Makes a sample run, and prints how much {@code --invariants raft} can check of these nodes. If nothing can be
+     * checked, the sweep reports that with its first seed.
+     */
+    private void printRaftCoverage(Seeds seeds) throws IOException, InterruptedException {
+        TestOptions options = plan.spec().options();
+        TestPlan sample = isScenario() ? plan : plan.withOptions(options.withSeed(seeds.first()));
+        TerminalStream notesOut = search.isShard() ? cli.context.err() : cli.context.out();
+        new FindingPrinter(notesOut).printAlone(service().series(sample).raftCoverage().notes());
+    }
+
+    private void investigateFirstFailure(SweepResult result) throws IOException {
+        Path folder = result.stored.firstEntry().getValue();
+        if (plan.spec().asksForShrink()) {
+            new FailingRun(service(), result.firstFailure.orElseThrow()).shrink(folder);
+            printCommandAgain(result);
+        } else if (isScenario() && !search.isShard()) {
+            new FailingRun(service(), result.firstFailure.orElseThrow()).show(folder);
+        }
+    }
+
+    /** Runs the seeds on all cores, stores the first failing runs, and prints the result. */
+    SweepResult sweep() throws IOException, InterruptedException {
+        Seeds seeds = search.seeds().orElseThrow();
+        ProgressBar bar = new ProgressBar(cli.context.out(), seeds.count(), "seeds");
+        SweepPrinter printer = new SweepPrinter(cli.context, search.isShard());
+        SeriesRunner runner = new SeriesRunner(search.keepsGoing(), bar::update);
+        Runnable printResultSoFar =
+                () -> {
+                    Tally soFar = Tally.sum(command.all(), seeds, runner.interrupt().pieces());
+                    bar.clear();
+                    printer.printInterrupted(soFar);
+                };
+
+        Series series = service().series(plan).seeds(seeds.first());
+        try (SeedPool pool = cli.seedPool(plan.spec().program(), series)) {
+            try (ShutdownHook _ = ShutdownHook.onSignal(printResultSoFar)) {
+                Stream<Seeds> oneSeedPerJob = seeds.stream().mapToObj(Seeds::only);
+                UnaryOperator<Tally> withoutLabel = UnaryOperator.identity();
+                SeedPool.Listener noListener = _ -> {};
+                runner.run(pool, oneSeedPerJob, withoutLabel, noListener);
+            }
+            SeriesRunner.Result result = runner.end();
+            bar.clear();
+
+            Tally tally = Tally.sum(command.all(), seeds, result.pieces());
+            SequencedMap<Long, Path> stored = pool.storeFirst(tally.failures());
+            printer.print(tally, result, stored);
+            return new SweepResult(tally, stored, planOfFirstFailure(pool, tally, stored));
+        }
+    }
+
+    /** Returns the plan of the first stored run, or of the first failure if no run could be stored. */
+    private Optional<TestPlan> planOfFirstFailure(SeedPool pool, Tally tally, SequencedMap<Long, Path> stored) {
+        if (tally.failures().isEmpty()) {
+            return Optional.empty();
+        }
+        long seed = stored.isEmpty() ? tally.failures().getFirst().seed() : stored.firstEntry().getKey();
+        return Optional.of(service().planOfRun(plan, pool.shown(seed).test()));
+    }
+
+    /**
+     * Prints the command of the first failure again, after its scenario and its trace have pushed it off the screen.
+     */
+    void printCommandAgain(SweepResult result) {
+        cli.context.out().println();
+        boolean isShard = false;
+        new SweepPrinter(cli.context, isShard).printCommand(result.tally);
+    }
+
+    private boolean isScenario() {
+        return plan.spec().options().hasPlan();
+    }
+
+    private TestService service() {
+        return new TestService(cli.engines);
+    }
+}
