@@ -5,7 +5,7 @@ import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.course.OwnTest;
 import bench.program.Program.GoPackage;
-import bench.program.discover.ProgramFinder.Found;
+import bench.program.discover.FoundProgram;
 
 /**
  * Finds the command-line arguments that make a program serve a workload, as in {@code node broadcast} or
@@ -16,7 +16,7 @@ import bench.program.discover.ProgramFinder.Found;
  *
  * @param probe starts the program and sends it requests
  */
-record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
+record ArgumentProbe(Context context, FoundProgram program, WorkloadProbe probe) {
 
     /**
      * Matches evidence that a program takes arguments: source code that reads them, such as {@code sys.argv}, or an
@@ -49,7 +49,7 @@ record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
      *
      * @param usage what the program prints when it is started without arguments
      */
-    Map<Found, String> findVariants(String usage) throws IOException, InterruptedException {
+    Map<FoundProgram, String> findVariants(String usage) throws IOException, InterruptedException {
         String source = readSource();
         if (!READS_ARGUMENTS.matcher(source + usage).find()) {
             return Map.of();
@@ -60,7 +60,7 @@ record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
         Map<String, String> workloadByName = workloadsNamedBy(words);
 
         for (List<String> prefix : prefixesToTry(words)) {
-            Map<Found, String> variants = tryNamesAfter(prefix, workloadByName);
+            Map<FoundProgram, String> variants = tryNamesAfter(prefix, workloadByName);
             if (!variants.isEmpty()) {
                 return variants;
             }
@@ -132,14 +132,14 @@ record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
      * Starts the program with the prefix followed by each name, and returns the variants that serve their workload. Of
      * several spellings that work, such as {@code unique-ids} and {@code unique_ids}, only the first is kept.
      */
-    private Map<Found, String> tryNamesAfter(List<String> prefix, Map<String, String> workloadByName)
+    private Map<FoundProgram, String> tryNamesAfter(List<String> prefix, Map<String, String> workloadByName)
             throws InterruptedException {
         List<String> names = List.copyOf(workloadByName.keySet());
         ParallelProbes.Probe<String, Boolean> tryName =
                 name -> probe.withArguments(append(prefix, name)).serves(workloadByName.get(name));
         List<Boolean> works = ParallelProbes.run(context, "trying arguments", names, tryName);
 
-        Map<Found, String> variants = new LinkedHashMap<>();
+        Map<FoundProgram, String> variants = new LinkedHashMap<>();
         Set<String> keptNames = new HashSet<>();
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);

@@ -2,7 +2,7 @@ package bench.course.discover;
 
 import module java.base;
 import bench.course.Catalogue.Challenge;
-import bench.program.discover.ProgramFinder.Found;
+import bench.program.discover.FoundProgram;
 
 /**
  * A program that may be somebody's solution for some levels of one workload. Several candidates can compete for the
@@ -13,7 +13,8 @@ import bench.program.discover.ProgramFinder.Found;
  * @param namedBy  the file or folder whose name gives the workload; the program's file if a probe found the workload
  * @param depth    how many path elements the program's file is below the top of the repository; 1 if it is at the top
  */
-record Candidate(Found program, String workload, List<Challenge> levels, Evidence evidence, Path namedBy, int depth) {
+record Candidate(
+        FoundProgram program, String workload, List<Challenge> levels, Evidence evidence, Path namedBy, int depth) {
 
     /** What ties a program to its levels, from the most specific evidence to the least. */
     enum Evidence {

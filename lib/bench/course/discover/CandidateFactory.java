@@ -5,7 +5,7 @@ import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.OwnTest;
 import bench.course.discover.Candidate.Evidence;
-import bench.program.discover.ProgramFinder.Found;
+import bench.program.discover.FoundProgram;
 
 /**
  * Infers the workload and the levels of a program from the names in its path, and returns them as a {@link Candidate}.
@@ -23,7 +23,7 @@ record CandidateFactory(Path home, Path top) {
      * Takes the workload from the program's {@code // test:} comment, or from its name, or else from the name of a
      * folder around it. Returns empty if none of these gives a workload.
      */
-    Optional<Candidate> fromNames(Found program) throws IOException {
+    Optional<Candidate> fromNames(FoundProgram program) throws IOException {
         Optional<String> workload = workloadOfProgram(program);
         if (workload.isPresent()) {
             return Optional.of(create(program, workload.get(), Evidence.WORKLOAD_IN_NAME, program.file()));
@@ -46,12 +46,12 @@ record CandidateFactory(Path home, Path top) {
     }
 
     /** Returns the candidate for a program whose workload was found by a probe. Names may still narrow its levels. */
-    Candidate fromProbe(Found program, String workload) {
+    Candidate fromProbe(FoundProgram program, String workload) {
         return create(program, workload, Evidence.PROBE, program.file());
     }
 
     /** Returns the workload that the program's own comment or name gives. */
-    private Optional<String> workloadOfProgram(Found program) throws IOException {
+    private Optional<String> workloadOfProgram(FoundProgram program) throws IOException {
         Path file = program.file();
         Optional<String> workload =
                 isNamedAfterItsFile(program) ? OwnTest.workload(home, file) : workloadInName(Path.of(program.name()));
@@ -65,12 +65,12 @@ record CandidateFactory(Path home, Path top) {
     }
 
     /** Whether a program has its file's name, and not one that the manifest of its project gives it. */
-    private static boolean isNamedAfterItsFile(Found program) {
+    private static boolean isNamedAfterItsFile(FoundProgram program) {
         return program.name().equals(program.file().getFileName().toString());
     }
 
     /** Takes the workload from the innermost folder whose name has one. */
-    private Optional<Candidate> fromFolders(Found program) throws IOException {
+    private Optional<Candidate> fromFolders(FoundProgram program) throws IOException {
         for (Path folder : enclosingFolders(program)) {
             Optional<String> workload = workloadInName(folder);
             if (workload.isPresent() && !isPartOfEnclosingChallenge(folder)) {
@@ -91,7 +91,7 @@ record CandidateFactory(Path home, Path top) {
     }
 
     /** Creates a candidate for the levels that its names single out, or else for all levels of the workload. */
-    private Candidate create(Found program, String workload, Evidence evidence, Path namedBy) {
+    private Candidate create(FoundProgram program, String workload, Evidence evidence, Path namedBy) {
         List<Challenge> namedLevels = LevelNames.levelsIn(namesThatMayHaveLevel(program, namedBy), workload);
         int depth = program.file().getNameCount() - top.getNameCount();
         if (namedLevels.isEmpty()) {
@@ -104,7 +104,7 @@ record CandidateFactory(Path home, Path top) {
      * Returns the program's name, followed by the names of the folders around it. The top folder counts only if it
      * names the workload or a level's number: a repository named {@code glomers-c} may just be written in C.
      */
-    private List<String> namesThatMayHaveLevel(Found program, Path namedBy) {
+    private List<String> namesThatMayHaveLevel(FoundProgram program, Path namedBy) {
         boolean includesTop = namedBy.equals(top) || HAS_LEVEL_NUMBER.matcher(nameOf(top)).matches();
 
         List<String> names = new ArrayList<>(List.of(program.name()));
@@ -117,7 +117,7 @@ record CandidateFactory(Path home, Path top) {
     }
 
     /** Returns the folders around the program's source, from the innermost to the top of the repository. */
-    private List<Path> enclosingFolders(Found program) {
+    private List<Path> enclosingFolders(FoundProgram program) {
         List<Path> folders = new ArrayList<>();
         Path folder = program.source().getParent();
         while (folder != null && folder.startsWith(top)) {

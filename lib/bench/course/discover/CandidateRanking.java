@@ -4,8 +4,8 @@ import module java.base;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.discover.Candidate.Evidence;
-import bench.program.discover.ProgramFinder.Found;
-import bench.program.discover.ProgramFinder.Sign;
+import bench.program.discover.FoundProgram;
+import bench.program.discover.FoundProgram.Kind;
 
 /**
  * Chooses the programs to test at each level, when a repository has several that may be meant for it. For example,
@@ -27,7 +27,7 @@ final class CandidateRanking {
     private static final Comparator<Candidate> BEST_FIRST =
             Comparator.comparing(CandidateRanking::mustBeCompiled)
                     .thenComparing(Candidate::evidence)
-                    .thenComparing(candidate -> candidate.program().sign())
+                    .thenComparing(candidate -> candidate.program().kind())
                     .thenComparing(Candidate::depth);
 
     private CandidateRanking() {}
@@ -37,8 +37,8 @@ final class CandidateRanking {
      *
      * @return a modifiable map from each program that wins any level to its levels
      */
-    static Map<Found, List<Challenge>> assignLevels(List<Candidate> candidates) {
-        Map<Found, List<Challenge>> levelsWon = new LinkedHashMap<>();
+    static Map<FoundProgram, List<Challenge>> assignLevels(List<Candidate> candidates) {
+        Map<FoundProgram, List<Challenge>> levelsWon = new LinkedHashMap<>();
         for (Challenge level : Catalogue.challenges()) {
             List<Candidate> rivals =
                     candidates.stream()
@@ -58,7 +58,7 @@ final class CandidateRanking {
      * single-node solution, and should not be tested at 3c.
      */
     private static boolean isForSingleNodeOnly(
-            Candidate candidate, Challenge level, Map<Found, List<Challenge>> levelsWon) {
+            Candidate candidate, Challenge level, Map<FoundProgram, List<Challenge>> levelsWon) {
         List<Challenge> levels = candidate.levels();
         boolean isAfterSecondLevel = levels.indexOf(level) > 1;
         boolean wonOnlyFirstLevel = List.of(levels.getFirst()).equals(levelsWon.get(candidate.program()));
@@ -84,7 +84,7 @@ final class CandidateRanking {
      * and {@code echo/node.py}.
      */
     private static Object programKey(Candidate candidate) {
-        Found program = candidate.program();
+        FoundProgram program = candidate.program();
         Path file = program.file();
         Path namedBy = candidate.namedBy();
         if (namedBy.equals(file)) {
@@ -111,6 +111,6 @@ final class CandidateRanking {
     }
 
     private static boolean mustBeCompiled(Candidate candidate) {
-        return candidate.program().sign() == Sign.UNBUILT;
+        return candidate.program().kind() == Kind.UNBUILT;
     }
 }

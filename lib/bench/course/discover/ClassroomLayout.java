@@ -5,9 +5,9 @@ import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.course.OwnTest;
 import bench.program.BuildException;
+import bench.program.discover.FoundProgram;
 import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder;
-import bench.program.discover.ProgramFinder.Found;
 
 /**
  * Decides whether the folders given to {@code maelstrom scorecard} hold one person's repository or the work of a whole
@@ -117,7 +117,8 @@ public record ClassroomLayout(Context context) {
 
     /** Whether a file directly in this folder looks like a Maelstrom node, whatever its name. */
     private boolean hasNodeFile(Path folder) throws IOException {
-        List<Found> programs = ProgramFinder.in(folder.toAbsolutePath().normalize(), WITHOUT_SUBFOLDERS, context);
+        List<FoundProgram> programs =
+                ProgramFinder.in(folder.toAbsolutePath().normalize(), WITHOUT_SUBFOLDERS, context);
         return programs.stream()
                 .filter(program -> !Files.isDirectory(program.file()))
                 .anyMatch(NodeRecognizer::isLikelyNode);

@@ -1,7 +1,7 @@
 package bench.course.discover;
 
 import module java.base;
-import bench.program.discover.ProgramFinder.Found;
+import bench.program.discover.FoundProgram;
 
 /**
  * Recognizes program names, such as {@code main.py}, that mark an entry point but say nothing about its purpose. Such a
@@ -15,18 +15,18 @@ final class GenericNames {
 
     private GenericNames() {}
 
-    static boolean isGeneric(Found program) {
+    static boolean isGeneric(FoundProgram program) {
         return NAMES.contains(baseName(program));
     }
 
     /** Returns a lower number for a name that is more likely the entry point. Names that are not generic rank last. */
-    static int rank(Found program) {
+    static int rank(FoundProgram program) {
         int index = NAMES.indexOf(baseName(program));
         return index < 0 ? NAMES.size() : index;
     }
 
     /** Returns the program's name in lower case, without its extension. */
-    private static String baseName(Found program) {
+    private static String baseName(FoundProgram program) {
         return program.name().replaceFirst("\\.\\w+$", "").toLowerCase(Locale.ROOT);
     }
 }

@@ -4,9 +4,9 @@ import module java.base;
 import bench.base.Context;
 import bench.course.Catalogue.Challenge;
 import bench.program.ExecDiagnostics;
+import bench.program.discover.FoundProgram;
+import bench.program.discover.FoundProgram.Kind;
 import bench.program.discover.NodeRecognizer;
-import bench.program.discover.ProgramFinder.Found;
-import bench.program.discover.ProgramFinder.Sign;
 
 /**
  * Decides which programs of a repository are tested at each level.
@@ -25,9 +25,9 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
     private static final Pattern START_SCRIPT_NAME = Pattern.compile("[^.]*|.*\\.(ba)?sh");
 
     /** Returns a modifiable map from each program that should be tested to its levels. */
-    Map<Found, List<Challenge>> assign(List<Candidate> candidates) throws InterruptedException {
+    Map<FoundProgram, List<Challenge>> assign(List<Candidate> candidates) throws InterruptedException {
         List<Candidate> remaining = withoutReplacedWinners(candidates);
-        Map<Found, List<Challenge>> levels = CandidateRanking.assignLevels(remaining);
+        Map<FoundProgram, List<Challenge>> levels = CandidateRanking.assignLevels(remaining);
 
         List<String> languages =
                 remaining.stream().flatMap(candidate -> candidate.language().stream()).distinct().toList();
@@ -39,7 +39,7 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
 
     /** Starts the winners of the ranking, and drops those that cannot run by themselves and have a working rival. */
     private List<Candidate> withoutReplacedWinners(List<Candidate> candidates) throws InterruptedException {
-        Set<Found> winners = CandidateRanking.assignLevels(candidates).keySet();
+        Set<FoundProgram> winners = CandidateRanking.assignLevels(candidates).keySet();
         checkStarts(winners);
 
         List<Candidate> replaceable =
@@ -70,7 +70,7 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
     }
 
     /** Returns the programs of those candidates that have a level in common with any of the winners. */
-    private static List<Found> programsCompetingWith(List<Candidate> winners, List<Candidate> candidates) {
+    private static List<FoundProgram> programsCompetingWith(List<Candidate> winners, List<Candidate> candidates) {
         return candidates.stream()
                 .filter(candidate -> winners.stream().anyMatch(candidate::competesWith))
                 .map(Candidate::program)
@@ -81,7 +81,7 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
      * Whether a program may be replaced by a rival: it is a library, a jar without its dependencies, or a start script
      * that fails at once. Any other program that crashes is not replaced, because its rival may be an old attempt.
      */
-    private boolean isReplaceable(Found program) {
+    private boolean isReplaceable(FoundProgram program) {
         StartChecker.Result start = startChecker.known(program);
         if (start.isLibrary()) {
             return true;
@@ -103,18 +103,19 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
      *
      * @param assigned the levels that each program has so far
      */
-    private Map<Found, List<Challenge>> assignWithinLanguage(
-            String language, List<Candidate> candidates, Map<Found, List<Challenge>> assigned)
+    private Map<FoundProgram, List<Challenge>> assignWithinLanguage(
+            String language, List<Candidate> candidates, Map<FoundProgram, List<Challenge>> assigned)
             throws InterruptedException {
         Predicate<Candidate> isInLanguage = candidate -> candidate.language().equals(Optional.of(language));
-        List<Found> programsInLanguage = candidates.stream().filter(isInLanguage).map(Candidate::program).toList();
+        List<FoundProgram> programsInLanguage =
+                candidates.stream().filter(isInLanguage).map(Candidate::program).toList();
 
         // A binary or a start script still competes, because it may stand for a source in this language.
         List<Candidate> competitors =
                 candidates.stream().filter(isInLanguage.or(candidate -> candidate.language().isEmpty())).toList();
-        Map<Found, List<Challenge>> ranked = CandidateRanking.assignLevels(competitors);
+        Map<FoundProgram, List<Challenge>> ranked = CandidateRanking.assignLevels(competitors);
 
-        Map<Found, List<Challenge>> gainers = new LinkedHashMap<>();
+        Map<FoundProgram, List<Challenge>> gainers = new LinkedHashMap<>();
         ranked.forEach((program, levels) -> {
             boolean gainsLevels = !levels.equals(assigned.get(program));
             if (programsInLanguage.contains(program) && gainsLevels && NodeRecognizer.isLikelyNode(program)) {
@@ -128,7 +129,7 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
     }
 
     /** Whether a program is known to answer {@code init}, or is assumed to because the bench builds it. */
-    private boolean works(Found program) {
+    private boolean works(FoundProgram program) {
         return isBuiltByBench(program) || startChecker.known(program).answers();
     }
 
@@ -136,16 +137,16 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
      * Whether this is a Go program or a JBang script, which the bench builds itself. Such a program is not started
      * here, because its test gives a better diagnosis.
      */
-    private static boolean isBuiltByBench(Found program) {
-        return program.sign() != Sign.UNBUILT && (program.isGo() || program.name().endsWith(".java"));
+    private static boolean isBuiltByBench(FoundProgram program) {
+        return program.kind() != Kind.UNBUILT && (program.isGo() || program.name().endsWith(".java"));
     }
 
     /** Tries to start the programs that need no build, so that {@link StartChecker#known} has their results. */
-    private void checkStarts(Collection<Found> programs) throws InterruptedException {
-        List<Found> readyToStart =
+    private void checkStarts(Collection<FoundProgram> programs) throws InterruptedException {
+        List<FoundProgram> readyToStart =
                 programs.stream()
                         .distinct()
-                        .filter(program -> program.sign() != Sign.UNBUILT && !isBuiltByBench(program))
+                        .filter(program -> program.kind() != Kind.UNBUILT && !isBuiltByBench(program))
                         .toList();
         ParallelProbes.run(context, "starting the programs", readyToStart, startChecker::check);
     }

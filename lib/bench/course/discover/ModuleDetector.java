@@ -1,7 +1,7 @@
 package bench.course.discover;
 
 import module java.base;
-import bench.program.discover.ProgramFinder.Found;
+import bench.program.discover.FoundProgram;
 import bench.program.go.GoSource;
 
 /**
@@ -32,7 +32,7 @@ final class ModuleDetector {
      * @param probed the candidates whose workloads were found by starting them
      */
     boolean isModule(Candidate candidate, List<Candidate> probed) throws InterruptedException {
-        Found program = candidate.program();
+        FoundProgram program = candidate.program();
         boolean isServedByOther = probed.stream().anyMatch(other -> other.workload().equals(candidate.workload()));
 
         if (program.isGo()) {
@@ -42,15 +42,15 @@ final class ModuleDetector {
         if (!isServedByOther) {
             return false;
         }
-        return switch (program.sign()) {
-            case CERTAIN -> false;
-            case SOURCE -> isModuleScript(program);
+        return switch (program.kind()) {
+            case ENTRY_POINT -> false;
+            case SCRIPT_OR_MODULE -> isModuleScript(program);
             case UNBUILT -> true;
         };
     }
 
     /** Whether a script can be launched, but does not answer {@code init}. If so, adds a note that says why. */
-    private boolean isModuleScript(Found script) throws InterruptedException {
+    private boolean isModuleScript(FoundProgram script) throws InterruptedException {
         StartChecker.Result start = startChecker.check(script);
         if (start.answers()) {
             return false;
@@ -76,7 +76,7 @@ final class ModuleDetector {
         return true;
     }
 
-    private List<String> workloadsOfPackage(Found goFile) throws InterruptedException {
+    private List<String> workloadsOfPackage(FoundProgram goFile) throws InterruptedException {
         Path folder = goFile.file().getParent();
         if (!workloadsByGoPackage.containsKey(folder)) {
             List<String> workloads =

@@ -2,7 +2,7 @@ package bench.course.discover;
 
 import module java.base;
 import bench.base.Context;
-import bench.program.discover.ProgramFinder.Found;
+import bench.program.discover.FoundProgram;
 
 /** Collects sentences for the user about the search for programs, such as why a program was not tested. */
 final class Notes {
@@ -29,7 +29,7 @@ final class Notes {
      * @param programs  at least one
      * @param statement the rest of a sentence that begins with a program's name
      */
-    void addAbout(List<Found> programs, String statement) {
+    void addAbout(List<FoundProgram> programs, String statement) {
         List<String> names = programs.stream().map(program -> program.shownAt(context.shown(program.file()))).toList();
         String note = names.getFirst() + " " + statement;
 
@@ -42,7 +42,7 @@ final class Notes {
     }
 
     /** Adds a note that a program does not start properly, and that another one is tested in its place. */
-    void addReplaced(Found program, StartChecker.Result start) {
+    void addReplaced(FoundProgram program, StartChecker.Result start) {
         String reason = start.error().orElse("does not answer init, and another program serves its workload.");
         add(context.shown(program.file()) + " was not tested: it " + reason);
     }

@@ -3,10 +3,10 @@ package bench.course.discover;
 import module java.base;
 import bench.base.Context;
 import bench.program.cargo.CargoBuild;
+import bench.program.discover.FoundProgram;
+import bench.program.discover.FoundProgram.Kind;
 import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder;
-import bench.program.discover.ProgramFinder.Found;
-import bench.program.discover.ProgramFinder.Sign;
 import bench.program.project.BuildTool;
 
 /**
@@ -31,15 +31,15 @@ final class ProjectBuilds {
 
     private record Build(BuildTool tool, Path project) {
 
-        boolean isNeededFor(Found program) {
+        boolean isNeededFor(FoundProgram program) {
             return program.file().startsWith(project) && tool.isNeededFor(program);
         }
     }
 
     /** @param mayNeedBuild selects those programs in the project's folder that may depend on the failed build */
-    private record Failure(Path project, Predicate<Found> mayNeedBuild, String error) {
+    private record Failure(Path project, Predicate<FoundProgram> mayNeedBuild, String error) {
 
-        boolean affects(Found program) {
+        boolean affects(FoundProgram program) {
             return program.file().startsWith(project) && mayNeedBuild.test(program);
         }
     }
@@ -51,8 +51,8 @@ final class ProjectBuilds {
     }
 
     /** Builds all projects, and returns the programs that are in the repository afterwards. */
-    List<Found> buildPrograms() throws IOException, InterruptedException {
-        List<Found> programs = buildProgramsIn(top);
+    List<FoundProgram> buildPrograms() throws IOException, InterruptedException {
+        List<FoundProgram> programs = buildProgramsIn(top);
         return programs.isEmpty() ? programsInLib() : programs;
     }
 
@@ -60,7 +60,7 @@ final class ProjectBuilds {
      * Returns the programs directly in {@code lib}. That folder is a last resort: it usually has modules of programs,
      * or this project's helper library, but some people keep their nodes there.
      */
-    private List<Found> programsInLib() throws IOException {
+    private List<FoundProgram> programsInLib() throws IOException {
         Path lib = top.resolve("lib");
         boolean mayHaveNodes = Files.isDirectory(lib) && Files.notExists(lib.resolve("Maelstrom.java"));
         boolean searchesSubfolders = false;
@@ -71,9 +71,9 @@ final class ProjectBuilds {
      * Builds and returns the repository's examples or demos. That is where a library for writing nodes, or a copy of
      * upstream Maelstrom, keeps its solutions.
      */
-    List<Found> buildExamples() throws IOException, InterruptedException {
+    List<FoundProgram> buildExamples() throws IOException, InterruptedException {
         Path folder = ProgramFinder.upstreamDemos(top).orElse(top.resolve("examples"));
-        List<Found> programs = Files.isDirectory(folder) ? buildProgramsIn(folder) : new ArrayList<>();
+        List<FoundProgram> programs = Files.isDirectory(folder) ? buildProgramsIn(folder) : new ArrayList<>();
 
         if (!hasFailure()) {
             List<Path> filesBesideExamples =
@@ -85,9 +85,9 @@ final class ProjectBuilds {
         return programs;
     }
 
-    private List<Found> buildProgramsIn(Path folder) throws IOException, InterruptedException {
+    private List<FoundProgram> buildProgramsIn(Path folder) throws IOException, InterruptedException {
         List<Path> files = ProgramFinder.projectFiles(folder);
-        List<Found> programs = new ArrayList<>(ProgramFinder.below(top, folder, context));
+        List<FoundProgram> programs = new ArrayList<>(ProgramFinder.below(top, folder, context));
 
         buildWithTools(files, programs);
         if (!builds.isEmpty()) {
@@ -100,8 +100,8 @@ final class ProjectBuilds {
     }
 
     /** Whether this is a source file without a main function, in a project whose build has been tried. */
-    private boolean isModuleOfBuiltProject(Found program) {
-        return program.sign() == Sign.UNBUILT && hasTriedToBuild(program) && !NodeRecognizer.isUnbuiltMain(program);
+    private boolean isModuleOfBuiltProject(FoundProgram program) {
+        return program.kind() == Kind.UNBUILT && hasTriedToBuild(program) && !NodeRecognizer.isUnbuiltMain(program);
     }
 
     /**
@@ -146,17 +146,17 @@ final class ProjectBuilds {
     }
 
     /** Returns the error of the build that this program needs, if that build has failed. */
-    Optional<String> errorOf(Found program) {
+    Optional<String> errorOf(FoundProgram program) {
         return failures.stream().filter(failure -> failure.affects(program)).map(Failure::error).findFirst();
     }
 
     /** Whether a tool other than Cargo has built the project of this source file, or has tried to. */
-    boolean hasTriedToBuild(Found source) {
+    boolean hasTriedToBuild(FoundProgram source) {
         return builds.stream().anyMatch(build -> build.isNeededFor(source));
     }
 
     /** Builds each project whose manifest is among the files, except for Cargo's projects. */
-    private void buildWithTools(List<Path> files, List<Found> sources) throws IOException, InterruptedException {
+    private void buildWithTools(List<Path> files, List<FoundProgram> sources) throws IOException, InterruptedException {
         for (Path file : files) {
             Optional<BuildTool> tool = BuildTool.of(file);
             if (tool.isPresent()) {
@@ -165,10 +165,10 @@ final class ProjectBuilds {
         }
     }
 
-    private void buildIfNeeded(BuildTool tool, Path manifest, List<Found> sources)
+    private void buildIfNeeded(BuildTool tool, Path manifest, List<FoundProgram> sources)
             throws IOException, InterruptedException {
         Path project = manifest.getParent();
-        List<Found> mainSources =
+        List<FoundProgram> mainSources =
                 sources.stream()
                         .filter(source -> source.file().startsWith(project))
                         .filter(NodeRecognizer::isUnbuiltMain)
@@ -193,7 +193,7 @@ final class ProjectBuilds {
      * @param programs is modified: the new executables replace their Rust sources and any earlier builds
      * @param targets  options for Cargo, such as {@code --examples}
      */
-    private void buildWithCargo(List<Path> files, List<Found> programs, List<String> targets)
+    private void buildWithCargo(List<Path> files, List<FoundProgram> programs, List<String> targets)
             throws IOException, InterruptedException {
         List<Path> manifests = files.stream().filter(file -> file.endsWith("Cargo.toml")).toList();
         Set<Path> builtManifests = new HashSet<>(); // building a workspace also builds its members
@@ -219,26 +219,26 @@ final class ProjectBuilds {
         }
     }
 
-    private static boolean isRustSource(Found program) {
+    private static boolean isRustSource(FoundProgram program) {
         return program.name().endsWith(".rs");
     }
 
-    private static boolean isCargoSourceOrOutput(Found program, Path project) {
+    private static boolean isCargoSourceOrOutput(FoundProgram program, Path project) {
         boolean isSource = program.file().startsWith(project) && isRustSource(program);
         boolean isOutput = program.file().startsWith(project.resolve("target"));
         return isSource || isOutput;
     }
 
     /** Adds an executable to the programs, in place of its source and of any earlier entry for the same file. */
-    private static void addExecutable(List<Found> programs, Path executable, Path source) {
+    private static void addExecutable(List<FoundProgram> programs, Path executable, Path source) {
         programs.removeIf(program -> program.file().equals(executable) || program.file().equals(source));
 
         String name = executable.getFileName().toString();
         List<String> command = List.of(executable.toString());
-        programs.add(new Found(name, executable, command, Sign.CERTAIN, source));
+        programs.add(new FoundProgram(name, executable, command, Kind.ENTRY_POINT, source));
     }
 
-    private void recordFailure(Path manifest, Predicate<Found> mayNeedBuild, String error) {
+    private void recordFailure(Path manifest, Predicate<FoundProgram> mayNeedBuild, String error) {
         String shownError = context.shown(error);
         failures.add(new Failure(manifest.getParent(), mayNeedBuild, "Its project does not build: " + shownError));
         notes.add("%s could not be built: %s".formatted(context.shown(manifest), shownError));

@@ -9,8 +9,8 @@ import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.ShellWords;
+import bench.program.discover.FoundProgram;
 import bench.program.discover.NodeRecognizer;
-import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.PythonPath;
 import bench.program.java.Build;
 import bench.run.TestOptions;
@@ -27,8 +27,8 @@ final class StartChecker {
 
     private final Builder builder;
     private final ProjectBuilds builds;
-    private final Map<Found, Result> results = new ConcurrentHashMap<>();
-    private final Map<Found, WorkloadProbe> probes = new ConcurrentHashMap<>();
+    private final Map<FoundProgram, Result> results = new ConcurrentHashMap<>();
+    private final Map<FoundProgram, WorkloadProbe> probes = new ConcurrentHashMap<>();
 
     /** Checks that may run at the same time hold the read lock. A check that must run alone holds the write lock. */
     private final ReadWriteLock machine = new ReentrantReadWriteLock();
@@ -39,7 +39,7 @@ final class StartChecker {
      * @param working the program with the command under which it answered {@code init}; empty if it never did
      * @param exit    how the program exited before it got any message; empty if it waited for one, or was not tried
      */
-    record Result(Optional<Found> working, Optional<EarlyExit> exit) {
+    record Result(Optional<FoundProgram> working, Optional<EarlyExit> exit) {
 
         private static final Result UNKNOWN = new Result(Optional.empty(), Optional.empty());
 
@@ -66,12 +66,12 @@ final class StartChecker {
     }
 
     /** Returns the result of an earlier {@link #check}, or an empty result. It never starts the program. */
-    Result known(Found program) {
+    Result known(FoundProgram program) {
         return results.getOrDefault(program, Result.UNKNOWN);
     }
 
     /** Starts the program, unless it has been checked before. Different threads may check different programs. */
-    Result check(Found program) throws InterruptedException {
+    Result check(FoundProgram program) throws InterruptedException {
         if (!results.containsKey(program)) {
             try {
                 results.put(program, startAndRetryAlone(program));
@@ -83,13 +83,13 @@ final class StartChecker {
     }
 
     /** A program that fails is started again alone, because another program may have held its file or port. */
-    private Result startAndRetryAlone(Found program) throws IOException, InterruptedException {
+    private Result startAndRetryAlone(FoundProgram program) throws IOException, InterruptedException {
         Result result = startHolding(machine.readLock(), program);
         boolean hasFailed = !result.answers() && result.error().isPresent();
         return hasFailed ? startHolding(machine.writeLock(), program) : result;
     }
 
-    private Result startHolding(Lock lock, Found program) throws IOException, InterruptedException {
+    private Result startHolding(Lock lock, FoundProgram program) throws IOException, InterruptedException {
         lock.lock();
         try {
             return start(program);
@@ -98,7 +98,7 @@ final class StartChecker {
         }
     }
 
-    private Result start(Found program) throws IOException, InterruptedException {
+    private Result start(FoundProgram program) throws IOException, InterruptedException {
         if (probe(program).answersInit()) {
             return new Result(Optional.of(program), Optional.empty());
         }
@@ -115,7 +115,7 @@ final class StartChecker {
             return usual;
         }
 
-        Found alternative = program.startedBy(command.get());
+        FoundProgram alternative = program.startedBy(command.get());
         if (probe(alternative).answersInit()) {
             return new Result(Optional.of(alternative), usual.exit);
         }
@@ -131,7 +131,7 @@ final class StartChecker {
     }
 
     /** Whether a comment in the program, such as {@code // test 3d: -- 100}, gives it arguments at some level. */
-    private static boolean hasArgumentsInHeader(Found program) throws IOException {
+    private static boolean hasArgumentsInHeader(FoundProgram program) throws IOException {
         for (Catalogue.Challenge level : Catalogue.challenges()) {
             LevelHeader header = LevelHeader.read(level.level(), program.file());
             if (!header.args().isEmpty()) {
@@ -142,7 +142,7 @@ final class StartChecker {
     }
 
     /** Returns another command that may start a program whose usual command fails, or empty if there is none. */
-    private Optional<List<String>> alternativeCommand(Found program) throws IOException, InterruptedException {
+    private Optional<List<String>> alternativeCommand(FoundProgram program) throws IOException, InterruptedException {
         String file = program.file().toString();
         if (file.endsWith(".ts")) {
             return builds.compileTypeScript(program.file()).map(script -> List.of("node", script.toString()));
@@ -171,7 +171,7 @@ final class StartChecker {
     }
 
     /** Returns a command that ignores a script's shebang line, and uses the usual interpreter for its extension. */
-    private Optional<List<String>> withUsualInterpreter(Found program) {
+    private Optional<List<String>> withUsualInterpreter(FoundProgram program) {
         Context context = builder.context();
         Optional<List<String>> interpreter = ExecDiagnostics.usualInterpreter(program.file(), context);
         boolean isInstalled = interpreter.isPresent() && context.onPath(interpreter.get().getFirst()).isPresent();
@@ -191,11 +191,11 @@ final class StartChecker {
      *
      * @throws BuildException if the program does not build, or cannot be started at all
      */
-    WorkloadProbe probe(Found program) {
+    WorkloadProbe probe(FoundProgram program) {
         return probes.computeIfAbsent(program, this::buildProbe);
     }
 
-    private WorkloadProbe buildProbe(Found program) {
+    private WorkloadProbe buildProbe(FoundProgram program) {
         restoreExecutableBit(program);
 
         List<String> noArguments = List.of();
@@ -205,7 +205,7 @@ final class StartChecker {
     }
 
     /** Makes a native binary executable again. Many kinds of download lose that permission. */
-    static void restoreExecutableBit(Found program) {
+    static void restoreExecutableBit(FoundProgram program) {
         Path file = program.file();
         boolean isStartedDirectly = program.words().size() == 1;
         if (isStartedDirectly && ExecDiagnostics.isNative(file) && !Files.isExecutable(file)) {

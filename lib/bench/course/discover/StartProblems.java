@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.program.BinParser;
 import bench.program.BuildException;
-import bench.program.discover.ProgramFinder.Found;
+import bench.program.discover.FoundProgram;
 
 /** Explains to the user why a program that was found in a repository cannot be built or launched. */
 record StartProblems(Context context) {
@@ -16,7 +16,7 @@ record StartProblems(Context context) {
      * Returns why a program's command is unusable, for example because its interpreter is missing, or empty if the
      * command looks fine. The program is not started, but a binary is made executable first.
      */
-    Optional<String> checkCommand(Found program) {
+    Optional<String> checkCommand(FoundProgram program) {
         try {
             StartChecker.restoreExecutableBit(program);
             BinParser.parse(Submission.bin(program.words()), context);

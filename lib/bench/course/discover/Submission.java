@@ -4,8 +4,8 @@ import module java.base;
 import bench.base.Context;
 import bench.course.Catalogue.Challenge;
 import bench.program.ShellWords;
+import bench.program.discover.FoundProgram;
 import bench.program.discover.ProgramFinder;
-import bench.program.discover.ProgramFinder.Found;
 
 /**
  * A program in somebody's repository, together with the levels on which it is to be tested.
@@ -66,11 +66,11 @@ public record Submission(
         Path top = folder.toAbsolutePath().normalize();
         CandidateFactory factory = new CandidateFactory(context.home(), top);
         List<Candidate> candidates = new ArrayList<>();
-        for (Found program : ProgramFinder.in(top, isDeep, context)) {
+        for (FoundProgram program : ProgramFinder.in(top, isDeep, context)) {
             factory.fromNames(program).ifPresent(candidates::add);
         }
 
-        Map<Found, String> noRefusals = Map.of();
+        Map<FoundProgram, String> noRefusals = Map.of();
         return listOf(top, CandidateRanking.assignLevels(candidates), noRefusals);
     }
 
@@ -80,9 +80,10 @@ public record Submission(
      * @param top      the root of the repository
      * @param refusals the reason for each program that cannot be run
      */
-    static List<Submission> listOf(Path top, Map<Found, List<Challenge>> levels, Map<Found, String> refusals) {
+    static List<Submission> listOf(
+            Path top, Map<FoundProgram, List<Challenge>> levels, Map<FoundProgram, String> refusals) {
         List<Submission> submissions = new ArrayList<>();
-        for (Found program : levels.keySet()) {
+        for (FoundProgram program : levels.keySet()) {
             String shown = program.shownAt(top.relativize(program.file()));
             Optional<String> refusal = Optional.ofNullable(refusals.get(program));
             submissions.add(new Submission(shown, program.file(), program.words(), levels.get(program), refusal));

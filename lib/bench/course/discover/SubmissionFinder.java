@@ -8,10 +8,10 @@ import bench.course.discover.WorkloadDetector.Detection;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.StaleBinary;
+import bench.program.discover.FoundProgram;
+import bench.program.discover.FoundProgram.Kind;
 import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder;
-import bench.program.discover.ProgramFinder.Found;
-import bench.program.discover.ProgramFinder.Sign;
 import bench.program.go.GoBuildInfo;
 
 /**
@@ -113,9 +113,9 @@ public final class SubmissionFinder {
     }
 
     /** Returns the programs that are not copies, and records the others in {@link #copies}. */
-    private List<Found> withoutCopies(List<Found> programs, Predicate<Path> isCopy) {
-        List<Found> originals = new ArrayList<>();
-        for (Found program : programs) {
+    private List<FoundProgram> withoutCopies(List<FoundProgram> programs, Predicate<Path> isCopy) {
+        List<FoundProgram> originals = new ArrayList<>();
+        for (FoundProgram program : programs) {
             if (isCopy.test(program.file())) {
                 copies.add(top.relativize(program.file()).toString());
             } else {
@@ -126,10 +126,10 @@ public final class SubmissionFinder {
     }
 
     /** Carries out steps 2 to 4 of the search for these programs. */
-    private List<Submission> findAmong(List<Found> programs) throws IOException, InterruptedException {
-        Map<Found, Candidate> named = new LinkedHashMap<>();
-        List<Found> toProbe = new ArrayList<>();
-        for (Found program : programs) {
+    private List<Submission> findAmong(List<FoundProgram> programs) throws IOException, InterruptedException {
+        Map<FoundProgram, Candidate> named = new LinkedHashMap<>();
+        List<FoundProgram> toProbe = new ArrayList<>();
+        for (FoundProgram program : programs) {
             Optional<Candidate> candidate = candidateFactory.fromNames(program);
             candidate.ifPresent(byName -> named.put(program, byName));
             boolean isClearlyNamed = candidate.isPresent() && !isNamedOnlyByRepository(candidate.get());
@@ -148,8 +148,8 @@ public final class SubmissionFinder {
             }
         }
 
-        Map<Found, List<Challenge>> levels = assignLevels(candidates, probed);
-        Set<Found> chosen = levels.keySet();
+        Map<FoundProgram, List<Challenge>> levels = assignLevels(candidates, probed);
+        Set<FoundProgram> chosen = levels.keySet();
         notePassedOver(candidates, chosen);
         noteStaleBinaries(chosen);
         noteUnbuiltSources(programs, chosen);
@@ -168,14 +168,14 @@ public final class SubmissionFinder {
     }
 
     /** Whether a program looks like a node, and is not already represented by another program. */
-    private boolean isWorthProbing(Found program, List<Found> programs) throws IOException {
+    private boolean isWorthProbing(FoundProgram program, List<FoundProgram> programs) throws IOException {
         return NodeRecognizer.isLikelyNode(program)
                 && !isBuiltFromGoSourceHere(program)
                 && !isStartedThroughAny(program, programs);
     }
 
     /** Whether this is a Go binary whose source is in the repository. The source is preferred: it cannot be stale. */
-    private boolean isBuiltFromGoSourceHere(Found program) throws IOException {
+    private boolean isBuiltFromGoSourceHere(FoundProgram program) throws IOException {
         Optional<Path> source = GoBuildInfo.of(program.file()).map(GoBuildInfo::source);
         return source.isPresent() && source.get().startsWith(top);
     }
@@ -184,7 +184,7 @@ public final class SubmissionFinder {
      * Whether one of the programs runs the code of this source file from another file, as an entry point in a manifest
      * does. The source file then need not run by itself.
      */
-    private static boolean isStartedThroughAny(Found source, Collection<Found> programs) {
+    private static boolean isStartedThroughAny(FoundProgram source, Collection<FoundProgram> programs) {
         Path file = source.file();
         return programs.stream().anyMatch(other -> other.source().equals(file) && !other.file().equals(file));
     }
@@ -193,8 +193,8 @@ public final class SubmissionFinder {
      * Corrects the candidates of programs that have kept the name of an earlier challenge, such as
      * {@code kafka/target/debug/echo}. The folder's workload replaces that of the name if the program serves it.
      */
-    private void correctOutdatedNames(Map<Found, Candidate> named) throws IOException, InterruptedException {
-        Map<Found, Candidate> corrections = new LinkedHashMap<>();
+    private void correctOutdatedNames(Map<FoundProgram, Candidate> named) throws IOException, InterruptedException {
+        Map<FoundProgram, Candidate> corrections = new LinkedHashMap<>();
         for (Candidate candidate : named.values()) {
             Optional<Candidate> byFolder = candidateFactory.asCopyForLaterChallenge(candidate);
             if (byFolder.isPresent() && NodeRecognizer.isLikelyNode(candidate.program())) {
@@ -214,12 +214,12 @@ public final class SubmissionFinder {
      * Probes programs, and returns a candidate for each workload that a program serves beyond the one in its name. Adds
      * notes about the programs that end up with no workload at all.
      */
-    private List<Candidate> probeWorkloads(List<Found> programs, Map<Found, Candidate> named)
+    private List<Candidate> probeWorkloads(List<FoundProgram> programs, Map<FoundProgram, Candidate> named)
             throws InterruptedException {
         List<Candidate> candidates = new ArrayList<>();
-        Map<String, List<Found>> untestedByProblem = new LinkedHashMap<>();
+        Map<String, List<FoundProgram>> untestedByProblem = new LinkedHashMap<>();
         for (Detection detection : workloadDetector.detectAll(programs)) {
-            Found program = detection.program();
+            FoundProgram program = detection.program();
             Candidate byName = named.get(program);
             for (String workload : detection.workloads()) {
                 if (byName == null || !byName.workload().equals(workload)) {
@@ -241,9 +241,9 @@ public final class SubmissionFinder {
      *
      * @param probed those of the candidates whose workloads were found by a probe
      */
-    private Map<Found, List<Challenge>> assignLevels(List<Candidate> candidates, List<Candidate> probed)
+    private Map<FoundProgram, List<Challenge>> assignLevels(List<Candidate> candidates, List<Candidate> probed)
             throws InterruptedException {
-        Map<Found, List<Challenge>> levels = new LevelAssigner(context, startChecker, notes).assign(candidates);
+        Map<FoundProgram, List<Challenge>> levels = new LevelAssigner(context, startChecker, notes).assign(candidates);
 
         // A probed node that lost all its levels to programs with clearer names is a second solution for those levels.
         List<Candidate> losers = probed.stream().filter(candidate -> !levels.containsKey(candidate.program())).toList();
@@ -252,11 +252,11 @@ public final class SubmissionFinder {
     }
 
     /** Creates the submissions, each with the command that is known to work, or with the reason why none does. */
-    private List<Submission> toSubmissions(Map<Found, List<Challenge>> levels) throws InterruptedException {
-        Map<Found, List<Challenge>> runnableLevels = new LinkedHashMap<>();
-        Map<Found, String> refusals = new HashMap<>();
-        for (Found program : levels.keySet()) {
-            Found runnable = startChecker.known(program).working().orElse(program);
+    private List<Submission> toSubmissions(Map<FoundProgram, List<Challenge>> levels) throws InterruptedException {
+        Map<FoundProgram, List<Challenge>> runnableLevels = new LinkedHashMap<>();
+        Map<FoundProgram, String> refusals = new HashMap<>();
+        for (FoundProgram program : levels.keySet()) {
+            FoundProgram runnable = startChecker.known(program).working().orElse(program);
             runnableLevels.put(runnable, levels.get(program));
             whyNotRunnable(program).ifPresent(reason -> refusals.put(runnable, reason));
         }
@@ -264,7 +264,7 @@ public final class SubmissionFinder {
     }
 
     /** Returns why a program cannot be started at all. Finding that out here saves a test for each of its levels. */
-    private Optional<String> whyNotRunnable(Found program) throws InterruptedException {
+    private Optional<String> whyNotRunnable(FoundProgram program) throws InterruptedException {
         // A binary for another system is treated like a failed build.
         Optional<String> buildError =
                 builds.errorOf(program).or(() -> ExecDiagnostics.platformMismatch(program.file(), context));
@@ -274,7 +274,7 @@ public final class SubmissionFinder {
         if (start.answers()) {
             return Optional.empty();
         }
-        if (start.isLibrary() && program.sign() == Sign.SOURCE && !NodeRecognizer.isLikelyNode(program)) {
+        if (start.isLibrary() && program.kind() == Kind.SCRIPT_OR_MODULE && !NodeRecognizer.isLikelyNode(program)) {
             return Optional.of("It ends without reading a message, so it may be a library.");
         }
         if (buildError.isPresent()) {
@@ -285,8 +285,8 @@ public final class SubmissionFinder {
     }
 
     /** Notes the nodes that got no level. */
-    private void notePassedOver(List<Candidate> candidates, Set<Found> chosen) throws InterruptedException {
-        Map<String, Set<Found>> byReason = new LinkedHashMap<>();
+    private void notePassedOver(List<Candidate> candidates, Set<FoundProgram> chosen) throws InterruptedException {
+        Map<String, Set<FoundProgram>> byReason = new LinkedHashMap<>();
         for (Candidate candidate : candidates) {
             if (chosen.contains(candidate.program()) || !isSeparateNode(candidate, chosen)) {
                 continue;
@@ -304,8 +304,8 @@ public final class SubmissionFinder {
      * Whether a candidate is a node of its own, and not just a build, a start script or a module of a chosen program.
      * If nothing else settles the question, the candidate is started.
      */
-    private boolean isSeparateNode(Candidate candidate, Set<Found> chosen) throws InterruptedException {
-        Found program = candidate.program();
+    private boolean isSeparateNode(Candidate candidate, Set<FoundProgram> chosen) throws InterruptedException {
+        FoundProgram program = candidate.program();
         if (!NodeRecognizer.isLikelyNode(program)) {
             return false;
         }
@@ -313,27 +313,27 @@ public final class SubmissionFinder {
         if (isBuildOrStartScript || isStartedThroughAny(program, chosen)) {
             return false;
         }
-        return program.sign() == Sign.CERTAIN || startChecker.check(program).answers();
+        return program.kind() == Kind.ENTRY_POINT || startChecker.check(program).answers();
     }
 
-    private void noteStaleBinaries(Set<Found> chosen) {
-        for (Found program : chosen) {
+    private void noteStaleBinaries(Set<FoundProgram> chosen) {
+        for (FoundProgram program : chosen) {
             StaleBinary.warning(program.file(), context).ifPresent(notes::add);
         }
     }
 
     /** If no chosen program is ready to run, notes the other sources that have a main function and need a build. */
-    private void noteUnbuiltSources(List<Found> programs, Set<Found> chosen) {
-        if (chosen.stream().anyMatch(program -> program.sign() != Sign.UNBUILT)) {
+    private void noteUnbuiltSources(List<FoundProgram> programs, Set<FoundProgram> chosen) {
+        if (chosen.stream().anyMatch(program -> program.kind() != Kind.UNBUILT)) {
             return;
         }
 
-        List<Found> unbuilt =
+        List<FoundProgram> unbuilt =
                 programs.stream()
                         .filter(program -> !chosen.contains(program) && NodeRecognizer.isUnbuiltMain(program))
                         .filter(program -> builds.errorOf(program).isEmpty()) // a failed build has its own note
                         .toList();
-        for (Found source : unbuilt) {
+        for (FoundProgram source : unbuilt) {
             hasUntestedNode = true;
             String reason =
                     builds.hasTriedToBuild(source)
@@ -345,9 +345,9 @@ public final class SubmissionFinder {
     }
 
     /** Notes the programs whose usual command fails, but which work with another one. */
-    private void noteAlternativeCommands(Set<Found> chosen) {
-        Map<String, List<Found>> byError = new LinkedHashMap<>();
-        for (Found program : chosen) {
+    private void noteAlternativeCommands(Set<FoundProgram> chosen) {
+        Map<String, List<FoundProgram>> byError = new LinkedHashMap<>();
+        for (FoundProgram program : chosen) {
             StartChecker.Result start = startChecker.known(program);
             if (start.answers() && start.error().isPresent()) {
                 byError.computeIfAbsent(start.error().get(), _ -> new ArrayList<>()).add(program);

@@ -4,8 +4,8 @@ import module java.base;
 import bench.base.Context;
 import bench.node.LaunchSpec;
 import bench.program.BuildException;
+import bench.program.discover.FoundProgram;
 import bench.program.discover.NodeRecognizer;
-import bench.program.discover.ProgramFinder.Found;
 
 /**
  * Finds out which workloads a program implements, for a program such as {@code main.py} whose name does not say.
@@ -23,13 +23,13 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
      *
      * @param problem why the program serves no workload; empty if it serves some
      */
-    record Detection(Found program, Set<String> workloads, Optional<String> problem) {
+    record Detection(FoundProgram program, Set<String> workloads, Optional<String> problem) {
 
-        static Detection serving(Found program, Set<String> workloads) {
+        static Detection serving(FoundProgram program, Set<String> workloads) {
             return new Detection(program, workloads, Optional.empty());
         }
 
-        static Detection failed(Found program, String problem) {
+        static Detection failed(FoundProgram program, String problem) {
             return new Detection(program, Set.of(), Optional.of(problem));
         }
     }
@@ -38,14 +38,14 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
      * Examines the programs in parallel. Most programs get one result. A program that selects its workload by an
      * argument gets one for each such argument, and a Go program that turns out not to be a node gets none.
      */
-    List<Detection> detectAll(Collection<Found> programs) throws InterruptedException {
+    List<Detection> detectAll(Collection<FoundProgram> programs) throws InterruptedException {
         String activity = "asking programs which workloads they serve";
         List<List<Detection>> perProgram = ParallelProbes.run(context, activity, programs, this::detectOrExplain);
         return perProgram.stream().flatMap(List::stream).toList();
     }
 
     /** Examines one program. If it cannot be built or started, the result has the reason as its problem. */
-    private List<Detection> detectOrExplain(Found program) throws InterruptedException {
+    private List<Detection> detectOrExplain(FoundProgram program) throws InterruptedException {
         try {
             return detect(program);
         } catch (BuildException | IOException e) {
@@ -56,7 +56,7 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
         }
     }
 
-    private List<Detection> detect(Found program) throws IOException, InterruptedException {
+    private List<Detection> detect(FoundProgram program) throws IOException, InterruptedException {
         LaunchSpec launch = startChecker.probe(program).launch(); // builds the program
         Path codeFile = program.file();
         if (program.isGo()) {
@@ -81,7 +81,7 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
         return List.of(detectByCode(program, start, codeFile));
     }
 
-    private Set<String> detectByRequests(Found program) throws IOException, InterruptedException {
+    private Set<String> detectByRequests(FoundProgram program) throws IOException, InterruptedException {
         WorkloadProbe probe = startChecker.probe(program);
         Set<String> workloads = new TreeSet<>(probe.servedWorkloads());
 
@@ -95,13 +95,13 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
         return workloads;
     }
 
-    private List<Detection> detectByArguments(Found program, StartChecker.Result start)
+    private List<Detection> detectByArguments(FoundProgram program, StartChecker.Result start)
             throws IOException, InterruptedException {
-        Found runnable = start.working().orElse(program);
+        FoundProgram runnable = start.working().orElse(program);
         String usage = start.exit().map(EarlyExit::logText).orElse("");
         ArgumentProbe argumentProbe = new ArgumentProbe(context, runnable, startChecker.probe(runnable));
 
-        Map<Found, String> workloadByVariant = argumentProbe.findVariants(usage);
+        Map<FoundProgram, String> workloadByVariant = argumentProbe.findVariants(usage);
         return workloadByVariant.entrySet().stream()
                 .map(entry -> Detection.serving(entry.getKey(), Set.of(entry.getValue())))
                 .toList();
@@ -111,7 +111,8 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
      * Guesses the workload of a program that has answered no request. If it waits for messages, it may need peers or
      * have a bug. So if its code mentions exactly one workload, it gets that workload's tests, which will show why.
      */
-    private static Detection detectByCode(Found program, StartChecker.Result start, Path codeFile) throws IOException {
+    private static Detection detectByCode(FoundProgram program, StartChecker.Result start, Path codeFile)
+            throws IOException {
         boolean exitsAtOnce = !start.answers() && start.exit().isPresent();
         if (!exitsAtOnce && Files.isRegularFile(codeFile)) {
             Set<String> mentioned = WorkloadProbe.workloadsMentionedIn(codeFile);

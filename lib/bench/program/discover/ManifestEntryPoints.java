@@ -2,8 +2,7 @@ package bench.program.discover;
 
 import module java.base;
 import bench.base.io.LenientText;
-import bench.program.discover.ProgramFinder.Found;
-import bench.program.discover.ProgramFinder.Sign;
+import bench.program.discover.FoundProgram.Kind;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,7 +28,7 @@ final class ManifestEntryPoints {
     private ManifestEntryPoints() {}
 
     /** Returns the programs that a file declares, or none if the file is not such a manifest or cannot be read. */
-    static List<Found> of(Path file) {
+    static List<FoundProgram> of(Path file) {
         try {
             return switch (file.getFileName().toString()) {
                 case "package.json" -> ofPackageJson(file);
@@ -41,10 +40,10 @@ final class ManifestEntryPoints {
         }
     }
 
-    private static List<Found> ofPackageJson(Path manifest) throws IOException {
+    private static List<FoundProgram> ofPackageJson(Path manifest) throws IOException {
         JsonNode project = JsonMapper.shared().readTree(LenientText.read(manifest));
         Path folder = manifest.getParent();
-        List<Found> programs = new ArrayList<>();
+        List<FoundProgram> programs = new ArrayList<>();
 
         // "bin" is either one file, which takes the name of the package, or an object that maps names to files.
         JsonNode bin = project.path("bin");
@@ -58,19 +57,19 @@ final class ManifestEntryPoints {
         for (Map.Entry<String, JsonNode> script : project.path("scripts").properties()) {
             if (NPM_SCRIPT_OF_PROGRAM.matcher(script.getValue().asString("")).matches()) {
                 List<String> command = List.of("npm", "--prefix", folder.toString(), "run", script.getKey());
-                programs.add(new Found(script.getKey(), manifest, command, Sign.SOURCE));
+                programs.add(new FoundProgram(script.getKey(), manifest, command, Kind.SCRIPT_OR_MODULE));
             }
         }
         return programs.stream().filter(program -> Files.isRegularFile(program.file())).toList();
     }
 
-    private static Found nodeJsProgram(String name, Path file) {
+    private static FoundProgram nodeJsProgram(String name, Path file) {
         Path normalized = file.normalize();
-        return new Found(name, normalized, List.of("node", normalized.toString()), Sign.CERTAIN);
+        return new FoundProgram(name, normalized, List.of("node", normalized.toString()), Kind.ENTRY_POINT);
     }
 
-    private static List<Found> ofPyproject(Path manifest) throws IOException {
-        List<Found> programs = new ArrayList<>();
+    private static List<FoundProgram> ofPyproject(Path manifest) throws IOException {
+        List<FoundProgram> programs = new ArrayList<>();
         String table = "";
         for (String line : LenientText.read(manifest).lines().toList()) {
             Matcher heading = TOML_HEADING.matcher(line);
@@ -85,7 +84,7 @@ final class ManifestEntryPoints {
     }
 
     /** Returns a program that calls an entry point's function. Its module lies beside the manifest, or in src. */
-    private static Found pythonProgram(Path manifest, MatchResult entryPoint) {
+    private static FoundProgram pythonProgram(Path manifest, MatchResult entryPoint) {
         String module = entryPoint.group("module");
         String function = entryPoint.group("function");
         String importedName = function.replaceFirst("\\..*", ""); // for Node.main, this is Node
@@ -95,7 +94,7 @@ final class ManifestEntryPoints {
         List<String> command = List.of("python3", "-c", code.formatted(extendPath, module, importedName, function));
 
         Path source = moduleFile(manifest, module).orElse(manifest);
-        return new Found(entryPoint.group("name"), manifest, command, Sign.CERTAIN, source);
+        return new FoundProgram(entryPoint.group("name"), manifest, command, Kind.ENTRY_POINT, source);
     }
 
     private static Optional<Path> moduleFile(Path manifest, String module) {

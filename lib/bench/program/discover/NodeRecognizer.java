@@ -4,8 +4,7 @@ import module java.base;
 import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.program.ExecDiagnostics;
-import bench.program.discover.ProgramFinder.Found;
-import bench.program.discover.ProgramFinder.Sign;
+import bench.program.discover.FoundProgram.Kind;
 import bench.program.go.GoSource;
 
 /**
@@ -48,8 +47,8 @@ public final class NodeRecognizer {
     private NodeRecognizer() {}
 
     /** Whether a program is probably a node. Always false for a source file that must be compiled first. */
-    public static boolean isLikelyNode(Found program) {
-        if (isNamedLikeTool(program) || program.sign() == Sign.UNBUILT) {
+    public static boolean isLikelyNode(FoundProgram program) {
+        if (isNamedLikeTool(program) || program.kind() == Kind.UNBUILT) {
             return false;
         }
         try {
@@ -60,7 +59,7 @@ public final class NodeRecognizer {
     }
 
     /** Looks for the protocol wherever this kind of program keeps its code. */
-    private static boolean hasContentOfNode(Found program) throws IOException {
+    private static boolean hasContentOfNode(FoundProgram program) throws IOException {
         Path file = program.file();
         if (Files.isDirectory(file)) { // only a Go program is a folder
             return sourcesMentionProtocol(goModuleRoot(file));
@@ -82,8 +81,8 @@ public final class NodeRecognizer {
     }
 
     /** Whether this is the source file with the main function of a program that must be compiled first. */
-    public static boolean isUnbuiltMain(Found program) {
-        if (program.sign() != Sign.UNBUILT || isNamedLikeTool(program)) {
+    public static boolean isUnbuiltMain(FoundProgram program) {
+        if (program.kind() != Kind.UNBUILT || isNamedLikeTool(program)) {
             return false;
         }
         try {
@@ -106,12 +105,12 @@ public final class NodeRecognizer {
         return MAIN_FUNCTION.matcher(LenientText.head(source, MAX_SOURCE_BYTES)).find();
     }
 
-    private static boolean isNamedLikeTool(Found program) {
+    private static boolean isNamedLikeTool(FoundProgram program) {
         return TOOL_NAME.matcher(program.name()).matches();
     }
 
     /** Judges a program in an interpreted language, or a JBang script. A shell script never counts as a node. */
-    private static boolean isLikelyNodeScript(Found program) throws IOException {
+    private static boolean isLikelyNodeScript(FoundProgram program) throws IOException {
         Path file = program.file();
         String text = LenientText.head(file, MAX_SOURCE_BYTES);
         boolean commandHasInterpreter = program.words().size() > 1;

@@ -5,8 +5,7 @@ import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.program.ExecDiagnostics;
 import bench.program.Program.GoPackage;
-import bench.program.discover.ProgramFinder.Found;
-import bench.program.discover.ProgramFinder.Sign;
+import bench.program.discover.FoundProgram.Kind;
 import bench.program.go.GoSource;
 
 /**
@@ -37,7 +36,7 @@ record ProgramClassifier(Path searchedFolder, Context context) {
     private static final List<String> NO_PREFIX = List.of();
 
     /** Returns the program that a file is or belongs to, or empty if there is none. A folder may be a Go program. */
-    Optional<Found> classify(Path file) throws IOException {
+    Optional<FoundProgram> classify(Path file) throws IOException {
         String name = file.getFileName().toString();
         if (name.endsWith(".go") || Files.isDirectory(file)) {
             return classifyGo(file);
@@ -50,7 +49,7 @@ record ProgramClassifier(Path searchedFolder, Context context) {
     }
 
     /** Classifies a Go file or a folder. Below the top, only a file with {@code func main} stands for its program. */
-    private Optional<Found> classifyGo(Path fileOrFolder) {
+    private Optional<FoundProgram> classifyGo(Path fileOrFolder) {
         // Go leaves some files out of a build, such as tests.
         boolean isIgnoredByGo = Files.isRegularFile(fileOrFolder) && !GoPackage.isInPackage(fileOrFolder);
         if (isIgnoredByGo || GoSource.of(fileOrFolder, List.of()).isEmpty()) {
@@ -64,7 +63,7 @@ record ProgramClassifier(Path searchedFolder, Context context) {
             return Optional.empty(); // each of the files is a program of its own
         }
         Path program = isAtTop ? fileOrFolder : GoSource.programPath(fileOrFolder);
-        return Optional.of(found(NO_PREFIX, program, Sign.CERTAIN));
+        return Optional.of(found(NO_PREFIX, program, Kind.ENTRY_POINT));
     }
 
     private static boolean isFolderWithSeveralMains(Path fileOrFolder) {
@@ -72,25 +71,25 @@ record ProgramClassifier(Path searchedFolder, Context context) {
     }
 
     /** Takes a Java file for a JBang script, unless it lies in a subfolder and declares a package. */
-    private Optional<Found> classifyJava(Path file) throws IOException {
+    private Optional<FoundProgram> classifyJava(Path file) throws IOException {
         boolean isPartOfProject = !isAtTop(file) && JAVA_PACKAGE.matcher(LenientText.head(file, HEAD_BYTES)).find();
         if (!isPartOfProject) {
-            return Optional.of(found(NO_PREFIX, file, Sign.CERTAIN));
+            return Optional.of(found(NO_PREFIX, file, Kind.ENTRY_POINT));
         }
-        return NodeRecognizer.hasMain(file) ? Optional.of(found(NO_PREFIX, file, Sign.UNBUILT)) : Optional.empty();
+        return NodeRecognizer.hasMain(file) ? Optional.of(found(NO_PREFIX, file, Kind.UNBUILT)) : Optional.empty();
     }
 
-    private Optional<Found> classifyOther(Path file) {
+    private Optional<FoundProgram> classifyOther(Path file) {
         Optional<List<String>> commandPrefix = ExecDiagnostics.commandPrefix(file, context);
         if (commandPrefix.isEmpty()) {
             boolean needsBuild = ExecDiagnostics.isUnbuilt(file, context);
-            return needsBuild ? Optional.of(found(NO_PREFIX, file, Sign.UNBUILT)) : Optional.empty();
+            return needsBuild ? Optional.of(found(NO_PREFIX, file, Kind.UNBUILT)) : Optional.empty();
         }
         if (isTestScript(file)) {
             return Optional.empty();
         }
-        Sign sign = ExecDiagnostics.isProgram(file) ? Sign.CERTAIN : Sign.SOURCE;
-        return Optional.of(found(commandPrefix.get(), file, sign));
+        Kind kind = ExecDiagnostics.isProgram(file) ? Kind.ENTRY_POINT : Kind.SCRIPT_OR_MODULE;
+        return Optional.of(found(commandPrefix.get(), file, kind));
     }
 
     /** Whether a file lies directly in the searched folder. */
@@ -111,8 +110,8 @@ record ProgramClassifier(Path searchedFolder, Context context) {
     }
 
     /** Returns a program that is named after its file, and whose command is this prefix followed by the file. */
-    private static Found found(List<String> commandPrefix, Path file, Sign sign) {
+    private static FoundProgram found(List<String> commandPrefix, Path file, Kind kind) {
         List<String> command = Stream.concat(commandPrefix.stream(), Stream.of(file.toString())).toList();
-        return new Found(file.getFileName().toString(), file, command, sign);
+        return new FoundProgram(file.getFileName().toString(), file, command, kind);
     }
 }

@@ -14,55 +14,6 @@ import bench.program.go.GoSource;
  */
 public final class ProgramFinder {
 
-    /** The evidence that a file is a program, from the strongest to the weakest. */
-    public enum Sign {
-        /** The file is evidently meant to be started: it has a shebang line or the executable bit, for example. */
-        CERTAIN,
-        /** An interpreter can run this source file, but the file may be only a module of another program. */
-        SOURCE,
-        /** The file must be compiled first, or was built for another system. */
-        UNBUILT
-    }
-
-    /**
-     * A program that was found.
-     *
-     * @param name   the name of its file, or the name that the project's manifest gives it
-     * @param file   its file, the folder of a Go package, or the manifest that declares it
-     * @param words  the command that starts it, with absolute paths
-     * @param source the file with its source code, if that is known; otherwise the same as {@code file}
-     */
-    public record Found(String name, Path file, List<String> words, Sign sign, Path source) {
-
-        Found(String name, Path file, List<String> words, Sign sign) {
-            this(name, file, words, sign, file);
-        }
-
-        /** Returns the same program with another command. */
-        public Found startedBy(List<String> command) {
-            return new Found(name, file, command, sign, source);
-        }
-
-        /**
-         * Returns one of several programs in the same file, which these arguments select. Its name is the last
-         * argument: {@code node --workload echo} is called "echo".
-         */
-        public Found withArguments(List<String> arguments) {
-            List<String> command = Stream.concat(words.stream(), arguments.stream()).toList();
-            return new Found(arguments.getLast(), file, command, sign, source);
-        }
-
-        /** Returns a label for the user: the given path, followed by the program's name if that is not the file's. */
-        public String shownAt(Path path) {
-            return name.equals(file.getFileName().toString()) ? path.toString() : path + " " + name;
-        }
-
-        /** Whether this is Go source code: a package's folder, or a single file. */
-        public boolean isGo() {
-            return Files.isDirectory(file) || file.toString().endsWith(".go");
-        }
-    }
-
     /** Matches the names of the files that build tools expect at the top of a project. */
     private static final Pattern PROJECT_FILE =
             Pattern.compile(
@@ -113,13 +64,13 @@ public final class ProgramFinder {
      * @param top    the repository's top folder
      * @param isDeep whether to search subfolders, too
      */
-    public static List<Found> in(Path top, boolean isDeep, Context context) throws IOException {
+    public static List<FoundProgram> in(Path top, boolean isDeep, Context context) throws IOException {
         List<Path> files = isDeep ? ProjectWalker.filesBelow(top) : ProjectWalker.entriesOf(top);
         return find(top, top, files, context);
     }
 
     /** Returns the programs in and below one folder of a repository, even if a search usually skips that folder. */
-    public static List<Found> below(Path top, Path folder, Context context) throws IOException {
+    public static List<FoundProgram> below(Path top, Path folder, Context context) throws IOException {
         return find(top, folder, ProjectWalker.filesBelow(folder), context);
     }
 
@@ -130,14 +81,15 @@ public final class ProgramFinder {
      * @param folder the folder in which the search began
      * @param files  the files that the search has found
      */
-    private static List<Found> find(Path top, Path folder, List<Path> files, Context context) throws IOException {
+    private static List<FoundProgram> find(Path top, Path folder, List<Path> files, Context context)
+            throws IOException {
         ProgramClassifier classifier = new ProgramClassifier(folder, context);
-        Map<Path, Found> programsByFile = new TreeMap<>();
+        Map<Path, FoundProgram> programsByFile = new TreeMap<>();
         for (Path entry : allIn(folder)) { // this includes Go packages, which are folders
             classifier.classify(entry).ifPresent(program -> programsByFile.put(program.file(), program));
         }
 
-        List<Found> declared = new ArrayList<>();
+        List<FoundProgram> declared = new ArrayList<>();
         for (Path file : files) {
             classifier.classify(file).ifPresent(program -> programsByFile.putIfAbsent(program.file(), program));
             declared.addAll(ManifestEntryPoints.of(file));

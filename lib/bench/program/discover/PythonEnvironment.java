@@ -3,7 +3,6 @@ package bench.program.discover;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.LenientText;
-import bench.program.discover.ProgramFinder.Found;
 
 /** Makes a Python program start in its project's virtual environment, where its dependencies are installed. */
 final class PythonEnvironment {
@@ -23,7 +22,7 @@ final class PythonEnvironment {
      * Returns the program with the Python of its virtual environment. The program is unchanged if it has no such
      * environment, or does not take a Python from the PATH.
      */
-    static Found applyTo(Found program, Path top, Context context) {
+    static FoundProgram applyTo(FoundProgram program, Path top, Context context) {
         Optional<List<String>> python = interpreter(program.file(), top, context);
         if (python.isEmpty()) {
             return program;
@@ -65,7 +64,7 @@ final class PythonEnvironment {
     }
 
     /** Returns the program's command. If that is just a file, the interpreter of its shebang line is put in front. */
-    private static List<String> commandWithInterpreter(Found program) {
+    private static List<String> commandWithInterpreter(FoundProgram program) {
         if (program.words().size() > 1) {
             return program.words();
         }

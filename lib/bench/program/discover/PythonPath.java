@@ -3,7 +3,6 @@ package bench.program.discover;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.LenientText;
-import bench.program.discover.ProgramFinder.Found;
 
 /**
  * Sets {@code PYTHONPATH} so that a Python script in a subfolder can import the other modules of its repository.
@@ -25,14 +24,14 @@ public final class PythonPath {
     private PythonPath() {}
 
     /** Returns the program with the repository's top folder on its path, if an import is found only in that folder. */
-    static Found addIfNeeded(Found program, Path top, Context context) {
+    static FoundProgram addIfNeeded(FoundProgram program, Path top, Context context) {
         if (!program.name().endsWith(".py") || !importsFromTop(program.file(), top)) {
             return program;
         }
         String inherited = context.environment().getOrDefault("PYTHONPATH", "");
         String path = inherited.isEmpty() ? top.toString() : inherited + File.pathSeparator + top;
         List<String> command = Stream.concat(Stream.of("PYTHONPATH=" + path), program.words().stream()).toList();
-        return new Found(program.name(), program.file(), command, program.sign());
+        return new FoundProgram(program.name(), program.file(), command, program.kind());
     }
 
     private static boolean importsFromTop(Path script, Path top) {

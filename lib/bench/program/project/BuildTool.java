@@ -5,7 +5,7 @@ import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.program.ExecDiagnostics;
-import bench.program.discover.ProgramFinder.Found;
+import bench.program.discover.FoundProgram;
 
 /**
  * A tool that builds a user's project inside the project's folder, with the commands that its author would type. A
@@ -70,7 +70,7 @@ public enum BuildTool {
      *
      * @param mains the project's source files that have a main function and must be compiled
      */
-    public boolean isNeededBy(Path manifest, List<Found> mains) throws IOException {
+    public boolean isNeededBy(Path manifest, List<FoundProgram> mains) throws IOException {
         return switch (this) {
             case NPM -> lacksNodeModules(manifest);
             case GO_MODULE -> lacksGoChecksums(manifest);
@@ -107,16 +107,16 @@ public enum BuildTool {
      * Whether a program may depend on this tool's build. That holds for a source file in the tool's language, and for a
      * script that may start what the tool has built.
      */
-    public boolean isNeededFor(Found program) {
+    public boolean isNeededFor(FoundProgram program) {
         return isInLanguageOfTool(program) || mayBeStartScript(program);
     }
 
-    private static boolean mayBeStartScript(Found program) {
+    private static boolean mayBeStartScript(FoundProgram program) {
         boolean hasExtension = program.name().contains(".");
         return !hasExtension && Files.isRegularFile(program.file()) && !ExecDiagnostics.isNative(program.file());
     }
 
-    private boolean isInLanguageOfTool(Found program) {
+    private boolean isInLanguageOfTool(FoundProgram program) {
         String sourceName =
                 switch (this) {
                     case MAVEN, GRADLE -> ".*\\.(java|kt|scala)";

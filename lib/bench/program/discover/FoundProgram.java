@@ -1,0 +1,52 @@
+package bench.program.discover;
+
+import module java.base;
+
+/**
+ * A program that was found in a user's repository. It may or may not be a Maelstrom node.
+ *
+ * @param name   the name of its file, or the name that the project's manifest gives it
+ * @param file   its file, the folder of a Go package, or the manifest that declares it
+ * @param words  the command that starts it, with absolute paths
+ * @param source the file with its source code, if that is known; otherwise the same as {@code file}
+ */
+public record FoundProgram(String name, Path file, List<String> words, Kind kind, Path source) {
+
+    /** What kind of file a program is. The order matters: the kind that is most likely to run comes first. */
+    public enum Kind {
+        /** The file is evidently meant to be started: it has a shebang line or the executable bit, for example. */
+        ENTRY_POINT,
+        /** An interpreter can run this source file, but the file may be only a module of another program. */
+        SCRIPT_OR_MODULE,
+        /** The file must be compiled first, or was built for another system. */
+        UNBUILT
+    }
+
+    FoundProgram(String name, Path file, List<String> words, Kind kind) {
+        this(name, file, words, kind, file);
+    }
+
+    /** Returns the same program with another command. */
+    public FoundProgram startedBy(List<String> command) {
+        return new FoundProgram(name, file, command, kind, source);
+    }
+
+    /**
+     * Returns one of several programs in the same file, which these arguments select. Its name is the last argument:
+     * {@code node --workload echo} is called "echo".
+     */
+    public FoundProgram withArguments(List<String> arguments) {
+        List<String> command = Stream.concat(words.stream(), arguments.stream()).toList();
+        return new FoundProgram(arguments.getLast(), file, command, kind, source);
+    }
+
+    /** Returns a label for the user: the given path, followed by the program's name if that is not the file's. */
+    public String shownAt(Path path) {
+        return name.equals(file.getFileName().toString()) ? path.toString() : path + " " + name;
+    }
+
+    /** Whether this is Go source code: a package's folder, or a single file. */
+    public boolean isGo() {
+        return Files.isDirectory(file) || file.toString().endsWith(".go");
+    }
+}
