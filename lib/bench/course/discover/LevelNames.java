@@ -10,19 +10,32 @@ import bench.course.Catalogue.Challenge;
  */
 final class LevelNames {
 
+    // Except for NUMBERED_PART, the patterns apply to normalized names, which are in kebab case: "multi-node-2".
+
+    /** The number 3, 5 or 6, with an optional leading zero, and not as the end of a longer number such as 13. */
+    private static final String CHALLENGE_NUMBER = "(?<![0-9])0?(?<challenge>[356])";
+
+    /** The letters of any levels in alphabetical order, such as "b" or "de". It also matches the empty string. */
+    private static final String LETTERS_IN_ORDER = "a?b?c?d?e?";
+
+    /** A single letter after a hyphen, as in "3-c". */
+    private static final String HYPHEN_AND_LETTER = "-[a-e]";
+
+    /** The end of a word, perhaps after a version as in "3b2". This keeps "3dev" from meaning levels 3d and 3e. */
+    private static final String END_OF_WORD = "[0-9]?\\b";
+
+    /** A further level of the same challenge, such as the "3e" in "3d3e". */
+    private static final String FURTHER_LEVEL = "\\k<challenge>[a-e]\\b";
+
     /** Matches a challenge's number with the letters of its levels: {@code 3a}, {@code 03-c}, {@code 6bc}. */
     private static final Pattern NUMBER_AND_LETTERS =
             Pattern.compile(
-                    """
-                    (?<![0-9]) 0? (?<challenge>[356])
-                    (?<letters> -[a-e] | a?b?c?d?e? )    # one letter after a hyphen, or several in their order
-                    (?= [0-9]? \\b                       # the word ends, perhaps with a version: 3b2
-                      | \\k<challenge> [a-e] \\b )       # or with another level: 3d3e
-                    """,
-                    Pattern.COMMENTS);
+                    CHALLENGE_NUMBER
+                            + ("(?<letters>" + anyOf(HYPHEN_AND_LETTER, LETTERS_IN_ORDER) + ")")
+                            + followedBy(anyOf(END_OF_WORD, FURTHER_LEVEL)));
 
     /** Matches only the letters of levels, as the last word of a name: {@code kafka-b}, {@code broadcast-de}. */
-    private static final Pattern TRAILING_LETTERS = Pattern.compile("(?:^|-)(?<letters>a?b?c?d?e?)$");
+    private static final Pattern TRAILING_LETTERS = Pattern.compile("(?:^|-)(?<letters>" + LETTERS_IN_ORDER + ")$");
 
     /**
      * Matches a name such as {@code part2} or {@code Part_02.py}. Inside the folder of a workload, the number counts
@@ -30,24 +43,40 @@ final class LevelNames {
      */
     static final Pattern NUMBERED_PART = Pattern.compile("(?i)part[-_ ]?0?(?<number>[1-5])(\\.\\w+)?");
 
+    /** The stem of "efficient" and "efficiency", and of the misspelling "efficent". */
+    private static final String EFFICIENT = "effici?en";
+
+    private static final String EFFICIENT_NOT_INEFFICIENT = "(?<!in)" + EFFICIENT;
+
+    /** The stem of "tolerant" and "tolerance". */
+    private static final String TOLERANT = "toleran";
+
+    /** Both words in either order, as in "fault-tolerant-efficient". */
+    private static final String TOLERANT_AND_EFFICIENT =
+            anyOf(TOLERANT + ".*-" + EFFICIENT, EFFICIENT_NOT_INEFFICIENT + ".*" + TOLERANT);
+
+    // Fly.io calls levels 3d and 3e "Efficient Broadcast, Part I" and "Part II".
+    private static final String ENDS_WITH_ONE = ".*(1|-i|-one)$";
+    private static final String ENDS_WITH_TWO = ".*(2|-ii|-two)$";
+
+    /** What may follow "single" or "multi": "multinode" and "multi-kafka" name levels, but "multiply" does not. */
+    private static final String NODE_OR_WORKLOAD = "(-?node|broadcast|kafka|txn|\\b)";
+
     /**
      * Words from fly.io's titles of the levels. The first match counts, so {@code multi-node-efficient} means the
      * efficient levels, and not the multi-node one.
-     *
-     * <p>Further examples: {@code fault-tolerant-efficient} means 3c, 3d and 3e, {@code efficient-2} means 3e or 5c,
-     * and {@code inefficient} means no level. The misspelling "efficent" is accepted too.
      */
     private static final List<Title> TITLES =
             List.of(
                     new Title("read-?uncommit", "6b"),
                     new Title("read-?commit", "6c"),
-                    new Title("toleran.*-effici?en|(?<!in)effici?en.*toleran", "3c", "3d", "3e"),
-                    new Title("effici?en.*(2|-ii|-two)$", "3e", "5c"),
-                    new Title("effici?en.*(1|-i|-one)$", "3d", "5c"),
-                    new Title("(?<!in)effici?en|performant", "3d", "3e", "5c"),
-                    new Title("toleran|partition|\\bft\\b", "3c"),
-                    new Title("multi(-?node|broadcast|kafka|txn|\\b)", "3b", "5b", "6b", "6c"),
-                    new Title("single(-?node|broadcast|kafka|txn|\\b)", "3a", "5a", "6a"));
+                    new Title(TOLERANT_AND_EFFICIENT, "3c", "3d", "3e"),
+                    new Title(EFFICIENT + ENDS_WITH_TWO, "3e", "5c"),
+                    new Title(EFFICIENT + ENDS_WITH_ONE, "3d", "5c"),
+                    new Title(anyOf(EFFICIENT_NOT_INEFFICIENT, "performant"), "3d", "3e", "5c"),
+                    new Title(anyOf(TOLERANT, "partition", "\\bft\\b"), "3c"), // "ft" is short for fault-tolerant
+                    new Title("multi" + NODE_OR_WORKLOAD, "3b", "5b", "6b", "6c"),
+                    new Title("single" + NODE_OR_WORKLOAD, "3a", "5a", "6a"));
 
     /** A pattern for words in a name, and the levels of any workload that these words may mean. */
     private record Title(Pattern words, List<String> levels) {
@@ -68,6 +97,16 @@ final class LevelNames {
             List.of(LevelNames::byNumberAndLetters, LevelNames::byTrailingLetters, LevelNames::byTitle);
 
     private LevelNames() {}
+
+    /** Returns a regex that matches any of these regexes. */
+    private static String anyOf(String... regexes) {
+        return "(?:" + String.join("|", regexes) + ")";
+    }
+
+    /** Returns a lookahead, which requires this regex to match next, but does not consume the text. */
+    private static String followedBy(String regex) {
+        return "(?=" + regex + ")";
+    }
 
     /** Returns fly.io's levels that have this workload. */
     static List<Challenge> allLevelsOf(String workload) {
@@ -97,10 +136,9 @@ final class LevelNames {
 
     /** Converts a name to kebab case without an extension: {@code MultiNode_2.py} becomes {@code multi-node-2}. */
     private static String normalize(String name) {
-        return name.replaceFirst("\\.[A-Za-z]+$", "")
-                .replaceAll("([a-z])([A-Z])", "$1-$2")
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("[^a-z0-9]+", "-");
+        String withoutExtension = name.replaceFirst("\\.[A-Za-z]+$", "");
+        String withoutCamelCase = withoutExtension.replaceAll("([a-z])([A-Z])", "$1-$2").toLowerCase(Locale.ROOT);
+        return withoutCamelCase.replaceAll("[^a-z0-9]+", "-");
     }
 
     private static List<Challenge> byNumberAndLetters(String name, List<Challenge> levels) {

@@ -18,6 +18,21 @@ final class ModuleDetector {
     /** The workloads that each Go package serves, by its folder, so that a package is probed only once. */
     private final Map<Path, List<String>> workloadsByGoPackage = new HashMap<>();
 
+    /** What a file that is named after a workload turns out to be. */
+    private enum Role {
+        /** It is a program of its own, or nothing shows that it is not. */
+        PROGRAM,
+        /** It cannot run by itself, and another program serves its workload. */
+        MODULE,
+        /** It can be launched but does not answer {@code init}, and another program serves its workload. */
+        UNRESPONSIVE_SCRIPT,
+        /**
+         * Its Go package serves only other workloads. A package often keeps the files of earlier challenges, which its
+         * main function no longer calls.
+         */
+        UNUSED_GO_FILE
+    }
+
     ModuleDetector(
             StartChecker startChecker, StartProblems startProblems, WorkloadDetector workloadDetector, Notes notes) {
         this.startChecker = startChecker;
@@ -27,53 +42,68 @@ final class ModuleDetector {
     }
 
     /**
-     * Whether a candidate is only a module. Deciding this may start the program, and may add a note.
+     * Returns the candidates that are not just modules. This may start programs, and adds a note for each candidate
+     * that is dropped because of how it behaves when it is started.
      *
+     * @param named  the candidates whose workloads come from their names
      * @param probed the candidates whose workloads were found by starting them
      */
-    boolean isModule(Candidate candidate, List<Candidate> probed) throws InterruptedException {
-        FoundProgram program = candidate.program();
-        boolean isServedByOther = probed.stream().anyMatch(other -> other.workload().equals(candidate.workload()));
-
-        if (program.isGo()) {
-            boolean isFileWithoutMain = !Files.isDirectory(program.file()) && !GoSource.hasMain(program.file());
-            return isFileWithoutMain && (isServedByOther || isUnusedGoFile(candidate));
+    List<Candidate> dropModules(Collection<Candidate> named, List<Candidate> probed) throws InterruptedException {
+        List<Candidate> kept = new ArrayList<>();
+        for (Candidate candidate : named) {
+            FoundProgram program = candidate.program();
+            boolean isServedByOther = probed.stream().anyMatch(other -> other.workload().equals(candidate.workload()));
+            Role role = program.isGo() ? examineGo(candidate, isServedByOther) : examineOther(program, isServedByOther);
+            switch (role) {
+                case PROGRAM -> kept.add(candidate);
+                case MODULE -> {}
+                case UNRESPONSIVE_SCRIPT -> notes.addReplaced(program, startChecker.known(program));
+                case UNUSED_GO_FILE -> noteUnusedGoFile(candidate);
+            }
         }
+        return kept;
+    }
+
+    /** @param isServedByOther whether a probed program serves the workload that this candidate is named after */
+    private Role examineGo(Candidate candidate, boolean isServedByOther) throws InterruptedException {
+        Path file = candidate.program().file();
+        if (Files.isDirectory(file) || GoSource.hasMain(file)) {
+            return Role.PROGRAM;
+        }
+        if (isServedByOther) {
+            return Role.MODULE;
+        }
+
+        List<String> served = workloadsOfPackage(candidate.program());
+        boolean servesOnlyOtherWorkloads = !served.isEmpty() && !served.contains(candidate.workload());
+        return servesOnlyOtherWorkloads ? Role.UNUSED_GO_FILE : Role.PROGRAM;
+    }
+
+    /** @param isServedByOther whether a probed program serves the workload that this program is named after */
+    private Role examineOther(FoundProgram program, boolean isServedByOther) throws InterruptedException {
         if (!isServedByOther) {
-            return false;
+            return Role.PROGRAM;
         }
         return switch (program.kind()) {
-            case ENTRY_POINT -> false;
-            case SCRIPT_OR_MODULE -> isModuleScript(program);
-            case UNBUILT -> true;
+            case ENTRY_POINT -> Role.PROGRAM;
+            case SCRIPT_OR_MODULE -> examineByStarting(program);
+            case UNBUILT -> Role.MODULE;
         };
     }
 
-    /** Whether a script can be launched, but does not answer {@code init}. If so, adds a note that says why. */
-    private boolean isModuleScript(FoundProgram script) throws InterruptedException {
-        StartChecker.Result start = startChecker.check(script);
-        if (start.answers()) {
-            return false;
+    private Role examineByStarting(FoundProgram script) throws InterruptedException {
+        if (startChecker.check(script).answers()) {
+            return Role.PROGRAM;
         }
         if (startProblems.checkCommand(script).isPresent()) {
-            return false; // it stays a candidate, so that its test reports why it cannot run
+            return Role.PROGRAM; // it stays a candidate, so that its test reports why it cannot run
         }
-        notes.addReplaced(script, start);
-        return true;
+        return Role.UNRESPONSIVE_SCRIPT;
     }
 
-    /**
-     * Whether the package of a Go file serves some workloads, but not the one that the file is named after. If so, adds
-     * a note. A package often keeps the files of earlier challenges, which its main function no longer calls.
-     */
-    private boolean isUnusedGoFile(Candidate candidate) throws InterruptedException {
-        List<String> served = workloadsOfPackage(candidate.program());
-        if (served.isEmpty() || served.contains(candidate.workload())) {
-            return false;
-        }
+    private void noteUnusedGoFile(Candidate candidate) {
         String reason = "the program of its package does not answer requests of %s.".formatted(candidate.workload());
         notes.addAbout(List.of(candidate.program()), "was not tested: " + reason);
-        return true;
     }
 
     private List<String> workloadsOfPackage(FoundProgram goFile) throws InterruptedException {

@@ -1,18 +1,13 @@
 package bench.course.discover;
 
 import module java.base;
-import bench.base.Context;
 import bench.course.Catalogue;
 import bench.course.LevelHeader;
 import bench.engine.Engine.Request;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
-import bench.program.ShellWords;
 import bench.program.discover.FoundProgram;
-import bench.program.discover.NodeRecognizer;
-import bench.program.discover.PythonPath;
-import bench.program.java.Build;
 import bench.run.TestOptions;
 import bench.run.log.SourceLocation;
 
@@ -26,7 +21,7 @@ import bench.run.log.SourceLocation;
 final class StartChecker {
 
     private final Builder builder;
-    private final ProjectBuilds builds;
+    private final AlternativeCommands alternativeCommands;
     private final Map<FoundProgram, Result> results = new ConcurrentHashMap<>();
     private final Map<FoundProgram, WorkloadProbe> probes = new ConcurrentHashMap<>();
 
@@ -60,9 +55,9 @@ final class StartChecker {
     }
 
     /** @param builder must have the repository as its working directory */
-    StartChecker(Builder builder, ProjectBuilds builds) {
+    StartChecker(Builder builder, ToolBuilds toolBuilds) {
         this.builder = builder;
-        this.builds = builds;
+        this.alternativeCommands = new AlternativeCommands(builder.context(), toolBuilds);
     }
 
     /** Returns the result of an earlier {@link #check}, or an empty result. It never starts the program. */
@@ -108,14 +103,18 @@ final class StartChecker {
 
         Result usual = new Result(Optional.empty(), probe(program).earlyExit());
         if (usual.error().isEmpty()) {
-            return usual;
+            return usual; // the command has started the program, so another command would not help
         }
-        Optional<List<String>> command = alternativeCommand(program);
-        if (command.isEmpty()) {
-            return usual;
-        }
+        Optional<List<String>> command = alternativeCommands.find(program);
+        return command.isPresent() ? startAlternative(program.startedBy(command.get()), usual) : usual;
+    }
 
-        FoundProgram alternative = program.startedBy(command.get());
+    /**
+     * Starts a program with its alternative command. If that fails too, returns the more informative of the two errors.
+     *
+     * @param usual how the usual command has failed
+     */
+    private Result startAlternative(FoundProgram alternative, Result usual) throws IOException, InterruptedException {
         if (probe(alternative).answersInit()) {
             return new Result(Optional.of(alternative), usual.exit);
         }
@@ -139,51 +138,6 @@ final class StartChecker {
             }
         }
         return false;
-    }
-
-    /** Returns another command that may start a program whose usual command fails, or empty if there is none. */
-    private Optional<List<String>> alternativeCommand(FoundProgram program) throws IOException, InterruptedException {
-        String file = program.file().toString();
-        if (file.endsWith(".ts")) {
-            return builds.compileTypeScript(program.file()).map(script -> List.of("node", script.toString()));
-        }
-
-        // A jar or its launcher may need a newer Java than the user's, so these get the bench's own JDK.
-        if (file.endsWith(".jar")) {
-            return Optional.of(List.of(Build.Jdk.current().java().toString(), "-jar", file));
-        }
-        if (NodeRecognizer.isGradleLauncher(program.file())) {
-            return Optional.of(List.of("JAVA_HOME=" + System.getProperty("java.home"), file));
-        }
-
-        // The launcher of a .NET assembly may be unable to find the runtime.
-        if (Files.exists(Path.of(file + ".dll"))) {
-            return Optional.of(List.of("dotnet", file + ".dll"));
-        }
-
-        if (file.endsWith(".py")) {
-            Optional<List<String>> asModule = PythonPath.asModule(program.file(), builder.context());
-            if (asModule.isPresent()) {
-                return asModule;
-            }
-        }
-        return withUsualInterpreter(program);
-    }
-
-    /** Returns a command that ignores a script's shebang line, and uses the usual interpreter for its extension. */
-    private Optional<List<String>> withUsualInterpreter(FoundProgram program) {
-        Context context = builder.context();
-        Optional<List<String>> interpreter = ExecDiagnostics.usualInterpreter(program.file(), context);
-        boolean isInstalled = interpreter.isPresent() && context.onPath(interpreter.get().getFirst()).isPresent();
-        if (!isInstalled) {
-            return Optional.empty();
-        }
-
-        List<String> variables = program.words().stream().takeWhile(ShellWords.ASSIGNMENT.asMatchPredicate()).toList();
-        List<String> command = new ArrayList<>(variables);
-        command.addAll(interpreter.get());
-        command.add(program.file().toString());
-        return command.equals(program.words()) ? Optional.empty() : Optional.of(List.copyOf(command));
     }
 
     /**

@@ -45,6 +45,14 @@ public record FoundProgram(String name, Path file, List<String> words, Kind kind
         return name.equals(file.getFileName().toString()) ? path.toString() : path + " " + name;
     }
 
+    /**
+     * Whether one of the programs runs the code of this source file from another file, as an entry point in a manifest
+     * does. This source file then need not run by itself.
+     */
+    public boolean isStartedThroughAny(Collection<FoundProgram> programs) {
+        return programs.stream().anyMatch(other -> other.source.equals(file) && !other.file.equals(file));
+    }
+
     /** Whether this is Go source code: a package's folder, or a single file. */
     public boolean isGo() {
         return Files.isDirectory(file) || file.toString().endsWith(".go");

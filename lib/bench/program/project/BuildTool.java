@@ -70,7 +70,7 @@ public enum BuildTool {
      *
      * @param mains the project's source files that have a main function and must be compiled
      */
-    public boolean isNeededBy(Path manifest, List<FoundProgram> mains) throws IOException {
+    public boolean hasWorkIn(Path manifest, List<FoundProgram> mains) throws IOException {
         return switch (this) {
             case NPM -> lacksNodeModules(manifest);
             case GO_MODULE -> lacksGoChecksums(manifest);
@@ -107,7 +107,7 @@ public enum BuildTool {
      * Whether a program may depend on this tool's build. That holds for a source file in the tool's language, and for a
      * script that may start what the tool has built.
      */
-    public boolean isNeededFor(FoundProgram program) {
+    public boolean mayAffect(FoundProgram program) {
         return isInLanguageOfTool(program) || mayBeStartScript(program);
     }
 
