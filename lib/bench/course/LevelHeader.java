@@ -1,8 +1,6 @@
 package bench.course;
 
 import module java.base;
-import bench.base.UsageException;
-import bench.base.shell.Arguments;
 import bench.program.BuildException;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -32,22 +30,6 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
     private static final String INVARIANTS = TestOption.INVARIANTS.toString();
     private static final String POWER_LOSS = TestOption.POWER_LOSS.toString();
 
-    /** The regex for a comment {@code // test LEVEL: CONTENT}, or the same after {@code #}. Group 1 is the content. */
-    private static final String COMMENT_FORMAT = "\\s*(?://|#)\\s*(?i:test %s):\\s*(%s)";
-
-    /** Content that has only arguments for the nodes, such as {@code -- 1740}. */
-    private static final String ONLY_NODE_ARGS = "--\\s.+";
-
-    /** Content that begins with an option, such as {@code --power-loss -- 1740}. */
-    private static final String BEGINS_WITH_OPTION = "-(?!-\\s).+";
-
-    /**
-     * Matches content that mentions one of the two supported options before any {@code --}. For example, it matches
-     * {@code --rate 5 --power-loss}, but not {@code --rate 5 -- --power-loss}, where the option is meant for the nodes.
-     */
-    private static final Pattern MENTIONS_SUPPORTED_OPTION =
-            Pattern.compile("(?:(?!--\\s)\\S++\\s++)*?(?:" + INVARIANTS + "|" + POWER_LOSS + ")(?:[=\\s].*)?");
-
     /** Creates a header that does not come from a file. */
     public LevelHeader(boolean checksRaft, boolean losesPower, List<String> args) {
         this(checksRaft, losesPower, args, Optional.empty());
@@ -64,57 +46,7 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
             return NONE;
         }
 
-        boolean checksRaft = false;
-        Optional<String> powerLossPlace = Optional.empty();
-        List<String> nodeArgs = new ArrayList<>();
-        for (OwnTest.Line line : OwnTest.linesInHead(program, commentPattern(level, BEGINS_WITH_OPTION))) {
-            // Skip an irrelevant line before splitting it into arguments, so that bad quoting in it is not an error.
-            if (!MENTIONS_SUPPORTED_OPTION.matcher(line.text()).matches()) {
-                continue;
-            }
-
-            Arguments arguments = new Arguments(line.words());
-            boolean asksForRaft = asksForRaft(arguments, line.place());
-            boolean asksForPowerLoss = arguments.options().contains(POWER_LOSS);
-            if (asksForRaft) {
-                checksRaft = true;
-            }
-            if (asksForPowerLoss) {
-                powerLossPlace = Optional.of(line.place());
-            }
-            if (asksForRaft || asksForPowerLoss) {
-                nodeArgs.addAll(arguments.args());
-            }
-        }
-
-        // A comment without options, such as "// test 3d: -- 100", can supply further arguments for the nodes.
-        List<String> withoutOptions = OwnTest.argumentsInHead(program, commentPattern(level, ONLY_NODE_ARGS));
-        nodeArgs.addAll(new Arguments(withoutOptions).args());
-        return new LevelHeader(checksRaft, powerLossPlace.isPresent(), List.copyOf(nodeArgs), powerLossPlace);
-    }
-
-    private static Pattern commentPattern(String level, String contentRegex) {
-        return Pattern.compile(COMMENT_FORMAT.formatted(level, contentRegex));
-    }
-
-    /**
-     * Whether the arguments of a comment include {@code --invariants raft}.
-     *
-     * @param place the file and line of the comment
-     * @throws BuildException if {@code --invariants} has any other value
-     */
-    private static boolean asksForRaft(Arguments arguments, String place) {
-        boolean hasOption = !arguments.without(INVARIANTS).equals(arguments);
-        if (!hasOption) {
-            return false; // the line may still mention the option, inside a quoted argument
-        }
-
-        String value = arguments.value(INVARIANTS).orElse("");
-        if (!value.equals(TestOption.RAFT)) {
-            String allowedValues = UsageException.oneOf(value, List.of(TestOption.RAFT));
-            throw new BuildException(place + ": " + Arguments.invalid(INVARIANTS, value, allowedValues));
-        }
-        return true;
+        return LevelHeaderReader.read(level, program);
     }
 
     /** Returns the options that this header adds to the level's command. */
@@ -144,7 +76,7 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
     /**
      * Rejects a comment that sets {@code --power-loss} for a test that never kills a node.
      *
-     * @throws BuildException with the comment's file and line. It is not a {@link UsageException}, because the error is
+     * @throws BuildException with the comment's file and line. It is not a {@code UsageException}, because the error is
      *     in the program and not in the command: a command that tests several levels or programs continues with the
      *     others
      */

@@ -110,20 +110,26 @@ public final class BinParser {
     private static Program ofFileOrInstalledProgram(String command, List<String> args, Context context) {
         Path file = context.absoluteFolder().resolve(command);
         List<String> nodeArgs = nodeArguments(command, args, context);
-        boolean isBareName = !command.contains(File.separator) && !command.endsWith(".java");
-        if (!isBareName) {
+        if (!meansInstalledProgram(command, nodeArgs, context)) {
             return ofPath(file, nodeArgs, context);
         }
+        Path installed = context.onPath(command).orElseThrow(() -> BinAdvice.missingCommand(command, args, context));
+        return new Program.Executable(installed, nodeArgs);
+    }
 
-        // A folder named node or ruby must not hide the interpreter, unless the folder is a Go program.
-        boolean isPlainFolder = Files.isDirectory(file) && GoSource.of(file, nodeArgs).isEmpty();
-        boolean hidesInstalledProgram = isPlainFolder && context.onPath(command).isPresent();
-        if (!Files.exists(file) || hidesInstalledProgram) {
-            Path installed =
-                    context.onPath(command).orElseThrow(() -> BinAdvice.missingCommand(command, args, context));
-            return new Program.Executable(installed, nodeArgs);
+    /** Whether a command means a program on the PATH, and not a file or folder in the working folder. */
+    private static boolean meansInstalledProgram(String command, List<String> nodeArgs, Context context) {
+        if (command.contains(File.separator) || command.endsWith(".java")) {
+            return false; // a path, such as ./node or echo.java
         }
-        return ofPath(file, nodeArgs, context);
+        Path file = context.absoluteFolder().resolve(command);
+        if (!Files.exists(file)) {
+            return true;
+        }
+
+        // In "node echo.js", a folder named node must not hide the interpreter, unless the folder is a Go program.
+        boolean isPlainFolder = Files.isDirectory(file) && GoSource.of(file, nodeArgs).isEmpty();
+        return isPlainFolder && context.onPath(command).isPresent();
     }
 
     /** Returns the typed arguments with absolute file names, after {@code --silent} if the command needs that. */

@@ -5,14 +5,11 @@ import static bench.base.UsageException.require;
 import module java.base;
 import bench.base.ActivityListener;
 import bench.base.os.Children;
-import bench.base.text.Printable;
-import bench.check.Status;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.discover.Submission;
 import bench.program.java.Sources;
 import bench.report.ClassroomTable;
-import bench.run.result.Figures;
 import bench.verify.TestResult;
 
 /**
@@ -23,27 +20,12 @@ public final class Classroom {
 
     private final Grader grader;
     private final GradeListener listener;
-    private final List<Row> rows = new ArrayList<>();
+
+    /** One row for each student. Grading threads hold this object's lock, because saving the table reads all rows. */
+    private final List<StudentResults> rows = new ArrayList<>();
 
     /** One task for each program. They are started after the programs of all students have been found. */
     private final List<Runnable> gradingTasks = new ArrayList<>();
-
-    /** What is known so far about one student. */
-    private static final class Row {
-        final String name;
-        final List<Submission> programs = new ArrayList<>();
-        final List<Grade> grades = new ArrayList<>();
-
-        /** The files that do not count, because they are copies of this project's solutions. */
-        final List<String> copies = new ArrayList<>();
-
-        /** The reasons why programs could not be found or graded, each in the form of a refused test. */
-        final List<TestResult> problems = new ArrayList<>();
-
-        Row(String name) {
-            this.name = name;
-        }
-    }
 
     private Classroom(Grader grader, GradeListener listener) {
         // A student may hand in a script without the helper library that it uses.
@@ -64,7 +46,7 @@ public final class Classroom {
         for (String name : folders.keySet()) {
             classroom.addStudent(name, folders.get(name), cache, timeout);
         }
-        listener.found(classroom.rows.stream().flatMap(row -> row.programs.stream()).toList());
+        listener.found(classroom.rows.stream().flatMap(StudentResults::programs).toList());
 
         try (ExecutorService threads = Executors.newFixedThreadPool(grader.context().processors())) {
             classroom.gradingTasks.forEach(threads::execute);
@@ -74,25 +56,24 @@ public final class Classroom {
 
     /** Adds a row for a student, finds the student's programs, and queues a grading task for each program. */
     private void addStudent(String name, Path folder, GradeCache cache, Duration timeout) throws InterruptedException {
-        Row row = new Row(name);
+        StudentResults row = new StudentResults(name);
         rows.add(row);
         try {
             Author.Student student = new Author.Student(name, new StudentFolder(grader, cache, folder), timeout);
             StudentFolder.Contents contents = student.folder().findPrograms();
-            row.programs.addAll(contents.programs());
-            row.copies.addAll(contents.copies());
+            row.addContents(contents);
 
             for (Submission program : contents.programs()) {
                 gradingTasks.add(() -> gradeProgram(row, student, program));
             }
             contents.notes().forEach(listener::noted);
-            require(!row.programs.isEmpty(), "No program for any level was found.");
+            require(!contents.programs().isEmpty(), "No program for any level was found.");
         } catch (IOException | RuntimeException e) {
             addProblem(row, e);
         }
     }
 
-    private void gradeProgram(Row row, Author.Student student, Submission program) {
+    private void gradeProgram(StudentResults row, Author.Student student, Submission program) {
         try {
             Grader quietGrader = grader.withContext(grader.context().with(ActivityListener.NONE));
             quietGrader.grade(student, List.of(program), grade -> addGrade(row, grade));
@@ -101,14 +82,14 @@ public final class Classroom {
         }
     }
 
-    private synchronized void addGrade(Row row, Grade grade) throws IOException {
-        row.grades.add(grade);
+    private synchronized void addGrade(StudentResults row, Grade grade) throws IOException {
+        row.addGrade(grade);
         saveTable();
         listener.graded(grade);
     }
 
-    private synchronized void addProblem(Row row, Exception problem) {
-        row.problems.add(TestResult.refused("programs", row.name, problem));
+    private synchronized void addProblem(StudentResults row, Exception problem) {
+        row.addProblem(problem);
         saveTable();
     }
 
@@ -125,70 +106,12 @@ public final class Classroom {
 
     /** Returns the results of all students' tests, including a refused result for each problem. */
     public List<TestResult> results() {
-        return rows.stream()
-                .flatMap(row -> Stream.concat(row.grades.stream().map(Grade::result), row.problems.stream()))
-                .toList();
+        return rows.stream().flatMap(StudentResults::testResults).toList();
     }
 
     /** Returns the table of the grades so far, with a row for each student. */
     public ClassroomTable table() {
         List<String> levels = Catalogue.challenges().stream().map(Challenge::level).toList();
-        return new ClassroomTable(levels, rows.stream().map(Classroom::summarize).toList());
-    }
-
-    /** Reduces a student's grades to the best result at each level, and one sentence about the first failure. */
-    private static ClassroomTable.Person summarize(Row row) {
-        Scorecard scorecard = new Scorecard(row.grades);
-        List<TestResult> bestResults =
-                Catalogue.challenges().stream()
-                        .flatMap(level -> scorecard.best(level).stream())
-                        .map(Grade::result)
-                        .toList();
-
-        Map<String, Status> statusByLevel = new LinkedHashMap<>();
-        bestResults.forEach(result -> statusByLevel.put(result.test(), result.ending()));
-        Map<String, Figures> metricsByLevel =
-                bestResults.stream().collect(Collectors.toMap(TestResult::test, TestResult::figures));
-        Set<String> waiting = levelsAwaitingGrade(row, statusByLevel.keySet());
-
-        Optional<TestResult> failure =
-                Stream.concat(bestResults.stream(), row.problems.stream())
-                        .filter(result -> !result.isValid())
-                        .findFirst();
-        // A program that could not be run has not failed any particular level.
-        String failedLevel =
-                failure.filter(result -> result.ending() != Status.REFUSED).map(TestResult::test).orElse("");
-        String explanation = failure.isPresent() ? headline(failure.get()) : firstWarning(scorecard.results());
-        Optional<Path> failingRun = failure.flatMap(TestResult::store);
-
-        return new ClassroomTable.Person(
-                row.name, statusByLevel, metricsByLevel, failedLevel, explanation, failingRun, waiting, row.copies);
-    }
-
-    /** Returns the levels that have a program but no grade yet. After a problem, no further grades are expected. */
-    private static Set<String> levelsAwaitingGrade(Row row, Set<String> gradedLevels) {
-        Set<String> waiting = new TreeSet<>();
-        if (row.problems.isEmpty()) {
-            for (Submission program : row.programs) {
-                program.levels().forEach(level -> waiting.add(level.level()));
-            }
-            waiting.removeAll(gradedLevels);
-        }
-        return waiting;
-    }
-
-    /** Returns a sentence about the first level that passed with a warning, or "" if there is none. */
-    private static String firstWarning(List<TestResult> results) {
-        for (TestResult result : results) {
-            if (result.isValid() && !result.explanationLines().isEmpty()) {
-                return "Level %s passed with a warning: %s".formatted(result.test(), headline(result));
-            }
-        }
-        return "";
-    }
-
-    /** Returns the first line of a result's explanation. */
-    private static String headline(TestResult result) {
-        return Printable.text(result.explanationLines().getFirst());
+        return new ClassroomTable(levels, rows.stream().map(StudentResults::summarize).toList());
     }
 }

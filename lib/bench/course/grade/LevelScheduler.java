@@ -14,8 +14,6 @@ import bench.verify.TestResult;
  */
 public final class LevelScheduler implements AutoCloseable {
 
-    private static final int ALL_PERMITS = Integer.MAX_VALUE;
-
     private final int testsAtOnce;
 
     /**
@@ -30,11 +28,8 @@ public final class LevelScheduler implements AutoCloseable {
     /** Runs the isolated tests. */
     private final ExecutorService parallel;
 
-    /**
-     * Works like a fair read-write lock on the machine. Each running test holds one permit, and so does the dispatcher
-     * while it builds. A test that runs alone holds all permits.
-     */
-    private final Semaphore machine = new Semaphore(ALL_PERMITS, true);
+    /** Each running test holds a share of the machine, and so does the dispatcher while it builds. */
+    private final MachineLock machine = new MachineLock();
 
     /** The test of one program at one level. */
     public interface Test {
@@ -80,32 +75,21 @@ public final class LevelScheduler implements AutoCloseable {
         if (testsAtOnce <= 1) {
             return false;
         }
-        machine.acquire();
+        MachineLock.Share share = machine.acquireShare();
         try {
             return test.isIsolated();
         } finally {
-            machine.release();
+            share.release();
         }
     }
 
     private TestResult run(Test test) throws IOException, InterruptedException {
-        machine.acquire();
-        AtomicInteger heldPermits = new AtomicInteger(1);
+        MachineLock.Share share = machine.acquireShare();
         try {
-            return test.run(() -> acquireAllPermits(heldPermits));
+            return test.run(share::becomeExclusive);
         } finally {
-            machine.release(heldPermits.get());
+            share.release();
         }
-    }
-
-    /**
-     * Waits until a test has the machine for itself. The test first releases the permits that it holds, because
-     * otherwise two tests that both want all permits would deadlock.
-     */
-    private void acquireAllPermits(AtomicInteger heldPermits) {
-        int heldBefore = heldPermits.getAndSet(ALL_PERMITS);
-        machine.release(heldBefore);
-        machine.acquireUninterruptibly(ALL_PERMITS);
     }
 
     /** Cancels the tests that have not ended, and waits until they have stopped. */

@@ -68,17 +68,18 @@ public record JavaCommand(
      */
     public static Optional<JavaCommand> of(Program program, List<String> args, Context context) {
         List<String> start = program instanceof Program.Jar jar ? jar.start() : List.of(program.file().toString());
-        Deque<String> commandLine = new ArrayDeque<>(start);
+        List<String> commandLine = new ArrayList<>(start);
         commandLine.addAll(args);
 
-        Map<String, String> environment = new HashMap<>(context.environment());
-        if (program.file().endsWith("env") && commandLine.size() > 1) {
-            applyEnvPrefix(commandLine, environment);
-        }
+        // In "env A=1 B=2 java Main", the executable comes after env and the assignments.
+        boolean hasEnvPrefix = program.file().endsWith("env") && commandLine.size() > 1;
+        List<String> assignments = hasEnvPrefix ? assignmentsAfterEnv(commandLine) : List.of();
+        int executableIndex = hasEnvPrefix ? 1 + assignments.size() : 0;
+        Map<String, String> environment = withAssignments(context.environment(), assignments);
 
         try {
-            Path executable = Path.of(commandLine.remove());
-            List<String> arguments = List.copyOf(commandLine);
+            Path executable = Path.of(commandLine.get(executableIndex));
+            List<String> arguments = List.copyOf(commandLine.subList(executableIndex + 1, commandLine.size()));
             return isJava(executable)
                     ? ofJava(executable, arguments, environment, context)
                     : ofGradleScript(executable, arguments, environment, context);
@@ -88,13 +89,20 @@ public record JavaCommand(
         }
     }
 
-    /** Removes {@code env A=1 B=2} from the start of a command line, and sets those variables in the environment. */
-    private static void applyEnvPrefix(Deque<String> commandLine, Map<String, String> environment) {
-        commandLine.remove(); // env itself
-        while (commandLine.size() > 1 && ShellWords.ASSIGNMENT.matcher(commandLine.peek()).matches()) {
-            String[] nameAndValue = commandLine.remove().split("=", 2);
+    /** Returns the assignments in {@code env A=1 B=2 java}. The last word is never one: it is left as the command. */
+    private static List<String> assignmentsAfterEnv(List<String> commandLine) {
+        List<String> innerWords = commandLine.subList(1, commandLine.size() - 1);
+        return innerWords.stream().takeWhile(ShellWords.ASSIGNMENT.asMatchPredicate()).toList();
+    }
+
+    /** Returns a copy of an environment, with assignments such as {@code A=1} applied. */
+    private static Map<String, String> withAssignments(Map<String, String> original, List<String> assignments) {
+        Map<String, String> environment = new HashMap<>(original);
+        for (String assignment : assignments) {
+            String[] nameAndValue = assignment.split("=", 2);
             environment.put(nameAndValue[0], nameAndValue[1]);
         }
+        return environment;
     }
 
     private static Optional<JavaCommand> ofJava(
