@@ -40,7 +40,7 @@ public final class ProgressFiles {
 
     /** Returns the current progress, including what other commands have stored in the meantime. */
     public Progress read() {
-        loadCopies();
+        mergeCopies();
         return known;
     }
 
@@ -53,10 +53,12 @@ public final class ProgressFiles {
     public void update(UnaryOperator<Progress> change) {
         known = change.apply(known);
 
-        synchronized (ProgressFiles.class) { // a file lock excludes only other processes
+        // The file lock excludes other processes. A second thread of this JVM would not wait for it, but would get an
+        // OverlappingFileLockException, so threads take turns here first.
+        synchronized (ProgressFiles.class) {
             try (FileChannel lockFile = openLockFile();
                     FileLock _ = lockFile.lock()) {
-                List<Path> safeToOverwrite = loadCopies();
+                List<Path> safeToOverwrite = mergeCopies();
                 known = change.apply(known);
                 for (Path copy : safeToOverwrite) {
                     write(copy);
@@ -79,11 +81,11 @@ public final class ProgressFiles {
     }
 
     /** Merges both copies into {@link #known}. Returns the copies that may be overwritten: readable or missing ones. */
-    private List<Path> loadCopies() {
+    private List<Path> mergeCopies() {
         List<Path> safeToOverwrite = new ArrayList<>();
         for (Path copy : COPIES) {
             try {
-                load(copy);
+                mergeCopy(copy);
                 safeToOverwrite.add(copy);
             } catch (LenientText.Unreadable e) {
                 report(e.getMessage() + ". The file stays as it is, until you repair or delete it");
@@ -96,7 +98,7 @@ public final class ProgressFiles {
         return safeToOverwrite;
     }
 
-    private void load(Path copy) throws IOException {
+    private void mergeCopy(Path copy) throws IOException {
         Path file = folder.resolve(copy);
         if (Files.exists(file)) {
             known = known.merge(parse(copy, LenientText.read(file)));

@@ -42,6 +42,7 @@ final class StartProblems {
             }
         }
 
+        // From here on, the file is of a kind that could run, so check what the system needs in order to start it.
         Optional<String> interpreter = FileExtensions.interpreter(file, context);
         if (!Files.isExecutable(file)) {
             String alternative = interpreter.map(command -> ", or type " + binOption(command, shown)).orElse("");

@@ -38,15 +38,6 @@ public record GoBuildInfo(
 
     private static final String RACE_FLAG = "\nbuild\t-race=true";
 
-    /** The end of an entry in the table of source files, where each path is followed by a null byte. */
-    private static final String END_OF_PATH = ".go\0";
-
-    /** A file of the standard library that is part of every binary. Its path shows where that library lies. */
-    private static final String RUNTIME_FILE = "/runtime/proc.go";
-
-    /** Go keeps downloaded modules below this folder. */
-    private static final String MODULE_CACHE = "/pkg/mod/";
-
     /** Larger files are not read. Go nodes are smaller than this, and language runtimes such as Node.js are larger. */
     private static final int MAX_BINARY_BYTES = 50_000_000;
 
@@ -62,7 +53,7 @@ public record GoBuildInfo(
         }
 
         String name = mainPackage.group("name");
-        List<Path> files = userFiles(binary);
+        List<Path> files = GoSourceTable.userFiles(binary);
         Path source = files.stream().filter(GoSource::hasMain).findFirst().map(GoSource::programPath).orElse(null);
         List<String> flags = FLAG.matcher(binary).results().map(GoBuildInfo::unquotedFlag).toList();
 
@@ -86,38 +77,6 @@ public record GoBuildInfo(
             }
         }
         return true;
-    }
-
-    /** Returns the binary's source files, without those of the standard library and of downloaded modules. */
-    private static List<Path> userFiles(String binary) {
-        Set<String> files = sourceFiles(binary);
-        Optional<String> standardLibrary = standardLibraryFolder(files);
-        return files.stream()
-                .filter(file -> standardLibrary.isEmpty() || !file.startsWith(standardLibrary.get()))
-                .filter(file -> !file.contains(MODULE_CACHE))
-                .map(Path::of)
-                .toList();
-    }
-
-    /** Returns the absolute paths in the binary's table of source files. */
-    private static Set<String> sourceFiles(String binary) {
-        Set<String> files = new LinkedHashSet<>();
-        for (int suffix = binary.indexOf(END_OF_PATH); suffix >= 0; suffix = binary.indexOf(END_OF_PATH, suffix + 1)) {
-            int start = binary.lastIndexOf('\0', suffix) + 1;
-            if (binary.charAt(start) == '/') {
-                byte[] path = binary.substring(start, suffix + ".go".length()).getBytes(StandardCharsets.ISO_8859_1);
-                files.add(new String(path, StandardCharsets.UTF_8));
-            }
-        }
-        return files;
-    }
-
-    /** Returns the folder with the sources of Go's standard library, such as {@code /opt/go/src/}. */
-    private static Optional<String> standardLibraryFolder(Set<String> files) {
-        return files.stream()
-                .filter(file -> file.endsWith(RUNTIME_FILE))
-                .findFirst()
-                .map(file -> file.substring(0, file.length() - RUNTIME_FILE.length()) + "/");
     }
 
     /** Returns the source and the flags with which to rebuild the binary. The source must be on this machine. */

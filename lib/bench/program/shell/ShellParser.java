@@ -43,11 +43,6 @@ final class ShellParser {
     /** Matches the whitespace and operators between the operands of {@code [[ ... ]]}, but no process substitution. */
     private static final String TEST_OPERATORS = "(?:[\\s&|()]|[<>](?!\\())*+";
 
-    private static final String START_OF_REDIRECTION = "\\d*[<>]|&>";
-
-    /** Matches {@code <<END}, {@code <<-END} and {@code <<'END'}. */
-    private static final String HERE_DOCUMENT = "<<-? *(?<quote>['\"]?)(?<delimiter>\\w+)\\k<quote>(?=\\s)";
-
     private static final Command NOTHING = new Sequence(List.of());
 
     /** The command that does nothing. Words that are only expanded, and never run, become its arguments. */
@@ -55,10 +50,12 @@ final class ShellParser {
 
     private final ShellScanner in;
     private final WordParser words;
+    private final RedirectionParser redirectionParser;
 
     ShellParser(ShellScanner in) {
         this.in = in;
         this.words = new WordParser(in);
+        this.redirectionParser = new RedirectionParser(in, words);
     }
 
     boolean hasNext() {
@@ -107,27 +104,26 @@ final class ShellParser {
             return new FunctionDefinition(name, command());
         }
 
-        List<Redirection> redirections = new ArrayList<>();
-        Command command;
         if (in.accept(START_OF_COMPOUND)) {
-            command = compound(in.accepted());
-        } else {
-            command = simple(redirections);
+            Command compound = compound(in.accepted());
+            return withRedirections(line, compound, redirectionParser.parseAll());
         }
-        addRedirections(redirections);
-        return redirections.isEmpty() ? command : new Redirected(line, command, redirections);
+        return simple(line);
     }
 
-    /** Parses the words of a simple command. Redirections may stand anywhere among them, and are added to the list. */
-    private Command simple(List<Redirection> redirections) {
-        int line = in.line();
+    /** Parses a simple command. Redirections may stand anywhere among its words, as in {@code 2> log java Main}. */
+    private Command simple(int line) {
         List<Word> commandWords = new ArrayList<>();
-        addRedirections(redirections);
+        List<Redirection> redirections = new ArrayList<>(redirectionParser.parseAll());
         do {
             commandWords.add(words.next());
-            addRedirections(redirections);
+            redirections.addAll(redirectionParser.parseAll());
         } while (words.hasNext());
-        return new Simple(line, commandWords);
+        return withRedirections(line, new Simple(line, commandWords), redirections);
+    }
+
+    private static Command withRedirections(int line, Command command, List<Redirection> redirections) {
+        return redirections.isEmpty() ? command : new Redirected(line, command, redirections);
     }
 
     /** Parses the rest of a compound command, whose opening token has been consumed. */
@@ -209,36 +205,6 @@ final class ShellParser {
             in.skipBlanks().accept(separators);
         }
         return new Simple(line, commandWords);
-    }
-
-    /** Parses the redirections that come next, if there are any. */
-    private void addRedirections(List<Redirection> redirections) {
-        while (in.skipBlanks().sees(START_OF_REDIRECTION)) {
-            if (in.accept(HERE_DOCUMENT)) {
-                redirections.add(Redirection.toFile(Redirection.STDIN, hereDocument()));
-            } else if (in.accept("&>>?")) { // Bash's short form of "> file 2>&1"
-                redirections.add(Redirection.toFile(Redirection.STDOUT, words.next()));
-                redirections.add(Redirection.toDescriptor(Redirection.STDERR, Word.literal("1")));
-            } else {
-                String operator = in.expect("<<<|0?<&?|[12]?>[>|&]?");
-                boolean isCopy = operator.endsWith("&");
-                redirections.add(new Redirection(descriptorOf(operator), isCopy, words.next()));
-            }
-        }
-    }
-
-    /** Parses the body of the here-document whose start was just accepted. A quoted delimiter turns expansion off. */
-    private Word hereDocument() {
-        boolean isLiteral = !in.group("quote").isEmpty();
-        ShellScanner body = in.hereDocument(in.group("delimiter"));
-        return isLiteral ? Word.of() : new WordParser(body).quotedUntil(ShellScanner.END_OF_TEXT);
-    }
-
-    private static int descriptorOf(String operator) {
-        if (operator.contains("<")) {
-            return Redirection.STDIN;
-        }
-        return operator.startsWith("2") ? Redirection.STDERR : Redirection.STDOUT;
     }
 
     private static Command sequence(Command... commands) {

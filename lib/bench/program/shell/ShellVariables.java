@@ -32,7 +32,11 @@ final class ShellVariables {
     private final Set<String> varying =
             new TreeSet<>(Set.of("EPOCHSECONDS", "EPOCHREALTIME", "SECONDS", "RANDOM", "SRANDOM"));
 
-    /** What to do when a varying value is read. This changes while an assignment or a word for a log is expanded. */
+    /**
+     * What to do when a varying value is read. By default, the script is refused. While an assignment or a word for a
+     * log is expanded, {@link #expandWith} puts another action here. It cannot be a parameter: in {@code a=$(date)},
+     * the value is read by a nested command, which the interpreter follows without knowing of the assignment.
+     */
     private Runnable onVaryingValue;
 
     /**

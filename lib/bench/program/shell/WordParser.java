@@ -36,13 +36,23 @@ record WordParser(ShellScanner in) {
     /** Matches {@code $name}, {@code $1}, and special parameters such as {@code $@}. */
     private static final String PLAIN_PARAMETER = "\\$(?<name>" + NAME + "|[\\d@*#?$!-])";
 
-    /**
-     * Matches the start of what follows a dollar sign and a brace: the name, an optional subscript such as {@code [@]},
-     * and the operator. That is one of those for defaults, such as {@code :-}; the idiom that removes a path's last
-     * component; the first character of any other operator; or nothing.
-     */
+    /** An operator that handles an unset variable, such as the {@code :-} in <code>${port:-80}</code>. */
+    private static final String DEFAULT_OPERATOR = ":?[-=+?]";
+
+    /** A percent sign, a slash and a star before the closing brace, which remove the last component of a path. */
+    private static final String DIRNAME_OPERATOR = "%/\\*(?=})";
+
+    /** The first character of any other operator, such as the {@code #} in <code>${name#prefix}</code>. */
+    private static final String OTHER_OPERATOR = "[%#/:^,]";
+
+    private static final String NO_OPERATOR = "(?=})";
+
+    private static final String ANY_OPERATOR =
+            String.join("|", DEFAULT_OPERATOR, DIRNAME_OPERATOR, OTHER_OPERATOR, NO_OPERATOR);
+
+    /** Matches a name, an optional subscript and an operator: the {@code args[@]:-} in <code>${args[@]:-x}</code>. */
     private static final String BRACED_PARAMETER =
-            "(?<name>\\w+|[@*#?$])(?<subscript>\\[[0@*]])?(?<operator>:?[-=+?]|%/\\*(?=})|[%#/:^,]|(?=}))";
+            "(?<name>\\w+|[@*#?$])(?<subscript>\\[[0@*]])?(?<operator>" + ANY_OPERATOR + ")";
 
     /** Matches the rest of <code>${#name}</code> and <code>${#array[@]}</code>. */
     private static final String BRACED_LENGTH = "#\\w+(?:\\[[@*]])?}";
@@ -75,16 +85,17 @@ record WordParser(ShellScanner in) {
         List<Part> parts = new ArrayList<>();
         boolean isAssignment = in.accept(START_OF_ASSIGNMENT);
         if (isAssignment) {
-            addStartOfAssignment(parts);
+            parts.addAll(startOfAssignment());
         }
         while (in.sees(WORD_CHARACTER)) {
-            addUnquoted(parts);
+            parts.addAll(unquotedPiece(parts.isEmpty()));
         }
         return new Word(parts, isAssignment);
     }
 
-    /** Adds the {@code NAME=} that was just accepted, and the elements if an array follows. */
-    private void addStartOfAssignment(List<Part> parts) {
+    /** Parses the {@code NAME=} that was just accepted, and the elements if an array follows. */
+    private List<Part> startOfAssignment() {
+        List<Part> parts = new ArrayList<>();
         String name = in.group("name");
         boolean appends = !in.group("plus").isEmpty();
         parts.add(new Text(name + "="));
@@ -98,6 +109,7 @@ record WordParser(ShellScanner in) {
                 parts.addAll(next().parts());
             }
         }
+        return parts;
     }
 
     /** Parses text as it stands between double quotes or in a here-document, and consumes the token that ends it. */
@@ -133,21 +145,28 @@ record WordParser(ShellScanner in) {
         return new Unknown(Word.of(inputs));
     }
 
-    /** Parses the next piece of a word outside quotes. That piece may be a whole quoted string. */
-    private void addUnquoted(List<Part> parts) {
+    /**
+     * Parses the next piece of a word outside quotes. That piece may be a whole quoted string.
+     *
+     * @param isStartOfWord whether the word has no parts yet. Only there does {@code ~/} mean the home folder
+     */
+    private List<Part> unquotedPiece(boolean isStartOfWord) {
         if (in.accept("'(?<text>[^']*)'")) {
-            parts.add(new Text(in.group("text")));
-        } else if (in.accept("\"")) {
-            parts.addAll(quotedUntil("\"").parts());
-        } else if (in.accept(UNQUOTED_ESCAPE)) {
-            parts.add(escapedCharacter());
-        } else if (parts.isEmpty() && in.accept("~(?=/)")) {
-            parts.add(Parameter.plain("HOME", QUOTED));
-        } else if (in.accept(UNKNOWN_EXPANSION)) {
-            parts.add(Unknown.WITHOUT_INPUTS);
-        } else {
-            parts.add(expansionOrText(UNQUOTED));
+            return List.of(new Text(in.group("text")));
         }
+        if (in.accept("\"")) {
+            return quotedUntil("\"").parts();
+        }
+        if (in.accept(UNQUOTED_ESCAPE)) {
+            return List.of(escapedCharacter());
+        }
+        if (isStartOfWord && in.accept("~(?=/)")) {
+            return List.of(Parameter.plain("HOME", QUOTED));
+        }
+        if (in.accept(UNKNOWN_EXPANSION)) {
+            return List.of(Unknown.WITHOUT_INPUTS);
+        }
+        return List.of(expansionOrText(UNQUOTED));
     }
 
     /** Returns the character of the escape that was just accepted. An escaped line break only continues the line. */
@@ -203,7 +222,7 @@ record WordParser(ShellScanner in) {
             if (isQuoted && in.accept("'")) {
                 operand.add(new Text("'")); // inside double quotes, a single quote is plain text
             } else {
-                addUnquoted(operand);
+                operand.addAll(unquotedPiece(operand.isEmpty()));
             }
         }
         return new Parameter(name, operator, Word.of(operand), isQuoted && !isWholeArray);
