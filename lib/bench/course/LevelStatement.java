@@ -1,17 +1,12 @@
 package bench.course;
 
 import module java.base;
-import bench.base.io.Paragraph;
 import bench.base.io.Resource;
 import bench.base.text.LineWrapper;
-import bench.check.Requirement;
 import bench.course.Catalogue.Challenge;
 import bench.finding.Finding;
 import bench.report.BeyondFlyIo;
 import bench.report.explain.FindingText;
-import bench.run.TestOption;
-import bench.run.TestOptions;
-import bench.workload.larger.Ranges;
 
 /**
  * Composes the statement of a level: the page that tells a learner what to build, and what the test checks.
@@ -62,75 +57,15 @@ record LevelStatement(Challenge challenge) {
         return LineWrapper.wrap("Stricter:   " + description, LABEL_COLUMNS, COLUMNS) + "\n";
     }
 
-    /** Returns the level's rules, each on its own lines: the new rules, the familiar ones, and the sizes of runs. */
+    /** Returns the level's rules, each on its own lines. */
     private String rulesSection() {
-        Set<String> familiar = rulesOfEarlierLevels();
-        List<String> rules = rulesOf(challenge.test());
-        rules.sort(Comparator.comparing(familiar::contains)); // moves the familiar rules to the end
-        describeLargestRuns(challenge.test().ranges()).ifPresent(rules::add);
-
+        List<String> rules = new LevelRules(challenge).sentences();
         String indented =
                 rules.stream()
                         .map(rule -> LineWrapper.wrap(" ".repeat(LABEL_COLUMNS) + rule, LABEL_COLUMNS, COLUMNS))
                         .collect(Collectors.joining("\n"));
         // The label overwrites the start of the first line's indentation.
         return indented.replaceFirst(" ".repeat(RULES_LABEL.length()), RULES_LABEL);
-    }
-
-    private Set<String> rulesOfEarlierLevels() {
-        return Catalogue.levels().stream()
-                .takeWhile(earlier -> !earlier.level().equals(challenge.level()))
-                .flatMap(earlier -> rulesOf(earlier.test()).stream())
-                .collect(Collectors.toSet());
-    }
-
-    /** Returns a new list with one sentence for each thing that a test checks. */
-    private static List<String> rulesOf(TestOptions test) {
-        List<String> rules = new ArrayList<>(workloadRules(test));
-
-        Double availability = test.get(TestOption.AVAILABILITY);
-        if (availability != null) {
-            rules.add("%s %% of the requests succeed.".formatted(Math.round(availability * 100)));
-        }
-        addLimit(rules, "Nodes exchange fewer than %s messages per operation.", test.limits().maxMsgsPerOp());
-        addLimit(rules, "The median latency is below %s ms.", test.limits().maxMedianMillis());
-        addLimit(rules, "The largest latency is below %s ms.", test.limits().maxLatencyMillis());
-
-        rules.addAll(test.required().stream().sorted().map(Requirement::rule).toList());
-        return rules;
-    }
-
-    /** Adds the sentence about a limit, unless the limit is null because the test does not have it. */
-    private static void addLimit(List<String> rules, String format, Double limit) {
-        if (limit != null) {
-            rules.add(format.formatted(Math.round(limit)));
-        }
-    }
-
-    /**
-     * Returns the entries of {@code checks.txt} that apply to a test. An entry's heading is a workload, either alone or
-     * followed by a consistency model or a requirement, as in {@code kafka safety}.
-     */
-    private static List<String> workloadRules(TestOptions test) {
-        String workload = test.workload();
-        Set<String> headings = new HashSet<>();
-        headings.add(workload);
-        test.get(TestOption.CONSISTENCY_MODELS).forEach(model -> headings.add(workload + " " + model));
-        test.required().forEach(requirement -> headings.add(workload + " " + requirement));
-
-        return Paragraph.read("bench/course/checks.txt").stream()
-                .filter(entry -> headings.contains(entry.headings().getFirst()))
-                .map(entry -> entry.body().getFirst())
-                .toList();
-    }
-
-    /** Returns a sentence about the largest randomized runs, or empty if the search varies no size. */
-    private static Optional<String> describeLargestRuns(Ranges ranges) {
-        String largestSizes = ranges.describeRuns(ranges.ends());
-        if (largestSizes.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of("Some runs have up to " + largestSizes + ". There, a node may be slow, but not wrong.");
     }
 
     /** Returns the example messages, which are the workload's help page without its first paragraph. */

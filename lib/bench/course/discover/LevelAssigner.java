@@ -26,7 +26,7 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
 
     /** Returns a modifiable map from each program that should be tested to its levels. */
     Map<FoundProgram, List<Challenge>> assign(List<Candidate> candidates) throws InterruptedException {
-        List<Candidate> remaining = withoutReplacedWinners(candidates);
+        List<Candidate> remaining = replaceBrokenWinners(candidates);
         Map<FoundProgram, List<Challenge>> levels = CandidateRanking.assignLevels(remaining);
 
         List<String> languages =
@@ -37,8 +37,12 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
         return levels;
     }
 
-    /** Starts the winners of the ranking, and drops those that cannot run by themselves and have a working rival. */
-    private List<Candidate> withoutReplacedWinners(List<Candidate> candidates) throws InterruptedException {
+    /**
+     * Starts the winners of the ranking, and returns the candidates without those winners that cannot run by themselves
+     * and have a working rival. For example, {@code echo.sh} may outrank {@code src/echo.py}, but fail because it has a
+     * path of its author's machine. It is then dropped with a note, so that the next ranking chooses the Python script.
+     */
+    private List<Candidate> replaceBrokenWinners(List<Candidate> candidates) throws InterruptedException {
         Set<FoundProgram> winners = CandidateRanking.assignLevels(candidates).keySet();
         checkStarts(winners);
 

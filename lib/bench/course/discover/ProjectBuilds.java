@@ -42,7 +42,7 @@ record ProjectBuilds(Context context, Path top, ToolBuilds toolBuilds, BuildFail
         Path folder = ProgramFinder.upstreamDemos(top).orElse(top.resolve("examples"));
         List<FoundProgram> programs = Files.isDirectory(folder) ? buildProgramsIn(folder) : List.of();
         if (failures.exist()) {
-            // The examples are projects of their own, and one has just failed. A note reports it; build nothing more.
+            // The folder has a project of its own, which has just failed to build. A note tells the user why.
             return programs;
         }
 
