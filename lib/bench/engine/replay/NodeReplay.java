@@ -1,6 +1,7 @@
 package bench.engine.replay;
 
 import module java.base;
+import bench.engine.replay.DetailPolicy.Detail;
 import bench.engine.replay.NodeTimeline.Step;
 import bench.engine.replay.ReplayPlan.Scope;
 import bench.engine.replay.Turn.Trigger;
@@ -39,6 +40,7 @@ final class NodeReplay {
     private final NodeDisks disks;
     private final RecordedStacks stacks;
     private final Runnable onEnd;
+    private final DetailPolicy detailPolicy;
 
     /** The inputs that the node has yet to get, and the outputs that it has yet to repeat, in their original order. */
     private final Deque<Step> remaining;
@@ -66,21 +68,19 @@ final class NodeReplay {
     private boolean hasDiverged;
     private boolean isOver;
 
+    /** What the replays of all nodes have in common. */
+    record Shared(ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks) {}
+
     /** @param onEnd is called when the node has finished its steps, has diverged, or has run out of time */
-    NodeReplay(
-            String id,
-            ReplayPlan plan,
-            SimulatedLauncher launcher,
-            NodeDisks disks,
-            RecordedStacks stacks,
-            Runnable onEnd) {
+    NodeReplay(String id, Shared shared, Runnable onEnd) {
         this.id = id;
-        this.plan = plan;
-        this.launcher = launcher;
-        this.disks = disks;
-        this.stacks = stacks;
+        this.plan = shared.plan();
+        this.launcher = shared.launcher();
+        this.disks = shared.disks();
+        this.stacks = shared.stacks();
         this.onEnd = onEnd;
         this.remaining = new ArrayDeque<>(plan.stepsOf(id));
+        this.detailPolicy = new DetailPolicy(plan, remaining, receivedMessages);
     }
 
     // ---- inputs ----
@@ -207,15 +207,15 @@ final class NodeReplay {
     private void switchTo(Cause cause, Task task) {
         Optional<TurnRecorder> current = stacks.recorder(id);
         if (current.isPresent() && current.get().isBlank() && current.get().cause().equals(cause)) {
-            current.get().reassign(wake(cause, task));
+            current.get().reassign(endWait(cause, task));
         } else {
             endTurn();
-            beginTurn(wake(cause, task));
+            beginTurn(endWait(cause, task));
         }
     }
 
     /** Ends a task's wait, if it was waiting, and returns the trigger of its turn. */
-    private Trigger wake(Cause cause, Task task) {
+    private Trigger endWait(Cause cause, Task task) {
         Optional<Wait> endedWait = Optional.ofNullable(waits.remove(task.number()));
         boolean isDelivery = cause.equals(currentDelivery);
         return new Trigger(cause, task, isDelivery, endedWait);
@@ -226,7 +226,16 @@ final class NodeReplay {
         isRestarting = stateBeforeKill.isPresent() && input.isPresent() && isInit(input.get());
 
         TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger, plan.replayBudget());
-        watchIfUseful(recorder, trigger, input);
+        Detail detail = detailPolicy.admit(trigger, launcher.loop.now());
+        if (detail != Detail.EACH_LINE) {
+            recorder.skipLines();
+        }
+        if (detail != Detail.NONE) {
+            Optional<NodeState> baseline = isRestarting ? stateBeforeKill : Optional.empty();
+            boolean describesChanges = plan.scope() != Scope.SAMPLE;
+            recorder.watchState(this::readState, plan.stateBudget(), baseline, describesChanges);
+        }
+
         if (isRestarting) {
             stateBeforeKill = Optional.empty();
         }
@@ -235,67 +244,6 @@ final class NodeReplay {
 
     private static boolean isInit(Event.Send message) {
         return Header.of(message.body()).type().equals("init");
-    }
-
-    /**
-     * Decides how often the node's state is read during a turn: after each line, only before and after the turn, or
-     * not at all. Reading is costly, so that depends on how much the turn matters, and on the budget that is left.
-     *
-     * <p>A turn matters if it sends or receives a message of the <em>trace</em>, the explanation that the user sees. It
-     * also matters if it lies on the <em>trail</em>, the span of time in which the trace follows one write.
-     *
-     * @param input the message that has caused the turn; empty for a timer
-     */
-    private void watchIfUseful(TurnRecorder recorder, Trigger trigger, Optional<Event.Send> input) {
-        StateBudget budget = plan.stateBudget();
-        boolean isOnTrail = plan.isOnTrail(launcher.loop.now());
-
-        boolean readsEachLine = false;
-        if (mattersToTrace(input) || isOnTrail) {
-            readsEachLine = isMain(trigger) || budget.admitTurn();
-        }
-        if (!readsEachLine) {
-            recorder.skipLines();
-        }
-
-        boolean readsState = readsEachLine || (isOnTrail && budget.allowsTrail());
-        if (readsState) {
-            Optional<NodeState> baseline = isRestarting ? stateBeforeKill : Optional.empty();
-            boolean describesChanges = plan.scope() != Scope.SAMPLE;
-            recorder.watchState(this::readState, budget, baseline, describesChanges);
-        }
-    }
-
-    private boolean mattersToTrace(Optional<Event.Send> input) {
-        if (plan.isAfterTrace(launcher.loop.now())) {
-            return false;
-        }
-        if (input.isPresent()) {
-            return plan.watches(input.get());
-        }
-        // The turn is that of a timer. In a large run, it matters only if it sends a message of the trace.
-        return switch (plan.scope()) {
-            case WHOLE -> true;
-            case SAMPLE -> false;
-            case SELECTION, TRAIL, FIRST_TRY -> isAboutToSend(plan::watches);
-        };
-    }
-
-    /** Whether a turn sends, receives, or continues to handle one of the trace's main messages. */
-    private boolean isMain(Trigger trigger) {
-        return isAboutToSend(plan::isMain) || isMainArrival(trigger.cause()) || isMainArrival(trigger.task().origin());
-    }
-
-    private boolean isMainArrival(Cause cause) {
-        Event.Send message = receivedMessages.get(cause);
-        return message != null && plan.isMain(message);
-    }
-
-    /** Whether one of the messages that the node is expected to send now meets a condition. */
-    private boolean isAboutToSend(Predicate<Event.Send> condition) {
-        return remaining.stream()
-                .takeWhile(step -> step.isOutput() && step.nanos() <= launcher.loop.now())
-                .anyMatch(step -> step.event() instanceof Event.Send send && condition.test(send));
     }
 
     /** Copies the node's fields and files, and charges that work to the state budget and to the replay budget. */

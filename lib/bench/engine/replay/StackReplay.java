@@ -3,21 +3,17 @@ package bench.engine.replay;
 import module java.base;
 import bench.engine.replay.NodeTimeline.Step;
 import bench.engine.sim.Player;
-import bench.history.ClockStep;
 import bench.history.Event;
-import bench.history.FaultTarget;
-import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.KillPoint;
-import bench.history.Skew;
 import bench.net.nemesis.PlannedKills;
 import bench.node.NodeDisks;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
-import bench.node.SimulatedNode;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
+import bench.run.monitor.InvariantChecker;
 import bench.run.simulation.SimulatedLauncher;
 
 /**
@@ -28,23 +24,21 @@ import bench.run.simulation.SimulatedLauncher;
  */
 public final class StackReplay {
 
-    /** The speed of a clock that is not skewed. */
-    private static final int NORMAL_SPEED_PERCENT = 100;
-
     private final ReplayPlan plan;
     private final SimulatedLauncher launcher;
     private final RecordedStacks stacks;
     private final Map<String, NodeReplay> nodes = new LinkedHashMap<>();
-
-    /** The target of the latest fault of each type. The journal names a target only where a fault begins. */
-    private final Map<FaultType, FaultTarget> faultTargets = new HashMap<>();
+    private final ReplayedClocks clocks;
 
     private StackReplay(ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks) {
         this.plan = plan;
         this.launcher = launcher;
         this.stacks = stacks;
+        this.clocks = new ReplayedClocks(launcher, nodes);
+
+        NodeReplay.Shared shared = new NodeReplay.Shared(plan, launcher, disks, stacks);
         for (String id : plan.nodes()) {
-            nodes.put(id, new NodeReplay(id, plan, launcher, disks, stacks, this::stopIfAllAreOver));
+            nodes.put(id, new NodeReplay(id, shared, this::stopIfAllAreOver));
         }
     }
 
@@ -58,39 +52,37 @@ public final class StackReplay {
      */
     public static boolean play(
             ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks, Optional<String> loopingTurn) {
-        Map<String, SimulatedNode> startedNodes = new HashMap<>();
-        NodeFactory recording = recordingNodes(player, stacks, startedNodes);
+        RecordingNodes recordingNodes = new RecordingNodes(player.nodes(), stacks);
+        NodeFactory factory = recordingNodes.factory();
 
         try (NodeDisks disks = NodeDisks.temporary()) {
+            Journal noJournal = Journal.NOBODY; // the messages are compared with the original run, and not stored
+            List<Supplier<InvariantChecker.Condition>> noInvariants = List.of();
             SimulatedLauncher launcher =
-                    new SimulatedLauncher(options, recording, disks::of, Journal.NOBODY, player.patience(), List.of());
+                    new SimulatedLauncher(options, factory, disks::of, noJournal, player.patience(), noInvariants);
             StackReplay replay = new StackReplay(plan, launcher, disks, stacks);
-            plan.replayBudget().whenExhausted(() -> cancel(launcher, startedNodes.values()));
+            plan.replayBudget().whenExhausted(() -> cancel(launcher, recordingNodes));
 
-            Optional<NodeFailure> failure =
-                    Simulator.watch(launcher, TestRun.Observer.NOBODY, replay::run, Optional::of);
+            Optional<NodeFailure> failure = replay.runUnderWatchdog();
             boolean endsAlike = failure.flatMap(NodeFailure::loopingTurn).equals(loopingTurn);
             replay.keepTrustworthyRecords(endsAlike);
-
-            boolean sentSameMessages = replay.nodes.values().stream().allMatch(NodeReplay::matchesOriginal);
-            return sentSameMessages && (endsAlike || plan.isPartial()); // a partial replay need not reach the loop
+            return replay.matchesOriginal(endsAlike);
         }
     }
 
-    /** Returns a factory whose nodes report their lines and stacks. It puts each new node into {@code startedNodes}. */
-    private static NodeFactory recordingNodes(
-            Player player, RecordedStacks stacks, Map<String, SimulatedNode> startedNodes) {
-        NodeFactory instrumented = player.nodes().reportingLines();
-        return instrumented.madeBy(nodeContext -> {
-            SimulatedNode node = instrumented.create(nodeContext.with(stacks.listener(nodeContext.id())));
-            startedNodes.put(nodeContext.id(), node);
-            return node;
-        });
+    private static void cancel(SimulatedLauncher launcher, RecordingNodes nodes) {
+        launcher.loop.stop();
+        nodes.cancelAll(); // otherwise a node would finish its turn, however long that is
     }
 
-    private static void cancel(SimulatedLauncher launcher, Collection<SimulatedNode> nodes) {
-        launcher.loop.stop();
-        nodes.forEach(SimulatedNode::cancel); // otherwise a node would finish its turn, however long that is
+    /**
+     * Whether all nodes have sent the same messages as in the original run, and the replay has ended as that run did.
+     *
+     * @param endsAlike whether both runs ended in the same loop, or both without a loop
+     */
+    private boolean matchesOriginal(boolean endsAlike) {
+        boolean sentSameMessages = nodes.values().stream().allMatch(NodeReplay::matchesOriginal);
+        return sentSameMessages && (endsAlike || plan.isPartial()); // a partial replay need not reach the loop
     }
 
     /**
@@ -111,8 +103,22 @@ public final class StackReplay {
         });
     }
 
-    /** Runs the event loop to its end. The result is always empty: only the simulator's watchdog reports a failure. */
-    private Optional<NodeFailure> run() {
+    /**
+     * Runs the replay on a simulator thread, and waits for its end. Returns a failure if the simulator has abandoned
+     * the replay, because a node is stuck or cannot be simulated.
+     */
+    private Optional<NodeFailure> runUnderWatchdog() {
+        Callable<Optional<NodeFailure>> runToEnd =
+                () -> {
+                    runEventLoop();
+                    return Optional.empty();
+                };
+        Function<NodeFailure, Optional<NodeFailure>> ifAbandoned = Optional::of;
+        return Simulator.watch(launcher, TestRun.Observer.NOBODY, runToEnd, ifAbandoned);
+    }
+
+    /** Schedules the planned steps, runs them, and finally kills the nodes. */
+    private void runEventLoop() {
         // Faults are scheduled first, so that a fault precedes a node's step at the same time, such as its kill.
         armKillPoints();
         for (Step step : plan.startsAndFaults()) {
@@ -123,7 +129,6 @@ public final class StackReplay {
 
         try {
             launcher.loop.run();
-            return Optional.empty();
         } finally {
             nodes.values().forEach(NodeReplay::kill);
         }
@@ -134,7 +139,7 @@ public final class StackReplay {
      * because the kill itself is among the node's own steps.
      */
     private void armKillPoints() {
-        PlannedKills kills = new PlannedKills(launcher.loop, _ -> {});
+        PlannedKills kills = new PlannedKills(launcher.loop, _ -> {}); // nothing to do when a node halts
         for (Step step : plan.startsAndFaults()) {
             if (step.event() instanceof Event.Fault(_, _, _, KillPoint point)) {
                 kills.add(step.nanos(), point);
@@ -152,7 +157,7 @@ public final class StackReplay {
     private void applyStartOrFault(Event event) {
         switch (event) {
             case Event.NodeChange start -> startOrSkip(start.node());
-            case Event.Fault fault -> inject(fault);
+            case Event.Fault fault -> clocks.apply(fault);
             default -> throw new IllegalArgumentException(event.toString());
         }
     }
@@ -166,32 +171,6 @@ public final class StackReplay {
             nodes.get(id).advance();
         } else {
             launcher.skip(id);
-        }
-    }
-
-    /** Applies a clock fault. Other faults need no action: a node's steps already show all that they did to it. */
-    private void inject(Event.Fault fault) {
-        if (fault.begins()) {
-            faultTargets.put(fault.type(), fault.target());
-        }
-        boolean affectsClock =
-                switch (fault.type()) {
-                    case CLOCK, CLOCK_BACK -> true;
-                    case PARTITION, KILL, PAUSE, LOSS, DUPLICATE, REORDER, SLOW, HOLD, DROP -> false;
-                };
-        if (affectsClock) {
-            setClock(faultTargets.get(fault.type()), fault.begins());
-        }
-    }
-
-    /** Applies a clock fault to its target if {@code begins} is true, and otherwise ends that fault. */
-    private void setClock(FaultTarget target, boolean begins) {
-        if (target instanceof Skew(String id, long leapMillis, int percent) && nodes.containsKey(id)) {
-            long leapNanos = begins ? TimeUnit.MILLISECONDS.toNanos(leapMillis) : 0;
-            nodes.get(id).skew(leapNanos, begins ? percent : NORMAL_SPEED_PERCENT);
-        } else if (target instanceof ClockStep(String id, long backMillis)) {
-            long lagNanos = begins ? TimeUnit.MILLISECONDS.toNanos(backMillis) : 0;
-            launcher.wallClocks.setLag(id, lagNanos);
         }
     }
 }

@@ -3,7 +3,6 @@ package bench.search.pool;
 import module java.base;
 import bench.base.os.CpuAffinity;
 import bench.engine.sim.Player;
-import bench.run.Simulator;
 
 /**
  * A pool of threads that simulate runs of one program in parallel, within this JVM. Each thread has a {@link Player} of
@@ -17,16 +16,14 @@ public final class SimulationPool implements AutoCloseable {
     private final int size;
     private final ThreadLocal<Player> players;
     private final ThreadPoolExecutor threads;
-
-    /**
-     * How many carriers this pool has added to the JVM. A carrier is a platform thread on which virtual threads run.
-     * Guarded by {@code this}.
-     */
-    private int addedCarriers;
+    private final CarrierReservation carriers;
 
     /** @param newPlayer is called once by each thread, before its first task */
     public SimulationPool(int size, Supplier<Player> newPlayer) {
         this.size = size;
+        // The pool's owner has a carrier already, and only waits while all of the pool's threads work. So a pool of
+        // four threads needs three more carriers.
+        this.carriers = new CarrierReservation(size - 1);
         this.players = ThreadLocal.withInitial(() -> prepareThread(newPlayer));
         this.threads =
                 new ThreadPoolExecutor(
@@ -36,19 +33,19 @@ public final class SimulationPool implements AutoCloseable {
     }
 
     /**
-     * Returns the player for the current thread. If the nodes are processes, this also pins the thread to a processor.
-     * The processes inherit that, which saves pinning each of them in each run.
+     * Returns the player for the current thread. If the player simulates on platform threads, as it does for nodes that
+     * are processes, this also pins the current thread to a processor. The threads and processes that it starts inherit
+     * that, which saves pinning each of them in each run.
      */
     private Player prepareThread(Supplier<Player> newPlayer) {
         Player player = newPlayer.get();
-        if (size > 1 && hasProcessesAsNodes(player)) {
+        if (size > 1 && simulatesOnPlatformThreads(player)) {
             CpuAffinity.pinThread();
         }
         return player;
     }
 
-    /** Whether the nodes are processes. Those are simulated on a platform thread, and others on virtual threads. */
-    private static boolean hasProcessesAsNodes(Player player) {
+    private static boolean simulatesOnPlatformThreads(Player player) {
         return player.nodes().thread() instanceof Thread.Builder.OfPlatform;
     }
 
@@ -61,7 +58,7 @@ public final class SimulationPool implements AutoCloseable {
     public <T> CompletableFuture<T> submit(Function<Player, T> task) {
         Supplier<T> withPlayer =
                 () -> {
-                    reserveCarriers();
+                    carriers.acquire();
                     return task.apply(players.get());
                 };
         return CompletableFuture.supplyAsync(withPlayer, threads);
@@ -106,30 +103,11 @@ public final class SimulationPool implements AutoCloseable {
         }
     }
 
-    /**
-     * Makes sure that the JVM has a carrier of virtual threads for each simulation of this pool. It adds one less
-     * than the pool's size: the thread that owns the pool has a carrier already, and only waits while all of the pool's
-     * threads work.
-     */
-    private synchronized void reserveCarriers() {
-        if (addedCarriers < size - 1) {
-            addedCarriers = size - 1;
-            Simulator.reserveCarriers(addedCarriers);
-        }
-    }
-
-    private synchronized void releaseCarriers() {
-        if (addedCarriers > 0) {
-            Simulator.reserveCarriers(-addedCarriers);
-            addedCarriers = 0;
-        }
-    }
-
     /** Cancels the runs that are in progress, and waits until they have ended. */
     @Override
     public void close() {
         threads.shutdownNow();
         threads.close();
-        releaseCarriers();
+        carriers.release();
     }
 }

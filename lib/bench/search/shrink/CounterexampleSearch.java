@@ -1,7 +1,6 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.check.liveness.Coordination;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.rules.Rule;
@@ -19,7 +18,7 @@ import bench.search.RecordedRun;
  *
  * <ol>
  * <li>Replay the original run if necessary, to learn what caused each of its messages.
- * <li>Remove operations, faults and pauses, with a {@link Shrinker}.
+ * <li>Remove operations, faults and pauses, with a {@link Shrinker}, or with an {@link ElectionBugShrinker}.
  * <li>Remove idle nodes, with a {@link NodeRemover}.
  * <li>For a failure of liveness, shrink once more together with the {@link PostRecoveryRequests}.
  * <li>Confirm that the smallest candidate also fails in the form in which it is stored.
@@ -28,12 +27,6 @@ import bench.search.RecordedRun;
  * <p>A candidate "fails" only if it fails in the same way as the original run, which {@link CandidateRunner} decides.
  */
 public final class CounterexampleSearch {
-    /**
-     * If the bug depends on elections, this fraction of the budget may go into finding a first short run that fails.
-     * The rest is kept for shrinking that run.
-     */
-    private static final double SHORT_RUN_BUDGET_FRACTION = 0.7;
-
     private final RunResult originalRun;
     private final TestOptions originalScenario;
     private final Listener listener;
@@ -92,7 +85,7 @@ public final class CounterexampleSearch {
         this.listener = listener;
         this.fewestOperations = ShrinkResult.countOperations(originalScenario);
         this.completer = new CandidateCompleter(original, originalScenario);
-        this.dependsOnElections = isWrongAnswerOfConsensus() && allowsRunWindows();
+        this.dependsOnElections = ElectionBugShrinker.appliesTo(originalScenario, originalRun, completer);
         this.budget = dependsOnElections ? usualBudget.enlargedForElections() : usualBudget;
         this.runner = new CandidateRunner(original, player, budget, this::announceRun);
     }
@@ -107,25 +100,6 @@ public final class CounterexampleSearch {
             return scenario.with(TestOption.ALLOW_STARVATION, true);
         }
         return scenario;
-    }
-
-    /** Whether the original failure is a wrong answer from nodes that must reach consensus in spite of faults. */
-    private boolean isWrongAnswerOfConsensus() {
-        boolean needsConsensus =
-                originalScenario.newWorkload().coordination() == Coordination.CONSENSUS
-                        && originalScenario.availability() == null;
-        boolean hasFaults = !originalScenario.plan().faults().isEmpty();
-        boolean hasEndedEarly = originalRun.failure().isPresent();
-        boolean isLivenessFailure = completer.addsPostRecoveryRequests() || originalRun.isStuck();
-        return needsConsensus && hasFaults && !hasEndedEarly && !isLivenessFailure;
-    }
-
-    /**
-     * Whether a window of a few seconds from the middle of the run can replace the whole run. It cannot if the expected
-     * replies depend on earlier requests, or if the bug may need a certain amount of data.
-     */
-    private boolean allowsRunWindows() {
-        return !originalScenario.hasOwnRequests() && !originalScenario.follows(Rule.SHRINK_SIZES);
     }
 
     /**
@@ -146,7 +120,7 @@ public final class CounterexampleSearch {
         TestOptions shrunk = removeSteps(recorder);
         smallestSoFar.addLast(shrunk);
         if (!Shrinker.keepsAllRequests(originalScenario)) {
-            new NodeRemover(shrunk, this::attempt, this::keep, this::isOver).removeIdleNodes();
+            new NodeRemover(shrunk, this::attempt, this::adoptAsSmallest, this::isOver).removeIdleNodes();
         }
         shrinkWithPostRecoveryRequests(smallestSoFar.getLast());
         return confirmSmallest();
@@ -170,54 +144,14 @@ public final class CounterexampleSearch {
         Evidence evidence = Evidence.of(originalScenario, originalRun, originalRun.cause(), recorder::deliveryTimes);
 
         if (dependsOnElections) {
-            Optional<TestOptions> truncated = findFailingTruncation(evidence);
-            if (truncated.isPresent()) {
-                keep(truncated.get());
-                return shrinkElectionBug(fingerprinted, evidence);
+            ElectionBugShrinker shrinker =
+                    new ElectionBugShrinker(this::attempt, this::adoptAsSmallest, this::isOver, budget);
+            Optional<TestOptions> shrunk = shrinker.shrink(originalScenario, fingerprinted, evidence);
+            if (shrunk.isPresent()) {
+                return shrunk.get();
             }
         }
         return newShrinker(this::attempt).shrink(completer.shrinkablePart(fingerprinted), evidence);
-    }
-
-    /**
-     * Returns the original scenario cut off after its violation, if that still fails. It passes if a symptom of the bug
-     * comes only later. The message faults keep their numbers here, because numbers repeat a run exactly, whereas
-     * fingerprints do so only roughly.
-     */
-    private Optional<TestOptions> findFailingTruncation(Evidence evidence) {
-        List<TestOptions> slices = WitnessSlices.of(originalScenario, evidence).toList();
-        if (slices.isEmpty()) {
-            return Optional.empty();
-        }
-        TestOptions truncated = slices.getLast(); // the widest slice has every call up to the violation
-        boolean fails = attempt(truncated).isPresent();
-        return fails ? Optional.of(truncated) : Optional.empty();
-    }
-
-    /**
-     * Shrinks a bug that depends on elections. Nearly any change to a long run elects other leaders and hides the bug,
-     * so this first looks for a short run that fails. If there is none, it shrinks the run up to its violation.
-     */
-    private TestOptions shrinkElectionBug(TestOptions scenario, Evidence evidence) {
-        List<TestOptions> slices = WitnessSlices.of(scenario, evidence).toList();
-        Stream<TestOptions> smallSlices =
-                slices.stream().filter(slice -> slice.plan().calls().size() <= Shrinker.SMALL_SLICE);
-        Iterator<TestOptions> shortRuns = Stream.concat(smallSlices, RunWindows.of(scenario, evidence)).iterator();
-
-        Shrinker shrinker = newShrinker(this::attempt);
-        while (shortRuns.hasNext() && hasBudgetForShortRuns()) {
-            TestOptions shortRun = shortRuns.next();
-            Optional<Failure> failure = attempt(shortRun);
-            if (failure.isPresent()) {
-                keep(shortRun);
-                return shrinker.shrink(shortRun, failure.get().evidence());
-            }
-        }
-        return shrinker.shrink(slices.getLast(), evidence);
-    }
-
-    private boolean hasBudgetForShortRuns() {
-        return !isOver() && budget.spentFraction() < SHORT_RUN_BUDGET_FRACTION;
     }
 
     /**
@@ -280,7 +214,8 @@ public final class CounterexampleSearch {
     }
 
     private Shrinker newShrinker(Function<TestOptions, Optional<Failure>> trial) {
-        return new Shrinker(candidate -> trial.apply(candidate).map(Failure::evidence), this::keep, this::isOver);
+        return new Shrinker(
+                candidate -> trial.apply(candidate).map(Failure::evidence), this::adoptAsSmallest, this::isOver);
     }
 
     /**
@@ -298,7 +233,7 @@ public final class CounterexampleSearch {
     }
 
     /** Records a candidate that has just failed as the smallest so far, and notifies the listener. */
-    private void keep(TestOptions candidate) {
+    private void adoptAsSmallest(TestOptions candidate) {
         Failure failure = attempt(candidate).orElseThrow(); // the result is cached, so nothing runs
         smallestSoFar.addLast(candidate);
 

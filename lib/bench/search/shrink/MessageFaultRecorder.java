@@ -9,7 +9,6 @@ import bench.net.DeliveryCost;
 import bench.net.Message;
 import bench.net.nemesis.Fingerprint;
 import bench.net.nemesis.MessageFault;
-import bench.net.nemesis.MessageFault.Kind;
 import bench.run.Fingerprinter;
 import bench.run.TestOptions;
 import bench.run.simulation.StartTimes;
@@ -22,9 +21,6 @@ import bench.run.simulation.StartTimes;
  * fingerprint stays the same when other operations are left out.
  */
 final class MessageFaultRecorder implements Journal {
-    /** The arrival time of a message that has not arrived. */
-    private static final long NEVER = -1;
-
     private final Fingerprinter fingerprinter;
 
     /** When the last node starts. A scenario cannot delay messages that are sent earlier. */
@@ -33,7 +29,7 @@ final class MessageFaultRecorder implements Journal {
     private final boolean hasFixedLatency;
 
     /** The messages between nodes and services, by their ids, in the order of sending. */
-    private final SequencedMap<Long, SentMessage> messages = new LinkedHashMap<>();
+    private final SequencedMap<Long, RecordedMessage> messages = new LinkedHashMap<>();
 
     /** For the id of each client request that is in flight, the index of its call in the plan. */
     private final Map<Long, Integer> callsOfRequests = new HashMap<>();
@@ -44,44 +40,13 @@ final class MessageFaultRecorder implements Journal {
     /** For each link, the highest id of a message that has arrived. Ids grow in the order of sending. */
     private final Map<Link, Long> highestArrivedIds = new HashMap<>();
 
-    /** For each link that a partition blocks at the moment, when that began. */
+    /**
+     * For each link that a partition blocks at the moment, when that began. It stays empty if the latency is fixed:
+     * only arrival times that come from a random latency are adjusted for partitions.
+     */
     private final Map<Link, Long> blockedSinceNanos = new HashMap<>();
 
     private record Link(String src, String dest) {}
-
-    /** What has happened to one message so far. */
-    private static final class SentMessage {
-        private final Fingerprint fingerprint;
-        private final long sentNanos;
-        private long arrivalNanos = NEVER;
-        private int arrivals;
-        private boolean isLost;
-
-        /** Whether a fault held it back, beyond the usual latency. */
-        private boolean isLate;
-
-        /** Whether a message that was sent later on the same link arrived first. */
-        private boolean isOvertaken;
-
-        SentMessage(Fingerprint fingerprint, long sentNanos) {
-            this.fingerprint = fingerprint;
-            this.sentNanos = sentNanos;
-        }
-
-        boolean isLostOrDuplicated() {
-            return isLost || arrivals > 1;
-        }
-
-        /** Returns the message fault that repeats what happened to this message. */
-        MessageFault asFault() {
-            if (isLostOrDuplicated()) {
-                Kind kind = isLost ? Kind.LOSS : Kind.DUPLICATION;
-                return new MessageFault(fingerprint, kind, sentNanos, /* transitNanos= */ 0);
-            }
-            Kind kind = isOvertaken ? Kind.REORDERING : Kind.DELAY;
-            return new MessageFault(fingerprint, kind, arrivalNanos, arrivalNanos - sentNanos);
-        }
-    }
 
     MessageFaultRecorder(TestOptions scenario) {
         this.fingerprinter = new Fingerprinter(scenario);
@@ -91,19 +56,16 @@ final class MessageFaultRecorder implements Journal {
 
     /** Returns a fault for each message that was lost, duplicated or held back. */
     List<MessageFault> messageFaults() {
-        return messages.values().stream()
-                .filter(message -> message.isLostOrDuplicated() || message.isLate)
-                .map(SentMessage::asFault)
-                .toList();
+        return messages.values().stream().filter(RecordedMessage::hasFault).map(RecordedMessage::asFault).toList();
     }
 
     /** Returns when everything arrived. Even a message with its usual latency counts as delayed until its arrival. */
     DeliveryTimes deliveryTimes() {
         List<MessageFault> faults =
                 messages.values().stream()
-                        .filter(message -> message.sentNanos >= startNanos)
-                        .filter(message -> message.isLostOrDuplicated() || message.arrivalNanos != NEVER)
-                        .map(SentMessage::asFault)
+                        .filter(message -> message.sentNanos() >= startNanos)
+                        .filter(RecordedMessage::hasKnownOutcome)
+                        .map(RecordedMessage::asFault)
                         .toList();
         return new DeliveryTimes(faults, callNanos);
     }
@@ -113,20 +75,16 @@ final class MessageFaultRecorder implements Journal {
         Optional<Fingerprint> fingerprint = fingerprinter.next(nanos, event); // only for a message between servers
         switch (event) {
             case Event.Send send when fingerprint.isPresent() ->
-                    messages.put(send.id(), new SentMessage(fingerprint.get(), nanos));
+                    messages.put(send.id(), new RecordedMessage(fingerprint.get(), nanos));
             case Event.Send send when Message.isClient(send.src()) ->
                     fingerprinter.callOf(send.src()).ifPresent(call -> callsOfRequests.put(send.id(), call));
             case Event.Recv recv -> recordArrival(nanos, recv);
-            case Event.Lost lost when lost.why() == Event.Loss.LOSS -> messages.get(lost.id()).isLost = true;
-            case Event.Late late -> {
-                SentMessage message = messages.get(late.id());
-                message.isLate = true;
-                message.arrivalNanos = late.untilNanos();
-            }
+            case Event.Late late -> messages.get(late.id()).heldBackUntil(late.untilNanos());
+            case Event.Lost lost when lost.why() == Event.Loss.LOSS -> messages.get(lost.id()).lost();
             default -> {}
         }
         if (!hasFixedLatency) {
-            adjustForPartitions(nanos, event);
+            recordPartitions(nanos, event);
         }
     }
 
@@ -136,25 +94,21 @@ final class MessageFaultRecorder implements Journal {
             callNanos.putIfAbsent(call, nanos - DeliveryCost.NORMAL_NANOS);
             return;
         }
-        SentMessage message = messages.get(recv.id());
+        RecordedMessage message = messages.get(recv.id());
         if (message != null) {
             long highestId = highestArrivedIds.merge(new Link(recv.src(), recv.dest()), recv.id(), Math::max);
-            message.arrivals++;
-            message.arrivalNanos = nanos;
-            message.isOvertaken = highestId > recv.id();
+            boolean wasOvertaken = highestId > recv.id();
+            message.arrived(nanos, wasOvertaken);
         }
     }
 
-    /**
-     * Adjusts arrival times so that partitions drop the same messages when these times are replayed. A delayed message
-     * is dropped if it arrives during a partition.
-     */
-    private void adjustForPartitions(long nanos, Event event) {
+    /** Follows the partitions, and tells each message that meets one, so that a replay drops the same messages. */
+    private void recordPartitions(long nanos, Event event) {
         switch (event) {
             case Event.Fault(_, _, _, Partition partition) -> recordBlockedLinks(nanos, partition);
             case Event.Fault heal when heal.type() == FaultType.PARTITION -> blockedSinceNanos.clear();
-            case Event.Lost lost when lost.why() == Event.Loss.CUT -> arriveDuringPartition(nanos, lost);
-            case Event.Recv recv -> arriveBeforePartition(recv);
+            case Event.Lost lost when lost.why() == Event.Loss.CUT -> recordDrop(nanos, lost);
+            case Event.Recv recv -> recordIfLinkIsBlocked(recv);
             default -> {}
         }
     }
@@ -168,24 +122,21 @@ final class MessageFaultRecorder implements Journal {
         }
     }
 
-    /** Keeps a message that a partition dropped in flight from being quicker in a replay, and so getting through. */
-    private void arriveDuringPartition(long nanos, Event.Lost lost) {
-        SentMessage message = messages.get(lost.id());
-        if (message != null && nanos > message.sentNanos) {
-            message.arrivalNanos = nanos;
-            message.isOvertaken = true;
+    private void recordDrop(long nanos, Event.Lost lost) {
+        RecordedMessage message = messages.get(lost.id());
+        if (message != null) {
+            message.droppedByPartition(nanos);
         }
     }
 
-    /** Moves an arrival on a blocked link to just before the partition: the receiver had already taken the message. */
-    private void arriveBeforePartition(Event.Recv recv) {
-        SentMessage message = messages.get(recv.id());
+    private void recordIfLinkIsBlocked(Event.Recv recv) {
+        RecordedMessage message = messages.get(recv.id());
         if (message == null) {
             return;
         }
         Long blockedSince = blockedSinceNanos.get(new Link(recv.src(), recv.dest()));
         if (blockedSince != null) {
-            message.arrivalNanos = Math.max(message.sentNanos, blockedSince - 1);
+            message.escapedPartition(blockedSince);
         }
     }
 }

@@ -1,7 +1,6 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.check.KeyAccess;
 import bench.check.Stats;
 import bench.check.Violation;
 import bench.check.liveness.Coordination;
@@ -51,28 +50,13 @@ final class PostRecoveryRequests {
     /** Whether {@link ScenarioRepair} adds a final phase to the candidates afterwards. */
     private final boolean getsFinalPhase;
 
-    /** The calls of the original run. Added requests are copies of these, so the checker accepts their values. */
-    private final Map<RequestKind, List<Plan.Call>> originalCalls;
-
-    /** How often the original run writes each value to each key. */
-    private final Map<KeyAccess, Integer> originalWriteCounts;
-
-    /**
-     * A kind of request. As for the liveness checker, transactions that write and those that only read are two kinds.
-     *
-     * @param operation the name of the operation, such as {@code txn}
-     */
-    private record RequestKind(String operation, boolean writes) {}
+    private final RequestSupply requests;
 
     private PostRecoveryRequests(TestOptions original, boolean getsFinalPhase) {
         this.workload = original.newWorkload();
         this.coordination = workload.coordination();
         this.getsFinalPhase = getsFinalPhase;
-        this.originalCalls = groupByKind(original.plan().calls());
-        this.originalWriteCounts =
-                original.plan().calls().stream()
-                        .flatMap(this::writes)
-                        .collect(Collectors.toMap(write -> write, _ -> 1, Integer::sum));
+        this.requests = new RequestSupply(workload, original.plan().calls());
     }
 
     /**
@@ -112,6 +96,8 @@ final class PostRecoveryRequests {
     Optional<TestOptions> addTo(TestOptions candidate) {
         List<MessageFault> messageFaults = ScenarioRepair.messageFaultsBeforeRecovery(candidate.plan());
         Plan plan = ScenarioRepair.withFaultsEnded(candidate.plan()).withCausalMishaps(messageFaults);
+
+        // The new requests go between the candidate's work and its final reads.
         int finalReadsStart = startOfFinalReads(plan.calls());
         List<Plan.Call> calls = new ArrayList<>(plan.calls().subList(0, finalReadsStart));
         List<Plan.Call> finalReads = plan.calls().subList(finalReadsStart, plan.calls().size());
@@ -123,7 +109,7 @@ final class PostRecoveryRequests {
         long nextNanos = Math.max(recoveredNanos, lastCallNanos + PAUSE_NANOS);
         for (List<Plan.Call> callsOfKind : kindsToServe(candidate, calls)) {
             for (String node : nodesToAsk(candidate, callsOfKind, postRecoveryCalls)) {
-                Optional<Invocation> request = findSimilarRequest(callsOfKind.getLast(), calls);
+                Optional<Invocation> request = requests.findSimilar(callsOfKind.getLast(), calls);
                 if (request.isEmpty()) {
                     return Optional.empty();
                 }
@@ -165,7 +151,8 @@ final class PostRecoveryRequests {
 
     /**
      * Whether a correct cluster could miss {@code --availability}. It is only sure to serve the post-recovery requests,
-     * and under consensus only those that go to the leader.
+     * and under consensus only those that go to the leader. For example, three nodes get one post-recovery request
+     * each, in a scenario of four calls. Only one of the four is sure to succeed, which misses a fraction of 0.5.
      */
     private boolean missesAvailability(TestOptions candidate, int postRecoveryCount, int callCount) {
         Double requiredFraction = candidate.availability();
@@ -185,7 +172,7 @@ final class PostRecoveryRequests {
         if (getsFinalPhase) {
             ScenarioRepair.finalOperations(candidate).forEach(operation -> exemptOperations.add(operation.f()));
         }
-        return groupByKind(calls).values().stream()
+        return requests.groupByKind(calls).values().stream()
                 .filter(callsOfKind -> !exemptOperations.contains(callsOfKind.getLast().invocation().f()))
                 .toList();
     }
@@ -241,35 +228,5 @@ final class PostRecoveryRequests {
                         .map(Plan.Call::node)
                         .toList();
         return askedLast.containsAll(nodes) ? List.of() : nodes;
-    }
-
-    /**
-     * Returns a request of the model's kind that can be added to these calls, preferably the model itself. No value may
-     * be written more often than in the original run. Returns empty if all values are used up.
-     */
-    private Optional<Invocation> findSimilarRequest(Plan.Call model, List<Plan.Call> calls) {
-        Map<KeyAccess, Integer> writesLeft = new HashMap<>(originalWriteCounts);
-        calls.stream().flatMap(this::writes).forEach(write -> writesLeft.merge(write, -1, Integer::sum));
-
-        List<Plan.Call> alternatives = originalCalls.getOrDefault(kindOf(model), List.of());
-        return Stream.concat(Stream.of(model), alternatives.stream())
-                .filter(call -> writes(call).allMatch(write -> writesLeft.get(write) > 0))
-                .map(Plan.Call::invocation)
-                .findFirst();
-    }
-
-    /** Groups the calls that are not final. The kinds are in the order of their first calls. */
-    private Map<RequestKind, List<Plan.Call>> groupByKind(List<Plan.Call> calls) {
-        return calls.stream()
-                .filter(call -> !call.isFinal())
-                .collect(Collectors.groupingBy(this::kindOf, LinkedHashMap::new, Collectors.toList()));
-    }
-
-    private RequestKind kindOf(Plan.Call call) {
-        return new RequestKind(call.invocation().f(), writes(call).findAny().isPresent());
-    }
-
-    private Stream<KeyAccess> writes(Plan.Call call) {
-        return Reductions.writes(workload, call);
     }
 }

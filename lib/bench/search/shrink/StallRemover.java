@@ -6,6 +6,7 @@ import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.Player;
+import bench.engine.sim.ProcessFallback;
 import bench.node.NodeFactory;
 import bench.node.threads.ThreadedProgram;
 import bench.node.threads.stall.ExactStall;
@@ -65,27 +66,35 @@ public final class StallRemover {
         if (!isRace) {
             return original;
         }
-        return new StallRemover(engine, request, jvm.program(), isOutOfTime).minimize();
+
+        CostModel costs = CostModel.of(engine, request);
+        Recording recording = replayAndRecordStalls(engine, original, jvm.program());
+        return new StallRemover(engine, request, costs, recording, isOutOfTime).minimize();
     }
 
-    /** Replays the failing test, to record its stalls. */
-    private StallRemover(SimEngine engine, Request request, ThreadedProgram program, BooleanSupplier isOutOfTime) {
+    /** A failing run, with all stalls that the simulator has injected into it. */
+    private record Recording(RecordedRun run, List<ExactStall> stalls) {}
+
+    private static Recording replayAndRecordStalls(SimEngine engine, TestOptions test, ThreadedProgram program) {
+        List<ExactStall> stalls = new ArrayList<>();
+        NodeFactory nodes = program.stallingAt(StallPlaces.watched(stalls::add));
+        Duration timeout = engine.context().stuckTimeout();
+        Optional<ProcessFallback> noFallback = Optional.empty();
+        Player player = new Player(nodes, timeout, engine.invariants(), noFallback, engine.longTurns());
+        return new Recording(RecordedRun.of(test, player), stalls);
+    }
+
+    private StallRemover(
+            SimEngine engine, Request request, CostModel costs, Recording original, BooleanSupplier isOutOfTime) {
         this.engine = engine;
         this.request = request;
-        this.costs = CostModel.of(engine, request);
+        this.costs = costs;
         this.isOutOfTime = isOutOfTime;
-
-        List<ExactStall> recordedStalls = new ArrayList<>();
-        NodeFactory recordingNodes = program.stallingAt(StallPlaces.watched(recordedStalls::add));
-        this.originalRun = RecordedRun.of(request.options(), playerFor(recordingNodes));
-        this.stalls = recordedStalls;
+        this.originalRun = original.run();
+        this.stalls = original.stalls();
     }
 
-    private Player playerFor(NodeFactory nodes) {
-        Duration timeout = engine.context().stuckTimeout();
-        return new Player(nodes, timeout, engine.invariants(), /* fallback= */ Optional.empty(), engine.longTurns());
-    }
-
+    /** Removes stalls until each one is needed, and then tries to replace those with a single long stall. */
     private TestOptions minimize() {
         boolean failsWithRecordedStalls = tryStalls(stalls);
         if (!failsWithRecordedStalls) {
@@ -111,7 +120,8 @@ public final class StallRemover {
 
     /**
      * Tries to replace all stalls with one long stall at this step. The steps on a line are numbered across all
-     * threads. Without the other stalls, the thread may reach the line earlier, so lower numbers are tried, too.
+     * threads. Without the other stalls, the thread may reach the line earlier: it was the fifth to get there, and is
+     * now the third. So lower numbers are tried, too.
      */
     private void trySingleLongStall(ExactStall.Step step) {
         int lowestNumber = Math.max(1, step.number() - STEP_NUMBERS_TO_TRY + 1);

@@ -1,0 +1,103 @@
+package bench.search.shrink;
+
+import module java.base;
+import bench.check.liveness.Coordination;
+import bench.rules.Rule;
+import bench.run.TestOptions;
+import bench.run.result.RunResult;
+
+/**
+ * Shrinks a failing run whose bug depends on leader elections.
+ *
+ * <p>Nearly any change to a long run elects other leaders and hides such a bug, so removing one step at a time gets
+ * nowhere. This class first looks for a short run that fails, and shrinks that. If there is none, it shrinks the
+ * original run up to its violation.
+ */
+final class ElectionBugShrinker {
+    /** This fraction of the budget may go into finding a short run that fails. The rest is kept for shrinking it. */
+    private static final double SHORT_RUN_BUDGET_FRACTION = 0.7;
+
+    private final Function<TestOptions, Optional<Failure>> trial;
+    private final Consumer<TestOptions> onSmaller;
+    private final BooleanSupplier isOver;
+    private final ShrinkBudget budget;
+
+    /**
+     * @param trial runs a scenario unless its result is cached. Returns empty unless it fails like the original run
+     * @param onSmaller gets each smaller scenario that keeps the bug
+     * @param isOver whether the budget for shrinking is used up
+     */
+    ElectionBugShrinker(
+            Function<TestOptions, Optional<Failure>> trial,
+            Consumer<TestOptions> onSmaller,
+            BooleanSupplier isOver,
+            ShrinkBudget budget) {
+        this.trial = trial;
+        this.onSmaller = onSmaller;
+        this.isOver = isOver;
+        this.budget = budget;
+    }
+
+    /** Whether a failure is a wrong answer that may depend on elections, and that a short run could show as well. */
+    static boolean appliesTo(TestOptions scenario, RunResult run, CandidateCompleter completer) {
+        if (scenario.newWorkload().coordination() != Coordination.CONSENSUS || scenario.availability() != null) {
+            return false; // the nodes need not reach consensus, so they need no leader
+        }
+        if (scenario.plan().faults().isEmpty()) {
+            return false; // nothing forces a change of the leader
+        }
+        if (run.failure().isPresent()) {
+            return false; // a node has ended the run early, which is no wrong answer
+        }
+        if (completer.addsPostRecoveryRequests() || run.isStuck()) {
+            return false; // a failure of liveness is no wrong answer either
+        }
+        // A few seconds from the middle of the run cannot replace the whole run if the expected replies depend on
+        // earlier requests, or if the bug may need a certain amount of data.
+        return !scenario.hasOwnRequests() && !scenario.follows(Rule.SHRINK_SIZES);
+    }
+
+    /**
+     * Returns the shrunk scenario. Returns empty if the original run no longer fails when it is cut off after its
+     * violation, as when a symptom of the bug comes only later.
+     *
+     * @param original the failing run, whose message faults name messages by their numbers. That repeats it exactly
+     * @param fingerprinted the same run with fingerprints, which repeat it only roughly, but survive removed steps
+     */
+    Optional<TestOptions> shrink(TestOptions original, TestOptions fingerprinted, Evidence evidence) {
+        List<TestOptions> slices = WitnessSlices.of(original, evidence).toList();
+        if (slices.isEmpty()) {
+            return Optional.empty();
+        }
+        TestOptions truncated = slices.getLast(); // the widest slice has every call up to the violation
+        boolean stillFails = trial.apply(truncated).isPresent();
+        if (!stillFails) {
+            return Optional.empty();
+        }
+        onSmaller.accept(truncated);
+        return Optional.of(shrinkShortRun(fingerprinted, evidence));
+    }
+
+    /** Shrinks the first short run that fails, or the run up to its violation if the budget finds none. */
+    private TestOptions shrinkShortRun(TestOptions scenario, Evidence evidence) {
+        List<TestOptions> slices = WitnessSlices.of(scenario, evidence).toList();
+        Stream<TestOptions> smallSlices =
+                slices.stream().filter(slice -> slice.plan().calls().size() <= Shrinker.SMALL_SLICE);
+        Iterator<TestOptions> shortRuns = Stream.concat(smallSlices, RunWindows.of(scenario, evidence)).iterator();
+
+        Shrinker shrinker = new Shrinker(candidate -> trial.apply(candidate).map(Failure::evidence), onSmaller, isOver);
+        while (shortRuns.hasNext() && hasBudgetForShortRuns()) {
+            TestOptions shortRun = shortRuns.next();
+            Optional<Failure> failure = trial.apply(shortRun);
+            if (failure.isPresent()) {
+                onSmaller.accept(shortRun);
+                return shrinker.shrink(shortRun, failure.get().evidence());
+            }
+        }
+        return shrinker.shrink(slices.getLast(), evidence);
+    }
+
+    private boolean hasBudgetForShortRuns() {
+        return !isOver.getAsBoolean() && budget.spentFraction() < SHORT_RUN_BUDGET_FRACTION;
+    }
+}
