@@ -3,7 +3,6 @@ package bench.engine;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.FileTree;
-import bench.base.os.Capability;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.engine.sim.JvmProbe;
@@ -18,12 +17,10 @@ import bench.engine.sim.ProcessFallback;
 import bench.engine.sim.ProcessReasons;
 import bench.engine.sim.ScriptCache;
 import bench.engine.sim.SimulationProbe;
-import bench.engine.sim.StartScript;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
-import bench.node.go.GoPatchException;
 import bench.node.jvm.InJvmEligibility;
 import bench.node.jvm.JavaOptions;
 import bench.node.jvm.Purity;
@@ -115,7 +112,7 @@ public record SimEngine(
     }
 
     /** Returns what a script on the helper does that the helper's scheduler cannot simulate in-process. */
-    private static List<String> inProcessObstacles(Request request) {
+    static List<String> inProcessObstacles(Request request) {
         Build build = request.build().orElseThrow();
         return InJvmEligibility.reasons(build.classpath(), new JavaOptions(build.options()));
     }
@@ -229,7 +226,7 @@ public record SimEngine(
     @Override
     public Optional<String> refusal(Request request) throws IOException {
         if (request.options().has(TestOption.POWER_LOSS)) {
-            Optional<String> refusal = refusalOfPowerLoss(request);
+            Optional<String> refusal = new PowerLossSupport(this, request).refusal();
             if (refusal.isPresent()) {
                 return refusal;
             }
@@ -246,49 +243,6 @@ public record SimEngine(
                 yield Optional.empty();
             }
         };
-    }
-
-    private Optional<String> refusalOfPowerLoss(Request request) {
-        Optional<String> ofPlatform = Capability.REPLACING_OPEN_FILES.refusal(TestOption.POWER_LOSS.flag);
-        if (ofPlatform.isPresent()) {
-            return ofPlatform;
-        }
-        return whySyncsAreUnseen(request)
-                .map(why -> why.lines().findFirst().orElseThrow())
-                .map(firstLine -> "--power-loss needs to see the nodes' syncs, but " + firstLine);
-    }
-
-    /** Returns why the simulator cannot see the nodes' calls of fsync, or empty if it can. */
-    private Optional<String> whySyncsAreUnseen(Request request) {
-        if (unsimulatedDifference(request).isPresent()) {
-            return Optional.of(programName(request) + " works only in real time");
-        }
-        NodeRuntime runtime = runtime(request);
-        if (runtime instanceof Unsupported(String reason)) {
-            return Optional.of(programName(request) + " " + reason);
-        }
-        if (!isDeterministic(request)) {
-            return Optional.of(programName(request) + " needs a process for each node, and cannot have one");
-        }
-
-        try {
-            buildSyncReporting(runtime);
-            return Optional.empty();
-        } catch (NotSimulatableException e) {
-            return Optional.of("for that, " + programName(request) + " " + e.getMessage());
-        } catch (GoPatchException e) {
-            return Optional.of(e.getMessage());
-        }
-    }
-
-    /** Builds the variant of the Go program or of the preloaded library that reports syncs. Throws if that fails. */
-    private void buildSyncReporting(NodeRuntime runtime) {
-        boolean reportsSyncs = true;
-        if (runtime instanceof PatchedGo go) {
-            programs.launchOf(go, List.of(), reportsSyncs);
-        } else if (runtime instanceof Preloaded process) {
-            programs.libraryOf(process, reportsSyncs);
-        }
     }
 
     /** Returns why a script on the helper cannot run in-process at all, not even for a debugger; empty if it can. */
@@ -317,7 +271,7 @@ public record SimEngine(
         if (refusal.isPresent()) {
             return refusal;
         }
-        return trialFailure(request).map(failure -> programName(request) + " " + failure.reason());
+        return takeTrialFailure(request).map(failure -> programName(request) + " " + failure.reason());
     }
 
     /**
@@ -333,7 +287,7 @@ public record SimEngine(
             case Unsupported runtime -> Optional.of(whyUnsupported(request, runtime));
             case SharedJvm jvm -> refusalInProcess(request).isPresent() ? jvm.whyNoProcesses() : Optional.empty();
             case ThreadedJvm _, PatchedGo _, Preloaded _ ->
-                    trialFailure(request).map(failure -> describe(request, failure));
+                    takeTrialFailure(request).map(failure -> describe(request, failure));
         };
     }
 
@@ -342,12 +296,13 @@ public record SimEngine(
     }
 
     /**
-     * Returns why a node did not answer when the simulator tried the program, or empty if it answered.
+     * Returns why a node did not answer when the simulator tried the program, or empty if it answered. The probe
+     * then forgets a failed trial, so that the next test tries the program again.
      *
      * <p>The failure is ignored if the request has a {@link ProcessDifference}. The comparison that found the
      * difference has shown that a simulated process fails only as a real one does, so virtual time is not the cause.
      */
-    private Optional<NodeFailure> trialFailure(Request request) {
+    private Optional<NodeFailure> takeTrialFailure(Request request) {
         NodeRuntime runtime = runtime(request);
         programs.forgetIfSilent(request, runtime);
         return request.difference().isPresent() ? Optional.empty() : runtime.silence();
@@ -365,51 +320,7 @@ public record SimEngine(
 
     @Override
     public List<Finding> fallbacks(Request request) {
-        return switch (runtime(request)) {
-            case SharedJvm jvm -> notesOnScript(request, jvm);
-            case ThreadedJvm jvm -> notesOnThreads(request, jvm);
-            case Preloaded process -> notesOnProcesses(request, process);
-            case PatchedGo _, Unsupported _ -> new ArrayList<>();
-        };
-    }
-
-    private static List<Finding> notesOnScript(Request request, SharedJvm jvm) {
-        List<Finding> notes = new ArrayList<>();
-        List<String> ignoredOptions = new JavaOptions(jvm.build().options()).ignored();
-        if (jvm.whyNoProcesses().isPresent()) {
-            Finding note = Finding.of(Code.SHARED_JVM).with("reason", jvm.whyNoProcesses().get());
-            notes.add(note.with("obstacles", inProcessObstacles(request)));
-        } else if (!ignoredOptions.isEmpty()) {
-            notes.add(ignoredOptionsNote(ignoredOptions));
-        }
-        return notes;
-    }
-
-    private List<Finding> notesOnThreads(Request request, ThreadedJvm jvm) {
-        List<Finding> notes = new ArrayList<>();
-        List<String> ignoredOptions = jvm.program().command().options().ignoredWithThreads();
-        if (!ignoredOptions.isEmpty()) {
-            notes.add(ignoredOptionsNote(ignoredOptions));
-        }
-        Optional<StartScript> script = request.startScript(context());
-        if (script.isPresent() && script.get() instanceof StartScript.OnlyJava onlyJava) {
-            notes.addAll(onlyJava.findings());
-        }
-        jvm.fallback().note().ifPresent(notes::add);
-        return notes;
-    }
-
-    private List<Finding> notesOnProcesses(Request request, Preloaded process) {
-        List<Finding> notes = new ArrayList<>();
-        List<String> reasons = whyProcesses(request, process);
-        if (!reasons.isEmpty()) {
-            notes.add(Finding.of(Code.PROCESSES).with("obstacles", reasons));
-        }
-        if (process.whyUnpatched().isPresent()) {
-            Finding note = Finding.of(Code.PRELOADED_LIBRARY).with("program", programName(request));
-            notes.add(note.with("reason", process.whyUnpatched().get()));
-        }
-        return notes;
+        return new RuntimeNotes(this, request).on(runtime(request));
     }
 
     /**
@@ -426,7 +337,7 @@ public record SimEngine(
     }
 
     /** Returns the reasons why a Java program runs as separate processes. There are none for other languages. */
-    private List<String> whyProcesses(Request request, NodeRuntime runtime) {
+    List<String> whyProcesses(Request request, NodeRuntime runtime) {
         if (request.difference().isPresent()) {
             return List.of(request.difference().get().describe());
         }
@@ -448,11 +359,7 @@ public record SimEngine(
         return Finding.of(Code.PROCESSES).with("obstacles", List.of(reason));
     }
 
-    private static Finding ignoredOptionsNote(List<String> javaOptions) {
-        return Finding.of(Code.IGNORED_OPTIONS).with("options", String.join(" ", javaOptions));
-    }
-
-    private static String programName(Request request) {
+    static String programName(Request request) {
         return request.file().getFileName().toString();
     }
 }

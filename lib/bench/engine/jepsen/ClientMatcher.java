@@ -31,7 +31,7 @@ final class ClientMatcher {
     private final History history;
     private final Settings settings;
     private final Workload workload;
-    private final Map<Integer, Match> matchesBySession = new HashMap<>();
+    private final Map<Integer, Match> matchesBySession;
 
     /** An estimate of {@link #historyNanos} that needs no matches. It may be too late, but is never too early. */
     private final long estimatedOffsetNanos;
@@ -74,7 +74,7 @@ final class ClientMatcher {
         this.workload = workload;
         List<Call> calls = history.invocations().flatMap(op -> callOf(op).stream()).toList();
         this.estimatedOffsetNanos = estimateOffset(calls, requests);
-        matchSessions(calls, requests);
+        this.matchesBySession = matchSessions(calls, requests); // uses the estimated offset
     }
 
     /** Returns the name of the client that sent an operation, or "" if that client never sent anything. */
@@ -104,16 +104,18 @@ final class ClientMatcher {
     }
 
     /** Gives each session, in the order of their first operations, the best of the clients that are still free. */
-    private void matchSessions(List<Call> calls, List<Request> requests) {
+    private Map<Integer, Match> matchSessions(List<Call> calls, List<Request> requests) {
+        Map<Integer, Match> matches = new HashMap<>();
         Map<String, List<Request>> freeClients = groupInOrder(requests, Request::client);
         Map<Integer, List<Call>> sessions = groupInOrder(calls, call -> sessionOf(call.invocation));
         for (Map.Entry<Integer, List<Call>> session : sessions.entrySet()) {
             Optional<Match> best = bestMatch(session.getValue(), freeClients.values());
             if (best.isPresent()) {
-                matchesBySession.put(session.getKey(), best.get());
+                matches.put(session.getKey(), best.get());
                 freeClients.remove(best.get().client);
             }
         }
+        return matches;
     }
 
     /** Returns empty for an operation that sends nothing, such as the crash of a client. */

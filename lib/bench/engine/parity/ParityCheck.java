@@ -16,7 +16,6 @@ import bench.engine.sim.StartScript.OnlyJava;
 import bench.node.LaunchSpec;
 import bench.node.jvm.ClassFiles;
 import bench.node.threads.RedirectTable;
-import bench.program.Builder;
 import bench.program.java.JavaCommand;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -48,15 +47,6 @@ public final class ParityCheck implements AutoCloseable {
 
     private boolean isIncomplete;
 
-    /**
-     * One way to start the program as a process.
-     *
-     * @param isScript whether the user's start script starts Java, and not the bench
-     * @param hidesLog whether that script redirects stderr, so that the bench cannot see logged exceptions
-     * @param cache    the stored results for this way of starting
-     */
-    private record Launcher(Supplier<LaunchSpec> launch, boolean isScript, boolean hidesLog, ParityCache cache) {}
-
     /** Begins the check of a program whose nodes run in-process. */
     public ParityCheck(SimEngine sim, Request request) throws IOException {
         this.sim = sim;
@@ -66,10 +56,10 @@ public final class ParityCheck implements AutoCloseable {
 
         Optional<StartScript> startScript = request.startScript(context);
         if (startScript.isPresent() && startScript.get() instanceof OnlyJava script && script.whyNoStart().isEmpty()) {
-            oneNode.add(new Comparison(1, scriptLauncher(script, command)));
+            oneNode.add(new Comparison(1, ProcessLauncher.viaScript(sim, request, command, script)));
         }
-        if (oneNode.isEmpty() || oneNode.getFirst().launcher.hidesLog) {
-            oneNode.add(new Comparison(1, directLauncher(command)));
+        if (oneNode.isEmpty() || oneNode.getFirst().launcher.hidesLog()) {
+            oneNode.add(new Comparison(1, ProcessLauncher.direct(sim, request, command)));
         }
         this.twoNodes = new Comparison(2, oneNode.getLast().launcher);
 
@@ -79,26 +69,6 @@ public final class ParityCheck implements AutoCloseable {
         if (!first.hasResult() && !usesFiles(command)) {
             first.startFirstProcess();
         }
-    }
-
-    private Launcher scriptLauncher(OnlyJava script, JavaCommand command) throws IOException {
-        List<?> launchDetails = List.of(script.java().orElseThrow().toRealPath(), script.redirectsLog());
-        ParityCache cache = new ParityCache(sim.programs().builder(), request, command, launchDetails);
-        return new Launcher(script::launch, /* isScript= */ true, script.redirectsLog(), cache);
-    }
-
-    private Launcher directLauncher(JavaCommand command) throws IOException {
-        Supplier<LaunchSpec> launch = new Lazy<>(() -> directLaunch(command));
-        ParityCache cache = new ParityCache(sim.programs().builder(), request, command, List.of());
-        return new Launcher(launch, /* isScript= */ false, /* hidesLog= */ false, cache);
-    }
-
-    private LaunchSpec directLaunch(JavaCommand command) {
-        Builder builder = sim.programs().builder();
-        List<String> java = request.build().map(builder::command).orElseGet(command::startOnOurJdk);
-        List<String> commandLine = Stream.concat(java.stream(), command.args().stream()).toList();
-        Path folder = command.folder().orElse(request.workingFolder(context));
-        return new LaunchSpec(commandLine, folder, command.environment());
     }
 
     /** Whether the program's own classes, those in the first entry of its classpath, use the JDK's file classes. */
@@ -178,7 +148,7 @@ public final class ParityCheck implements AutoCloseable {
     /** Compares in-process nodes with processes, for one number of nodes and one way to start the processes. */
     private final class Comparison {
 
-        private final Launcher launcher;
+        private final ProcessLauncher launcher;
         private final TestOptions options;
         private final Supplier<Trial> firstSimulated = new Lazy<>(() -> simulate(SimulatedTrial.FIRST));
 
@@ -188,14 +158,14 @@ public final class ParityCheck implements AutoCloseable {
         /** Empty until it is known, either from the cache or from trials. */
         private Optional<ParityCache.Result> result;
 
-        Comparison(int nodeCount, Launcher launcher) {
+        Comparison(int nodeCount, ProcessLauncher launcher) {
             this.launcher = launcher;
             this.options =
                     TestOptions.minimal(request.options().workload(), nodeCount)
                             .withSeed(1)
                             .withValueFrom(request.options(), TestOption.WITHOUT)
                             .with(TestOption.QUIET_RUN, true);
-            this.result = launcher.cache.read(options);
+            this.result = launcher.cache().read(options);
         }
 
         boolean hasResult() {
@@ -205,7 +175,7 @@ public final class ParityCheck implements AutoCloseable {
         /** Starts the first trial with processes in the background, unless it has been started, and returns it. */
         ProcessTrial startFirstProcess() {
             if (firstProcess == null) {
-                firstProcess = new ProcessTrial(launcher.launch, options);
+                firstProcess = new ProcessTrial(launcher.launch(), options);
             }
             return firstProcess;
         }
@@ -214,14 +184,14 @@ public final class ParityCheck implements AutoCloseable {
         Optional<ProcessDifference> difference() {
             if (!hasResult()) {
                 try (var _ = context.activities().begin("comparing the node with a process")) {
-                    result = Optional.of(new ParityCache.Result(compare()));
+                    result = Optional.of(new ParityCache.Result(compareAndStore()));
                 }
             }
             return result.orElseThrow().difference();
         }
 
         void store(Optional<ProcessDifference> difference) {
-            launcher.cache.write(options, difference);
+            launcher.cache().write(options, difference);
         }
 
         void close() {
@@ -231,10 +201,10 @@ public final class ParityCheck implements AutoCloseable {
         }
 
         /** Makes the trials, and stores their result if it is certain enough to hold for later tests. */
-        private Optional<ProcessDifference> compare() {
+        private Optional<ProcessDifference> compareAndStore() {
             Trial simulated = firstSimulated.get();
             Trial real = startFirstProcess().awaitMatchFor(simulated);
-            if (real.has(Trial.Flag.JVM_DID_NOT_START) && !launcher.isScript) {
+            if (real.has(Trial.Flag.JVM_DID_NOT_START) && !launcher.isScript()) {
                 isIncomplete = true; // the bench chose that JDK, so the program is not to blame
                 return Optional.empty();
             }
@@ -244,19 +214,25 @@ public final class ParityCheck implements AutoCloseable {
                 isIncomplete = true;
             }
 
-            // An exception in the process may have an outside cause, such as a missing file, so such a result is not
-            // stored. If the log is hidden, any problem may come from an exception.
-            boolean mayHaveThrown = real.problems().anyMatch(problem -> launcher.hidesLog || !problem.isOfRequest());
-            boolean isConclusive = difference.isPresent() || !isIncomplete;
-            if (isConclusive && !mayHaveThrown) {
+            if (holdsForLaterTests(difference, real)) {
                 store(difference);
             }
             return difference;
         }
 
+        private boolean holdsForLaterTests(Optional<ProcessDifference> difference, Trial real) {
+            if (difference.isEmpty() && isIncomplete) {
+                return false; // a process that gets further may still differ
+            }
+            // An exception in the process may have an outside cause, such as a missing file. If the log is hidden, any
+            // problem may come from an exception.
+            boolean mayHaveThrown = real.problems().anyMatch(problem -> launcher.hidesLog() || !problem.isOfRequest());
+            return !mayHaveThrown;
+        }
+
         private Optional<ProcessDifference> findDifference(Trial simulated, Trial real) {
             TrialComparison trials = new TrialComparison(simulated, real);
-            Optional<Problem> found = trials.findDifference(this::simulate, () -> runProcess(launcher.launch.get()));
+            Optional<Problem> found = trials.findDifference(this::simulate, () -> runProcess(launcher.launch().get()));
             if (found.isEmpty()) {
                 return Optional.empty();
             }
@@ -273,7 +249,7 @@ public final class ParityCheck implements AutoCloseable {
         /** Makes an in-process trial. If the process's log is hidden, logged exceptions cannot be compared. */
         private Trial simulate(SimulatedTrial variant) {
             Trial trial = variant.run(inProcessPlayer(), options);
-            return launcher.hidesLog ? trial.without(Problem.Type.LOGGED_EXCEPTION) : trial;
+            return launcher.hidesLog() ? trial.without(Problem.Type.LOGGED_EXCEPTION) : trial;
         }
 
         private Trial runProcess(LaunchSpec launch) {
@@ -291,7 +267,7 @@ public final class ParityCheck implements AutoCloseable {
                 // Other Java programs may use relative file names in-process only if their process has the same folder.
                 return false;
             }
-            LaunchSpec launch = launcher.launch.get();
+            LaunchSpec launch = launcher.launch().get();
             try (TemporaryFolder folder = TemporaryFolder.create("maelstrom-parity-")) {
                 boolean hasLeftovers = inProcessPlayer().nodes().leftovers().copyTo(folder.path());
                 if (!hasLeftovers) {
@@ -326,8 +302,9 @@ public final class ParityCheck implements AutoCloseable {
             Player player = new Player(sim.programs().nodesOf(processes), context.stuckTimeout());
             Trial inVirtualTime = SimulatedTrial.FIRST.run(player, options);
             if (isOfProcess) {
-                return !inVirtualTime.has(problem);
+                return !inVirtualTime.has(problem); // virtual time hides the real process's problem
             }
+            // The problem is that of the in-process node. Simulated processes are no help if they fail there, too.
             return inVirtualTime.hasFailed() && !inVirtualTime.gotPast(problem);
         }
     }

@@ -58,9 +58,6 @@ public final class JvmProbe {
     /** Enough virtual time for about ten requests, and for most timers to fire. */
     private static final long TRIAL_SECONDS = 2;
 
-    /** Authors copy this option from upstream Maelstrom's start script. It affects only programs with a GUI. */
-    private static final String HEADLESS = "-Djava.awt.headless=true";
-
     private final SimulationProbe processes;
     private final Context context;
 
@@ -131,7 +128,7 @@ public final class JvmProbe {
             return new NoJavaCommand();
         }
         JavaCommand command = javaCommand.get();
-        Optional<String> obstacle = obstacleIn(command, rules);
+        Optional<String> obstacle = CommandObstacles.find(command, rules, context);
         if (obstacle.isPresent()) {
             return new NeedsProcesses(obstacle.get());
         }
@@ -145,37 +142,6 @@ public final class JvmProbe {
         Result result = isUnchanged ? latest.result : tryInProcess(command, rules, request);
         latest = new CachedResult(request.program(), inputs, result);
         return result;
-    }
-
-    /** Returns why the command itself rules out in-process nodes, or empty if it does not. */
-    private Optional<String> obstacleIn(JavaCommand command, Set<Rule> rules) {
-        List<String> javaOptions = optionsNeedingProcess(command, rules);
-        if (!javaOptions.isEmpty()) {
-            return Optional.of("Only a separate process can take the options " + String.join(" ", javaOptions));
-        }
-        String wrongJdk = "The program asks for the JDK in %s, and the bench runs on another one";
-        return command.otherJdk()
-                .map(jdk -> wrongJdk.formatted(jdk.home()))
-                .or(() -> ProcessReasons.ofSpringBoot(command, context));
-    }
-
-    /**
-     * Returns the JVM options that cannot be applied to in-process nodes. Options from the environment are listed by
-     * their variable, as in "in JAVA_TOOL_OPTIONS".
-     */
-    private List<String> optionsNeedingProcess(JavaCommand command, Set<Rule> rules) {
-        List<String> javaOptions = new ArrayList<>(new JavaOptions(command.options()).changingBehavior());
-        if (rules.contains(Rule.START_SCRIPTS_IN_JVM)) {
-            javaOptions.remove(HEADLESS);
-        }
-        for (String variable : JavaCommand.OPTION_VARIABLES) {
-            String value = command.environment().getOrDefault(variable, "");
-            boolean isOnlyForNodes = !value.equals(context.environment().getOrDefault(variable, ""));
-            if (isOnlyForNodes || (JavaOptions.hasAgent(value) && !context.isDebugged())) {
-                javaOptions.add("in " + variable);
-            }
-        }
-        return javaOptions;
     }
 
     /** Loads the program's classes, and makes the trial run. */

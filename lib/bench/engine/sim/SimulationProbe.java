@@ -17,9 +17,7 @@ import bench.node.go.GoRuntimeProcess;
 import bench.node.go.PatchedGoBuild;
 import bench.node.go.StallingBuild;
 import bench.node.preload.ShimBuild;
-import bench.program.BuildException;
 import bench.program.Builder;
-import bench.program.ElfFile;
 import bench.program.NotSimulatableException;
 import bench.program.Program;
 import bench.program.go.GoBuildInfo;
@@ -86,6 +84,19 @@ public final class SimulationProbe {
         static PatchFailure ofTrial(NodeFailure failure) {
             boolean hasLooped = failure.kind() == NodeFailure.Kind.LOOP || failure.kind() == NodeFailure.Kind.OVERLOAD;
             return new PatchFailure("with that runtime, it " + failure.firstClause(), hasLooped);
+        }
+    }
+
+    /**
+     * One program in a chain of programs that start each other, such as {@code npx}, {@code tsx} and {@code node}.
+     *
+     * @param depth how many programs come before this one; 0 for the user's command
+     */
+    private record ChainLink(LaunchSpec launch, int depth) {
+
+        /** Returns the words that lead from the user's command to this program, as in "starts node, which ". */
+        String reasonPrefix() {
+            return depth == 0 ? "" : "starts " + launch.program().getFileName() + ", which ";
         }
     }
 
@@ -160,8 +171,7 @@ public final class SimulationProbe {
         if (request.program() instanceof Program.GoPackage source) {
             return runtimeOfGoSource(request, source);
         }
-        return knownOrProbed(
-                request.launch(builder), launch -> probeCommand(launch, request.options(), Optional.empty()));
+        return knownOrProbed(request.launch(builder), launch -> probe(new ChainLink(launch, 0), request.options()));
     }
 
     /**
@@ -183,8 +193,7 @@ public final class SimulationProbe {
         } catch (GoPatchException e) {
             // If the source has an error, the ordinary build fails too, and that ends the command here.
             LaunchSpec ordinaryBuild = request.launch(builder);
-            Optional<PatchFailure> buildFailure = Optional.of(PatchFailure.ofBuild(e));
-            return knownOrProbed(ordinaryBuild, launch -> probeCommand(launch, options, buildFailure));
+            return knownOrProbed(ordinaryBuild, launch -> probeOrdinaryBuild(launch, options, PatchFailure.ofBuild(e)));
         }
         if (patched.silence().isEmpty()) {
             return patched;
@@ -198,7 +207,8 @@ public final class SimulationProbe {
      * library either, this returns the patched runtime, so that the user sees the first failure.
      */
     private NodeRuntime retryWithLibrary(LaunchSpec ordinaryBuild, TestOptions options, NodeRuntime patched) {
-        NodeRuntime preloaded = probeCommand(ordinaryBuild, options, patched.silence().map(PatchFailure::ofTrial));
+        PatchFailure patchFailure = PatchFailure.ofTrial(patched.silence().orElseThrow());
+        NodeRuntime preloaded = probeOrdinaryBuild(ordinaryBuild, options, patchFailure);
         boolean answers = !(preloaded instanceof Unsupported) && preloaded.silence().isEmpty();
         return answers ? preloaded : patched;
     }
@@ -228,60 +238,67 @@ public final class SimulationProbe {
         return new PatchedGo(source, launch, failure.filter(trial::persistsInCluster));
     }
 
-    /**
-     * Finds the runtime for a command. If the simulator gives up on the command's program, but has seen that program
-     * start another one as the node, the other one is tried next.
-     *
-     * @param knownFailure present if the command is the ordinary build of a Go package whose patched build has failed
-     */
-    private NodeRuntime probeCommand(LaunchSpec command, TestOptions options, Optional<PatchFailure> knownFailure) {
-        LaunchSpec launch = command;
-        String reasonPrefix = "";
-        for (int depth = 0; depth < MAX_CHAIN_LENGTH; depth++) {
-            // A Go executable is first rebuilt with the patched runtime.
-            Optional<PatchFailure> patchFailure = depth == 0 ? knownFailure : Optional.empty();
-            if (patchFailure.isEmpty() && isPatchable(launch)) {
-                try {
-                    NodeRuntime patched = rebuildAndProbe(launch, options);
-                    if (patched.silence().isEmpty()) {
-                        return patched;
-                    }
-                    patchFailure = patched.silence().map(PatchFailure::ofTrial);
-                } catch (GoPatchException e) {
-                    patchFailure = Optional.of(PatchFailure.ofBuild(e));
-                }
-            }
-            Optional<String> whyUnpatched = patchFailure.map(PatchFailure::reason);
+    /** Tries the ordinary build of a Go package with the library, after its patched build has failed. */
+    private NodeRuntime probeOrdinaryBuild(LaunchSpec launch, TestOptions options, PatchFailure patchFailure) {
+        return probeWithLibrary(new ChainLink(launch, 0), options, Optional.of(patchFailure));
+    }
 
-            // Any other program gets the preloaded library.
-            Path library;
-            try {
-                library = new ShimBuild(builder.context(), builder.cache()).library().file();
-                launch = dynamicallyLinked(launch);
-            } catch (NotSimulatableException e) {
-                return unsupported(reasonPrefix, whyUnpatched, e.getMessage());
-            }
-            StartupTrial trial = trialWithLibrary(launch, library, options, patchFailure);
-            Optional<NodeFailure> trialFailure = trial.runOneNode();
-            if (trialFailure.isEmpty()) {
-                return withFastestLaunch(launch, trial, library, options, whyUnpatched);
-            }
-
-            // The trial has failed. Go on only if the simulator gave up, and saw another program read the messages.
-            NodeFailure failure = trialFailure.get();
-            boolean simulatorGaveUp = failure.isUnproven();
-            if (!simulatorGaveUp) {
-                Optional<NodeFailure> silence = trialFailure.filter(trial::persistsInCluster);
-                return new Preloaded(launch, library, launch, whyUnpatched, silence);
-            }
-            Optional<LaunchSpec> actualNode = failure.reader();
-            if (actualNode.isEmpty()) {
-                return unsupported(reasonPrefix, whyUnpatched, reasonWithAdvice(failure));
-            }
-            launch = actualNode.get();
-            reasonPrefix = "starts " + launch.program().getFileName() + ", which ";
+    /** Finds a program's runtime: the patched one for a Go executable if that works, and otherwise the library. */
+    private NodeRuntime probe(ChainLink link, TestOptions options) {
+        if (link.depth() >= MAX_CHAIN_LENGTH) {
+            return new Unsupported("starts one program after the other");
         }
-        return new Unsupported("starts one program after the other");
+        if (!isPatchable(link.launch())) {
+            return probeWithLibrary(link, options, Optional.empty());
+        }
+
+        PatchFailure patchFailure;
+        try {
+            NodeRuntime patched = rebuildAndProbe(link.launch(), options);
+            if (patched.silence().isEmpty()) {
+                return patched;
+            }
+            patchFailure = PatchFailure.ofTrial(patched.silence().get());
+        } catch (GoPatchException e) {
+            patchFailure = PatchFailure.ofBuild(e);
+        }
+        return probeWithLibrary(link, options, Optional.of(patchFailure));
+    }
+
+    /**
+     * Tries a program with the preloaded library. If the simulator gives up on the program, but has seen it start
+     * another program as the node, the other one is probed next.
+     *
+     * @param patchFailure present if the program is in Go, and cannot use the patched runtime
+     */
+    private NodeRuntime probeWithLibrary(ChainLink link, TestOptions options, Optional<PatchFailure> patchFailure) {
+        Optional<String> whyUnpatched = patchFailure.map(PatchFailure::reason);
+        Path library;
+        LaunchSpec launch;
+        try {
+            library = new ShimBuild(builder.context(), builder.cache()).library().file();
+            launch = DynamicLinking.ensure(link.launch(), builder);
+        } catch (NotSimulatableException e) {
+            return unsupported(link.reasonPrefix(), whyUnpatched, e.getMessage());
+        }
+
+        StartupTrial trial = trialWithLibrary(launch, library, options, patchFailure);
+        Optional<NodeFailure> trialFailure = trial.runOneNode();
+        if (trialFailure.isEmpty()) {
+            return withFastestLaunch(launch, trial, library, options, whyUnpatched);
+        }
+
+        NodeFailure failure = trialFailure.get();
+        boolean simulatorGaveUp = failure.isUnproven();
+        if (!simulatorGaveUp) { // the program can be simulated, and has failed by itself
+            Optional<NodeFailure> silence = trialFailure.filter(trial::persistsInCluster);
+            return new Preloaded(launch, library, launch, whyUnpatched, silence);
+        }
+        Optional<LaunchSpec> actualNode = failure.reader(); // another process that has read the node's messages
+        if (actualNode.isEmpty()) {
+            return unsupported(link.reasonPrefix(), whyUnpatched, reasonWithAdvice(failure));
+        }
+        return probe(new ChainLink(actualNode.get(), link.depth() + 1), options);
     }
 
     /** Returns a trial with the preloaded library. It is short if the node has looped with the patched Go runtime. */
@@ -370,45 +387,5 @@ public final class SimulationProbe {
         }
         Path patched = PatchedGoBuild.onPath(builder.context(), builder.cache()).build(goBuild.program());
         return probePatchedBuild(launch.of(patched), goBuild.program(), options);
-    }
-
-    /**
-     * Returns a launch into which a library can be preloaded. That is the given one, unless its executable is linked
-     * statically. A static Go executable is rebuilt, if its source has not changed.
-     *
-     * @throws NotSimulatableException if no library can be loaded into the program
-     */
-    private LaunchSpec dynamicallyLinked(LaunchSpec launch) {
-        try {
-            Optional<GoBuildInfo> goBuild = GoBuildInfo.of(launch.program());
-            if (goBuild.isPresent() && goBuild.get().looksForRaces()) {
-                throw new NotSimulatableException(
-                        "looks for data races, and virtual time has none: there, one thread runs at a time");
-            }
-            if (!ElfFile.isStatic(launch.program())) {
-                return launch;
-            }
-
-            String isStatic = "is linked statically, and virtual time needs a program that loads shared libraries";
-            if (goBuild.isEmpty()) {
-                throw new NotSimulatableException(isStatic + ": link it dynamically");
-            }
-            if (!goBuild.get().isCurrent()) {
-                throw new NotSimulatableException(isStatic);
-            }
-
-            Path rebuilt = builder.dynamicallyLinked(goBuild.get().program());
-            if (ElfFile.isStatic(rebuilt)) {
-                throw new NotSimulatableException(
-                        "is linked statically even with cgo, and virtual time needs a program that loads "
-                                + "shared libraries: check its -ldflags");
-            }
-            return launch.of(rebuilt);
-        } catch (BuildException e) {
-            String firstLine = e.getMessage().lines().findFirst().orElse("");
-            throw new NotSimulatableException("has to be built for virtual time, which fails: " + firstLine);
-        } catch (IOException e) {
-            return launch; // the file may be executable without being readable; the trial shows whether it works
-        }
     }
 }

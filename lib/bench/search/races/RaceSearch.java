@@ -76,9 +76,8 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration no
         }
 
         // A race that the test itself can cause is not listed again among those with more clients.
-        Set<Set<String>> seenLines = new HashSet<>();
-        List<DataRace> distinctOfTest = distinctFatalFirst(ofTest, seenLines);
-        List<DataRace> distinctWithMoreClients = distinctFatalFirst(withMoreClients, seenLines);
+        List<DataRace> distinctOfTest = distinctFatalFirst(ofTest, List.of());
+        List<DataRace> distinctWithMoreClients = distinctFatalFirst(withMoreClients, distinctOfTest);
         return new RaceResult(runs.size(), distinctOfTest, distinctWithMoreClients, whyNoRunWorked(runs));
     }
 
@@ -104,8 +103,11 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration no
         return tests;
     }
 
-    /** Returns one race for each pair of lines that is not yet in {@code seenLines}, and adds these pairs to it. */
-    private static List<DataRace> distinctFatalFirst(List<DataRace> races, Set<Set<String>> seenLines) {
+    /** Returns one race for each pair of lines, except for the pairs of the races that are already listed. */
+    private static List<DataRace> distinctFatalFirst(List<DataRace> races, List<DataRace> alreadyListed) {
+        Set<Set<String>> seenLines = new HashSet<>();
+        alreadyListed.forEach(race -> seenLines.add(race.lines()));
+
         List<DataRace> fatalFirst = new ArrayList<>(races);
         fatalFirst.sort(Comparator.comparing(DataRace::isFatal).reversed());
 

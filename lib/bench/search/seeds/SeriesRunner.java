@@ -17,7 +17,7 @@ public final class SeriesRunner {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final boolean keepsGoing;
-    private final SearchProgress progress;
+    private final SeriesProgress progress;
     private final long startNanos = System.nanoTime();
 
     /** The sum of each piece that has ended. */
@@ -26,17 +26,8 @@ public final class SeriesRunner {
     /** The results of runs whose pieces have not ended yet, by the numbers of the runs. An interrupt keeps them. */
     private final Map<Long, Tally> runsOfOpenPieces = new HashMap<>();
 
-    /** Unless the series keeps going: the runs that have begun and are not yet in the progress, in order. */
-    private final Queue<Long> unreportedRuns = new ConcurrentLinkedQueue<>();
-
-    /** Those of the unreported runs that have ended, and wait for an earlier run. */
-    private final Set<Long> endedUnreportedRuns = new HashSet<>();
-
     /** The highest number that counts. Unless the series keeps going, this becomes the number of the first failure. */
     private volatile long lastCountedRun = Long.MAX_VALUE;
-
-    private long reportedRuns;
-    private int reportedFailures;
 
     /** Whether later results are ignored. After a signal the workers are dying, and their runs would look broken. */
     private boolean isOver;
@@ -58,7 +49,7 @@ public final class SeriesRunner {
     /** @param keepsGoing whether the runs go on after a failure */
     public SeriesRunner(boolean keepsGoing, SearchProgress progress) {
         this.keepsGoing = keepsGoing;
-        this.progress = progress;
+        this.progress = new SeriesProgress(progress);
     }
 
     /**
@@ -80,7 +71,7 @@ public final class SeriesRunner {
     /** Notes that a worker is about to take a piece. Returns false if the piece comes after the first failure. */
     private boolean tryBegin(Seeds piece) {
         if (!keepsGoing) {
-            piece.stream().forEach(unreportedRuns::add);
+            progress.expectInOrder(piece);
         }
         return piece.first() <= lastCountedRun;
     }
@@ -93,34 +84,14 @@ public final class SeriesRunner {
         runsOfOpenPieces.put(number, run);
 
         if (keepsGoing) {
-            reportedRuns++;
-            if (run.worst().ending().isFailure()) {
-                reportedFailures++;
-            }
-            progress.update(reportedRuns, reportedFailures);
+            progress.reportAtOnce(run);
             return;
         }
 
         if (!run.failures().isEmpty()) {
             lastCountedRun = Math.min(lastCountedRun, number);
         }
-        endedUnreportedRuns.add(number);
-        reportRunsInOrder();
-    }
-
-    /** Adds runs to the progress in the order of their numbers, as far as they have ended, up to the first failure. */
-    private void reportRunsInOrder() {
-        while (!unreportedRuns.isEmpty()) {
-            long number = unreportedRuns.element();
-            if (number > lastCountedRun || !endedUnreportedRuns.contains(number)) {
-                return;
-            }
-            unreportedRuns.remove();
-            endedUnreportedRuns.remove(number);
-            reportedRuns++;
-            boolean isFirstFailure = number == lastCountedRun;
-            progress.update(reportedRuns, isFirstFailure ? 1 : 0);
-        }
+        progress.reportInOrder(number, lastCountedRun);
     }
 
     private synchronized void addPiece(Tally piece, SeedPool.Listener onPiece) throws IOException {

@@ -1,0 +1,43 @@
+package bench.engine.parity;
+
+import module java.base;
+import bench.base.Lazy;
+import bench.engine.Engine.Request;
+import bench.engine.SimEngine;
+import bench.engine.sim.StartScript.OnlyJava;
+import bench.node.LaunchSpec;
+import bench.program.Builder;
+import bench.program.java.JavaCommand;
+
+/**
+ * One way to start a Java program as a real process, for a comparison with its in-process nodes.
+ *
+ * @param isScript whether the user's start script starts Java, and not the bench
+ * @param hidesLog whether that script redirects stderr, so that the bench cannot see logged exceptions
+ * @param cache    the stored results for this way of starting
+ */
+record ProcessLauncher(Supplier<LaunchSpec> launch, boolean isScript, boolean hidesLog, ParityCache cache) {
+
+    /** Returns a launcher that runs the user's start script. */
+    static ProcessLauncher viaScript(SimEngine sim, Request request, JavaCommand command, OnlyJava script)
+            throws IOException {
+        List<?> launchDetails = List.of(script.java().orElseThrow().toRealPath(), script.redirectsLog());
+        ParityCache cache = new ParityCache(sim.programs().builder(), request, command, launchDetails);
+        return new ProcessLauncher(script::launch, /* isScript= */ true, script.redirectsLog(), cache);
+    }
+
+    /** Returns a launcher that starts Java itself. */
+    static ProcessLauncher direct(SimEngine sim, Request request, JavaCommand command) throws IOException {
+        Supplier<LaunchSpec> launch = new Lazy<>(() -> directLaunch(sim, request, command));
+        ParityCache cache = new ParityCache(sim.programs().builder(), request, command, List.of());
+        return new ProcessLauncher(launch, /* isScript= */ false, /* hidesLog= */ false, cache);
+    }
+
+    private static LaunchSpec directLaunch(SimEngine sim, Request request, JavaCommand command) {
+        Builder builder = sim.programs().builder();
+        List<String> java = request.build().map(builder::command).orElseGet(command::startOnOurJdk);
+        List<String> commandLine = Stream.concat(java.stream(), command.args().stream()).toList();
+        Path folder = command.folder().orElse(request.workingFolder(sim.context()));
+        return new LaunchSpec(commandLine, folder, command.environment());
+    }
+}
