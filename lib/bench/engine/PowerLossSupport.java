@@ -1,8 +1,8 @@
 package bench.engine;
 
 import module java.base;
-import bench.engine.Engine.Request;
 import bench.base.os.Capability;
+import bench.engine.Engine.Request;
 import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.NodeRuntime.PatchedGo;
 import bench.engine.sim.NodeRuntime.Preloaded;

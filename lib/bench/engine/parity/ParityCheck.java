@@ -175,7 +175,7 @@ public final class ParityCheck implements AutoCloseable {
         /** Starts the first trial with processes in the background, unless it has been started, and returns it. */
         ProcessTrial startFirstProcess() {
             if (firstProcess == null) {
-                firstProcess = new ProcessTrial(launcher.launch(), options);
+                firstProcess = ProcessTrial.start(launcher.launch(), options);
             }
             return firstProcess;
         }
@@ -253,7 +253,7 @@ public final class ParityCheck implements AutoCloseable {
         }
 
         private Trial runProcess(LaunchSpec launch) {
-            try (ProcessTrial process = new ProcessTrial(() -> launch, options)) {
+            try (ProcessTrial process = ProcessTrial.start(() -> launch, options)) {
                 return process.awaitMatchFor(firstSimulated.get());
             }
         }

@@ -16,7 +16,7 @@ import bench.workload.model.QuietRun.Transport;
 
 /**
  * Starts a program's nodes as real processes, sends them the requests of a {@link TrialClient}, and records the
- * outcomes as a {@link Trial}. The trial runs in real time on a thread of its own, from the constructor on.
+ * outcomes as a {@link Trial}. The trial runs in real time on a thread of its own, from {@link #start} on.
  *
  * <p>Its timeouts count only the time in which the processes are idle, so they mean the same on a busy machine.
  */
@@ -69,9 +69,19 @@ final class ProcessTrial implements AutoCloseable {
         }
     }
 
-    /** @param launch is called on the trial's thread, so the caller does not wait for it */
-    ProcessTrial(Supplier<LaunchSpec> launch, TestOptions options) {
-        thread = Thread.ofPlatform().daemon().name("process-trial").start(() -> run(launch, options));
+    private ProcessTrial(Supplier<LaunchSpec> launch, TestOptions options) {
+        thread = Thread.ofPlatform().daemon().name("process-trial").unstarted(() -> run(launch, options));
+    }
+
+    /**
+     * Starts a trial in the background.
+     *
+     * @param launch is called on the trial's thread, so the caller does not wait for it
+     */
+    static ProcessTrial start(Supplier<LaunchSpec> launch, TestOptions options) {
+        ProcessTrial trial = new ProcessTrial(launch, options);
+        trial.thread.start();
+        return trial;
     }
 
     // ---- on the trial's thread ----

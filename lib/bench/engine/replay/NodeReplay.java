@@ -227,19 +227,22 @@ final class NodeReplay {
 
         TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger, plan.replayBudget());
         Detail detail = detailPolicy.admit(trigger, launcher.loop.now());
-        if (detail != Detail.EACH_LINE) {
-            recorder.skipLines();
-        }
         if (detail != Detail.NONE) {
-            Optional<NodeState> baseline = isRestarting ? stateBeforeKill : Optional.empty();
-            boolean describesChanges = plan.scope() != Scope.SAMPLE;
-            recorder.watchState(this::readState, plan.stateBudget(), baseline, describesChanges);
+            Optional<NodeState> beforeKill = isRestarting ? stateBeforeKill : Optional.empty();
+            recorder.watchWith(new StateWatch(this::readState, plan.stateBudget(), goalOf(detail), beforeKill));
         }
 
         if (isRestarting) {
             stateBeforeKill = Optional.empty();
         }
         stacks.beginTurn(id, recorder);
+    }
+
+    private StateWatch.Goal goalOf(Detail detail) {
+        if (plan.scope() == Scope.SAMPLE) {
+            return StateWatch.Goal.ANY_CHANGE;
+        }
+        return detail == Detail.EACH_LINE ? StateWatch.Goal.CHANGES_AND_LINES : StateWatch.Goal.CHANGES;
     }
 
     private static boolean isInit(Event.Send message) {

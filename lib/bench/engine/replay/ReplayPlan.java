@@ -9,40 +9,25 @@ import bench.net.Message;
 import bench.net.Service;
 
 /**
- * Chooses which nodes of a finished run to replay, and how far, to find the source lines behind a failure.
+ * Says which nodes of a finished run are replayed, and how far, to find the source lines behind a failure.
  *
- * <p>The <em>trace</em> is the list of messages that explains the failure to the user. The plan tries to reach those
- * messages within a budget. All nodes run the same program, so a few of them show the relevant lines, however large the
- * cluster is. Costs are estimated with a {@link CostModel}, because the result must not depend on the machine's speed.
+ * <p>The <em>trace</em> is the list of messages that explains the failure to the user. A {@link StepPlanner} tries to
+ * reach those messages within a budget. Costs are estimated with a {@link CostModel}, because the result must not
+ * depend on the machine's speed.
  *
  * <p>During the replay, the plan also says which turns of a node are <em>watched</em>. Around a watched turn, the
  * node's fields and files are copied, to show what the turn has changed.
  */
 public final class ReplayPlan {
 
-    /** The most nodes that are replayed, unless the scope needs all of them. */
-    private static final int MAX_NODES = 5;
-
     /** The scopes that need a long replay to show their lines get this many times the usual budget. */
     private static final int LONG_REPLAY_FACTOR = 6;
-
-    /** The sender and the receiver of the trace's most important message get their part of the budget early. */
-    private static final int MAIN_NODES = 2;
 
     /** The trace's first messages, about a screen of them, are its main ones. Their turns are always watched. */
     private static final int MAIN_MESSAGES = 20;
 
-    /**
-     * How many steps a node is replayed beyond its last message in the trace. These steps include the reply to that
-     * message, and show which functions are shared with other types of message.
-     */
-    private static final int EXTRA_STEPS = 50;
-
     /** A trace that ends with an unanswered request also shows this much of the time in which the client waited. */
     private static final long REPLY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    /** A sample has at least this many steps of its first node, so that its proportions are good to a few percent. */
-    private static final int MIN_SAMPLE_STEPS = 300;
 
     /** What a replay is for. */
     public enum Scope {
@@ -57,11 +42,11 @@ public final class ReplayPlan {
         /** A profile, which needs the lines that sent some messages, and whether each turn has changed anything. */
         SAMPLE;
 
-        private boolean needsAllNodes() {
+        boolean needsAllNodes() {
             return this == TRAIL || this == WHOLE;
         }
 
-        private boolean needsOnlySenders() {
+        boolean needsOnlySenders() {
             return this == SAMPLE || this == FIRST_TRY;
         }
 
@@ -71,16 +56,12 @@ public final class ReplayPlan {
     }
 
     private final Consumer<Journal> events;
-    private final CostModel costs;
     private final Scope scope;
     private final RunTimelines timelines;
     private final Set<Long> mainMessages;
 
     /** By node, the steps to replay. They are always a prefix of the node's timeline, and never empty. */
-    private final Map<String, List<Step>> plannedSteps = new LinkedHashMap<>();
-
-    /** The part of the budget that the planned steps have not used yet. */
-    private double millisLeft;
+    private final Map<String, List<Step>> plannedSteps;
 
     private final ReplayBudget replayBudget = new ReplayBudget();
     private StateBudget stateBudget = StateBudget.generous(replayBudget);
@@ -101,117 +82,13 @@ public final class ReplayPlan {
     public ReplayPlan(
             Consumer<Journal> events, List<Long> wanted, Scope scope, Optional<String> culprit, CostModel costs) {
         this.events = events;
-        this.costs = costs;
         this.scope = scope;
-        this.millisLeft = costs.replayMillis() * (scope.needsLongReplay() ? LONG_REPLAY_FACTOR : 1);
         this.mainMessages = wanted.stream().limit(MAIN_MESSAGES).collect(Collectors.toSet());
-        this.timelines = new RunTimelines(wanted, costs, millisLeft);
+
+        double budgetMillis = costs.replayMillis() * (scope.needsLongReplay() ? LONG_REPLAY_FACTOR : 1);
+        this.timelines = new RunTimelines(wanted, costs, budgetMillis);
         events.accept(timelines);
-
-        if (culprit.isPresent() && timelines.nodes().contains(culprit.get())) {
-            planToEnd(culprit.get());
-        } else if (scope.needsOnlySenders()) {
-            planSenders();
-        } else {
-            planForTrace();
-        }
-    }
-
-    // ---- choosing the steps ----
-
-    /**
-     * Spends the budget on the nodes, in the order of their importance. Only the end of a run shows where a node is
-     * stuck, so a node that may be stuck is planned to its end or not at all.
-     */
-    private void planForTrace() {
-        List<String> involved = involvedNodes();
-
-        // First a node that has left a request unanswered, and then the nodes of the most important message.
-        timelines.nodesWhere(node -> node.hasTimeout() && node.isComplete()).findFirst().ifPresent(this::planToEnd);
-        involved.stream().limit(MAIN_NODES).forEach(this::planDecisiveSteps);
-
-        // Then all nodes that may be stuck, beginning with those in the trace, and the other nodes in the trace.
-        Comparator<String> involvedFirst = Comparator.comparing(node -> !involved.contains(node));
-        Stream<String> possiblyStuck = timelines.nodesWhere(node -> node.mayBeStuck() && node.isComplete());
-        possiblyStuck.sorted(involvedFirst).forEach(this::planToEnd);
-        involved.forEach(this::planDecisiveSteps);
-
-        if (scope.needsAllNodes() && !timelines.wantedEndpoints().isEmpty()) {
-            planAllNodesThroughTrace();
-            millisLeft = Math.min(millisLeft, costs.replayMillis()); // the larger budget was only for the trace
-        }
-
-        // The rest goes to whole nodes. In a shrunk run, a single node may send too few types of message to show which
-        // functions those types share.
-        Stream.concat(involved.stream(), timelines.nodes().stream())
-                .filter(node -> timelines.of(node).isComplete())
-                .forEach(this::planToEnd);
-    }
-
-    /**
-     * Returns the nodes that send or receive the trace's messages. If nodes have printed an invalid line, and so gone
-     * deaf, one of those nodes comes first.
-     */
-    private List<String> involvedNodes() {
-        Stream<String> deaf = timelines.nodesWhere(NodeTimeline::isDeaf).limit(1);
-        Stream<String> endpoints = timelines.wantedEndpoints().stream().flatMap(List::stream);
-        return Stream.concat(deaf, endpoints).filter(timelines.nodes()::contains).distinct().toList();
-    }
-
-    /** Plans every node until shortly after the time of the trace's last message. */
-    private void planAllNodesThroughTrace() {
-        for (String node : timelines.nodes()) {
-            NodeTimeline timeline = timelines.of(node);
-            int count = timeline.stepsUntil(timelines.lastWantedNanos()) + EXTRA_STEPS;
-            planIfAffordable(node, Math.min(count, timeline.size()));
-        }
-    }
-
-    /** Plans only the nodes that send the trace's messages. The first of them gets enough steps for a sample. */
-    private void planSenders() {
-        List<String> senders =
-                timelines.wantedEndpoints().stream()
-                        .map(List::getFirst)
-                        .filter(timelines.nodes()::contains)
-                        .distinct()
-                        .toList();
-        senders.forEach(this::planDecisiveSteps);
-        if (!senders.isEmpty()) {
-            String first = senders.getFirst();
-            planIfAffordable(first, Math.min(MIN_SAMPLE_STEPS, timelines.of(first).size()));
-        }
-    }
-
-    private void planToEnd(String node) {
-        planIfAffordable(node, timelines.of(node).size());
-    }
-
-    /**
-     * Plans a node until shortly after its last message in the trace, or as far as the budget allows. If that message
-     * is out of reach, only the first steps are planned. Their stacks at least lead to the program's source files.
-     */
-    private void planDecisiveSteps(String node) {
-        NodeTimeline timeline = timelines.of(node);
-        int decisive = timeline.hasAllDecisiveSteps() ? timeline.decisiveSteps() : 0;
-        int affordable = timeline.stepsWithin(millisLeft + timeline.costMillis(plannedCount(node)));
-        planIfAffordable(node, Math.min(decisive + EXTRA_STEPS, affordable));
-    }
-
-    /** Extends the replay of a node to its first {@code count} steps, unless that exceeds a limit. */
-    private void planIfAffordable(String node, int count) {
-        NodeTimeline timeline = timelines.of(node);
-        int alreadyPlanned = plannedCount(node);
-        double extraMillis = timeline.costMillis(count) - timeline.costMillis(alreadyPlanned);
-        boolean hasRoomForNode =
-                scope.needsAllNodes() || plannedSteps.size() < MAX_NODES || plannedSteps.containsKey(node);
-        if (count > alreadyPlanned && extraMillis <= millisLeft && hasRoomForNode) {
-            plannedSteps.put(node, timeline.firstSteps(count));
-            millisLeft -= extraMillis;
-        }
-    }
-
-    private int plannedCount(String node) {
-        return plannedSteps.getOrDefault(node, List.of()).size();
+        this.plannedSteps = new StepPlanner(timelines, scope, costs, budgetMillis).plan(culprit);
     }
 
     // ---- what is replayed ----
@@ -237,6 +114,10 @@ public final class ReplayPlan {
     /** Whether a node is replayed until it is stopped. If another node has crashed, its steps end before that. */
     boolean reachesEnd(String node) {
         return hasAllSteps(node) && stepsOf(node).getLast().event() instanceof Event.NodeChange;
+    }
+
+    private int plannedCount(String node) {
+        return plannedSteps.getOrDefault(node, List.of()).size();
     }
 
     private boolean hasAllSteps(String node) {

@@ -9,25 +9,17 @@ import static bench.engine.replay.Reflection.valueOf;
 import static bench.program.java.HelperInternals.isHandle;
 
 import module java.base;
-import bench.base.text.Nouns;
-import bench.base.text.Printable;
-import bench.engine.replay.Snapshot.Items;
 import bench.engine.replay.Snapshot.Parts;
-import bench.engine.replay.Snapshot.Scalar;
-import bench.history.format.Json;
 import bench.node.jvm.StaticStateLoader;
 import bench.program.java.HelperClasses;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 /**
  * Copies the fields of a running script into {@link Snapshot}s, so that a failure trace can show how they changed. It
  * calls no method that the script defines, not even {@code toString}, because that could change what the node does.
  *
  * <p>Copying begins at the <em>roots</em>: the script's instance, and the objects that its handlers have captured.
- * A <em>component</em> is an instance of one of the script's own classes, other than a record or an enum. Components
- * often refer to each other, as a Raft object and its Log do. So a component that fields lead to is copied only once,
- * under its shortest path, and appears elsewhere as {@code (Log)}.
+ * This class finds their fields and the static fields, which are the <em>top-level fields</em>. A {@link ValueCopier}
+ * copies the value of each.
  *
  * <p>A value that is too large or cannot be read is an <em>omission</em>. The caller is told of omissions, because two
  * equal copies then do not prove that nothing has changed. Objects of the helper library, lib/Maelstrom.java, are never
@@ -35,53 +27,24 @@ import tools.jackson.databind.ObjectMapper;
  */
 public final class SnapshotReader {
 
-    /** The most values that are copied for one top-level field. A collection that would exceed it shows its size. */
-    private static final int MAX_VALUES = 3_000;
-
-    /** The most levels of nested objects and collections that are copied. */
-    private static final int MAX_DEPTH = 8;
-
-    /** A longer string is shortened to this many characters. */
-    private static final int MAX_TEXT_LENGTH = 1_000;
-
-    /** The order for the elements of an unordered set. It is the same in every run, and puts 9 before 10. */
-    private static final Comparator<String> SHORTEST_FIRST =
-            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
-
     /** The owner of a static field. */
     private static final Object NO_OWNER = null;
 
-    private final ClassLoader scriptLoader;
     private final Runnable onOmission;
+    private final ScriptClasses scriptClasses;
+    private final Components components;
+    private final ValueCopier copier;
 
     /** The result: the copy of each top-level field, by its name. */
     private final Map<String, Snapshot> topLevel = new LinkedHashMap<>();
 
-    /** The object from which each snapshot was copied. */
-    private final Map<Snapshot, Object> origins = new IdentityHashMap<>();
-
-    /** The roots, and the values of the top-level fields. */
-    private final Set<Object> topLevelObjects = newIdentitySet();
-
-    /** The roots, and the components that have been copied as the value of a field. */
-    private final Set<Object> copiedComponents = newIdentitySet();
-
-    /** For each component, the smallest number of fields that lead to it from a root. */
-    private final Map<Object, Integer> componentDepths = new IdentityHashMap<>();
-
     private final Set<Field> visitedStatics = new HashSet<>();
 
-    /** The objects on the way from the top-level field to the value that is being copied, including that value. */
-    private final Set<Object> path = newIdentitySet();
-
-    /** How many more values may be copied for the current top-level field. It is negative once that is exceeded. */
-    private int valuesLeft;
-
-    private int valuesRead;
-
     private SnapshotReader(ClassLoader scriptLoader, Runnable onOmission) {
-        this.scriptLoader = scriptLoader;
         this.onOmission = onOmission;
+        this.scriptClasses = new ScriptClasses(scriptLoader);
+        this.components = new Components(scriptClasses);
+        this.copier = new ValueCopier(scriptClasses, components, onOmission);
     }
 
     /**
@@ -94,30 +57,29 @@ public final class SnapshotReader {
      * @param onCopied   is called once, with the number of values that were read
      */
     public static Fields fieldsOf(Object main, Collection<?> handlers, Runnable onOmission, IntConsumer onCopied) {
-        SnapshotReader reader = new SnapshotReader(classOf(main).getClassLoader(), onOmission);
+        ClassLoader scriptLoader = classOf(main).getClassLoader();
+        SnapshotReader reader = new SnapshotReader(scriptLoader, onOmission);
         reader.addRoot(main);
         handlers.stream()
                 .flatMap(Reflection::capturedBy)
                 .filter(value -> !(value instanceof Constable) && !isHandle(value.getClass()))
                 .forEach(reader::addRoot);
-        if (reader.scriptLoader instanceof StaticStateLoader loader) {
+        if (scriptLoader instanceof StaticStateLoader loader) {
             reader.addStatics(loader);
         }
-        onCopied.accept(reader.valuesRead);
-        return new Fields(Parts.ofObject(reader.topLevel), reader.origins);
+        onCopied.accept(reader.copier.valuesRead());
+        return new Fields(Parts.ofObject(reader.topLevel), reader.copier.origins());
     }
-
-    // ---- top-level fields ----
 
     /** Adds the fields of a root, unless it was copied already. A root of a library's class is added as a whole. */
     private void addRoot(Object root) {
-        boolean isNew = topLevelObjects.add(root) && copiedComponents.add(root);
+        boolean isNew = copier.markTopLevel(root) && components.claimRoot(root);
         if (!isNew) {
             return;
         }
         if (HelperClasses.contains(root.getClass().getName())) {
             onOmission.run();
-        } else if (isOfScript(classOf(root))) {
+        } else if (scriptClasses.contains(classOf(root))) {
             addFieldsOf(root);
         } else {
             addTopLevel(root.getClass().getSimpleName(), root);
@@ -126,7 +88,7 @@ public final class SnapshotReader {
 
     private void addFieldsOf(Object root) {
         reportOmissionIf(extendsJdkClass(classOf(root)));
-        measureComponentDepths(root);
+        components.measureDepthsFrom(root);
 
         boolean hasInstance = !(root instanceof Class<?>);
         for (Field field : Reflection.fieldsOf(classOf(root))) {
@@ -169,226 +131,15 @@ public final class SnapshotReader {
     }
 
     private void addField(Field field, Object owner, Function<Field, String> naming) {
-        if (isCopyable(field)) {
+        if (ScriptClasses.isCopyable(field)) {
             addTopLevel(naming.apply(field), valueOf(field, owner));
         } else {
-            skip(field, owner);
+            copier.skip(field, owner);
         }
     }
 
     private void addTopLevel(String name, Object value) {
-        topLevelObjects.add(value);
-        valuesLeft = MAX_VALUES;
-        putUnique(topLevel, name, read(value));
-        valuesRead += MAX_VALUES - valuesLeft;
-    }
-
-    /** Adds a field to a map. If its name is taken, as by a field of a superclass, a prime is appended: {@code x'}. */
-    private static void putUnique(Map<String, Snapshot> fields, String name, Snapshot value) {
-        String unique = name;
-        while (fields.containsKey(unique)) {
-            unique += "'";
-        }
-        fields.put(unique, value);
-    }
-
-    /** Whether a field is copied. Those that the compiler has added are not, nor those of a type of the helper. */
-    private static boolean isCopyable(Field field) {
-        return !field.isSynthetic() && !HelperClasses.contains(field.getType().getName());
-    }
-
-    /** Leaves a field out. That is an omission, unless the field is null, a handle, or its value is copied anyway. */
-    private void skip(Field field, Object owner) {
-        Object value = valueOf(field, owner);
-        boolean isCopiedElsewhere = topLevelObjects.contains(value) || path.contains(value);
-        reportOmissionIf(value != null && !isHandle(field.getType()) && !isCopiedElsewhere);
-    }
-
-    // ---- components ----
-
-    /** Searches breadth first from a root, to find the shortest path to each component. */
-    private void measureComponentDepths(Object root) {
-        List<Object> level = List.of(root);
-        for (int depth = 1; depth <= MAX_DEPTH && !level.isEmpty() && level.size() <= MAX_VALUES; depth++) {
-            List<Object> nextLevel = new ArrayList<>();
-            for (Object value : level.stream().flatMap(SnapshotReader::fieldValuesOf).toList()) {
-                if (isComponent(value) && !isPlainCollection(value) && !componentDepths.containsKey(value)) {
-                    componentDepths.put(value, depth);
-                    nextLevel.add(value);
-                }
-            }
-            level = nextLevel;
-        }
-    }
-
-    private static Stream<Object> fieldValuesOf(Object owner) {
-        return Reflection.fieldsOf(owner.getClass()).stream()
-                .filter(field -> !isStatic(field) && isCopyable(field))
-                .map(field -> valueOf(field, owner))
-                .filter(Objects::nonNull);
-    }
-
-    private boolean isComponent(Object value) {
-        return isOfScript(value.getClass()) && !(value instanceof Record) && !(value instanceof Enum<?>);
-    }
-
-    /** Returns whether a component is copied at the current path: only if that is a shortest path, and only once. */
-    private boolean claimComponent(Object component) {
-        boolean hasShorterPath = path.size() > componentDepths.getOrDefault(component, MAX_DEPTH);
-        if (hasShorterPath) {
-            return false;
-        }
-        return copiedComponents.add(component);
-    }
-
-    // ---- values ----
-
-    /** Copies any value, within the limits on size and depth. */
-    private Snapshot read(Object value) {
-        if (value == null) {
-            return new Scalar("null");
-        }
-        valuesLeft--;
-        if (valuesLeft < 0 || path.size() == MAX_DEPTH) {
-            return omitted("…");
-        }
-        if (path.contains(value)) {
-            return new Scalar("…"); // a cycle, which omits nothing
-        }
-
-        path.add(value);
-        try {
-            Snapshot copy = copy(value);
-            if (!(value instanceof Constable)) {
-                origins.put(copy, value);
-            }
-            return copy;
-        } catch (RuntimeException | LinkageError e) {
-            return omitted("(unreadable)"); // such as a sublist whose list has changed
-        } finally {
-            path.remove(value);
-        }
-    }
-
-    private Snapshot copy(Object value) {
-        if (!isOfScript(value.getClass())) {
-            return copyLibraryValue(value);
-        }
-        if (value instanceof Enum<?> || isPlainCollection(value)) {
-            reportOmissionIf(hasMutableFields(value)); // only its name or its elements are copied
-            return copyLibraryValue(value);
-        }
-        return copyScriptObject(value);
-    }
-
-    /** Copies an instance of one of the script's own classes, field by field. */
-    private Snapshot copyScriptObject(Object value) {
-        // The rule of one copy does not apply inside a collection or a record.
-        boolean isReachedByFields = path.stream().allMatch(this::isComponent);
-        if (isReachedByFields) {
-            boolean isCopiedHere = claimComponent(value);
-            if (!isCopiedHere) {
-                return omitted("(" + nameOf(value.getClass()) + ")");
-            }
-        }
-
-        reportOmissionIf(extendsJdkClass(value.getClass()));
-        Map<String, Snapshot> fields = new LinkedHashMap<>();
-        for (Field field : Reflection.fieldsOf(value.getClass())) {
-            if (isStatic(field)) {
-                continue;
-            }
-            if (isCopyable(field)) {
-                putUnique(fields, nameOf(field), read(valueOf(field, value)));
-            } else {
-                skip(field, value);
-            }
-        }
-        return Parts.ofObject(fields);
-    }
-
-    /** Copies a value of the JDK or a JSON library through its API. An unknown type shows only its class name. */
-    private Snapshot copyLibraryValue(Object value) {
-        return switch (value) {
-            case CharSequence text -> copyText(text);
-            case Number _, Boolean _, Character _, UUID _, AtomicBoolean _, Duration _, Instant _ ->
-                    new Scalar(value.toString());
-            case Enum<?> constant -> new Scalar(constant.name());
-            case Optional<?> optional -> read(optional.orElse(null));
-            case AtomicReference<?> reference -> read(reference.get());
-            case BitSet bits -> copyInOrder(bits.cardinality(), bits.stream().boxed());
-            case Set<?> set when !(set instanceof SequencedSet<?>) -> copySorted(set.size(), set.stream());
-            case Collection<?> items -> copyInOrder(items.size(), items.stream());
-            case Map<?, ?> map -> copyEntries(map.entrySet());
-            case JsonNode json when json.isObject() -> copyEntries(json.properties());
-            case JsonNode json when json.isArray() -> copyInOrder(json.size(), json.valueStream());
-            case JsonNode json when !json.isPojo() -> read(Json.read(json));
-            default -> copyByReflection(value);
-        };
-    }
-
-    private Snapshot copyText(CharSequence text) {
-        reportOmissionIf(text.length() > MAX_TEXT_LENGTH);
-        return new Scalar('"' + Printable.shortened(text.toString(), MAX_TEXT_LENGTH) + '"');
-    }
-
-    /** Copies an array, or a JSON tree of the program's own Jackson or Gson. Anything else shows only its class. */
-    private Snapshot copyByReflection(Object value) {
-        Optional<Field> jsonContent = Reflection.jsonContentOf(value.getClass());
-        if (jsonContent.isPresent()) {
-            return read(valueOf(jsonContent.get(), value));
-        }
-        if (value.getClass().isArray()) {
-            int length = Array.getLength(value);
-            return copyInOrder(length, IntStream.range(0, length).mapToObj(i -> Array.get(value, i)));
-        }
-
-        boolean holdsNoData =
-                value.getClass() == Object.class || value instanceof ObjectMapper || isHandle(value.getClass());
-        reportOmissionIf(!holdsNoData);
-        return new Scalar("(" + nameOf(value.getClass()) + ")");
-    }
-
-    private Snapshot copyInOrder(int size, Stream<?> items) {
-        return allOrNothing(size, () -> new Items(textsOf(items).toList()));
-    }
-
-    private Snapshot copySorted(int size, Stream<?> items) {
-        return allOrNothing(size, () -> new Items(textsOf(items).sorted(SHORTEST_FIRST).toList()));
-    }
-
-    private Stream<String> textsOf(Stream<?> items) {
-        return items.map(item -> read(item).text());
-    }
-
-    private Snapshot copyEntries(Set<? extends Map.Entry<?, ?>> entries) {
-        return allOrNothing(entries.size(), () -> readEntries(entries));
-    }
-
-    private Snapshot readEntries(Set<? extends Map.Entry<?, ?>> entries) {
-        Map<String, Snapshot> parts = new LinkedHashMap<>();
-        entries.forEach(entry -> parts.put(read(entry.getKey()).text(), read(entry.getValue())));
-        reportOmissionIf(parts.size() < entries.size()); // different keys had the same text
-        return Parts.ofMap(parts);
-    }
-
-    /**
-     * Returns the copy of a collection, or only its size if it exceeds the limit on values. Comparing two partial
-     * copies would show changes that never happened.
-     */
-    private Snapshot allOrNothing(int size, Supplier<Snapshot> copier) {
-        if (size <= valuesLeft) {
-            Snapshot copy = copier.get();
-            if (valuesLeft >= 0) { // the elements may have had parts of their own
-                return copy;
-            }
-        }
-        return omitted("(" + Nouns.count(size, "item") + ")");
-    }
-
-    private Snapshot omitted(String placeholder) {
-        onOmission.run();
-        return new Scalar(placeholder);
+        ValueCopier.putUnique(topLevel, name, copier.copyTopLevel(value));
     }
 
     private void reportOmissionIf(boolean isOmitted) {
@@ -397,37 +148,8 @@ public final class SnapshotReader {
         }
     }
 
-    // ---- kinds of classes ----
-
-    /** Whether the script's source declares this class. Arrays, lambdas, the helper and JSON trees do not count. */
-    private boolean isOfScript(Class<?> type) {
-        boolean isLoadedWithScript =
-                scriptLoader instanceof StaticStateLoader loader
-                        ? loader.isOwn(type)
-                        : type.getClassLoader() == scriptLoader;
-        if (!isLoadedWithScript || type.isArray() || type.isHidden()) {
-            return false;
-        }
-        return !HelperClasses.contains(type.getName()) && !JsonNode.class.isAssignableFrom(type);
-    }
-
-    /**
-     * Whether a value is a map or a collection without any public method of the script's, so that reading it runs none
-     * of the script's code. An example is an LRU cache that extends LinkedHashMap.
-     */
-    private boolean isPlainCollection(Object value) {
-        if (!(value instanceof Map<?, ?>) && !(value instanceof Collection<?>)) {
-            return false;
-        }
-        return Stream.of(value.getClass().getMethods()).noneMatch(method -> isOfScript(method.getDeclaringClass()));
-    }
-
     /** Returns the class whose fields a root has. The root of a script with a static main method is its class. */
     private static Class<?> classOf(Object root) {
         return root instanceof Class<?> type ? type : root.getClass();
-    }
-
-    private static Set<Object> newIdentitySet() {
-        return Collections.newSetFromMap(new IdentityHashMap<>());
     }
 }

@@ -2,7 +2,6 @@ package bench.engine.replay;
 
 import module java.base;
 import bench.base.text.Printable;
-import bench.engine.replay.Snapshot.Change;
 import bench.engine.replay.Turn.Effect;
 import bench.engine.replay.Turn.Trigger;
 import bench.finding.Frame;
@@ -17,20 +16,9 @@ import bench.program.java.HelperInternals;
  * Listens to the source lines that a node executes in a replay, and builds one {@link Turn} from them: the record of
  * what a task did between waking up and waiting again.
  *
- * <p>If the turn is <em>watched</em>, the recorder copies the node's state before and after the turn, to find what has
- * changed. While its budget lasts, it also copies the state after each line that may have changed it, to find the line
- * behind each change.
+ * <p>If the turn is <em>watched</em>, a {@link StateWatch} also finds out how the turn changes the node's state.
  */
 final class TurnRecorder implements LineListener {
-
-    /** The most changes of fields that are listed for one turn. */
-    private static final int MAX_FIELD_CHANGES = 40;
-
-    /**
-     * The most copies of the state during one turn. In a turn that needs more, the changes get no lines. One copy takes
-     * some microseconds in a shrunk run.
-     */
-    private static final int MAX_READINGS = 2_000;
 
     /** Sorts effects by their line numbers, and puts those without a line last. */
     private static final Comparator<Effect> BY_LINE =
@@ -50,36 +38,8 @@ final class TurnRecorder implements LineListener {
     private Optional<Effect> timeout = Optional.empty();
     private boolean hasSetTimer;
 
-    /** By the path of a field or file, the last line that has changed it. The latest change is the last entry. */
-    private final SequencedMap<String, Frame> changedAt = new LinkedHashMap<>();
-
-    /** By the path of a field, the last line that has removed something from it, in the same order. */
-    private final SequencedMap<String, Frame> removedAt = new LinkedHashMap<>();
-
     /** Null unless the turn is watched. */
-    private Watch watch;
-
-    /** The copy of the state after the previous line of a watched turn. */
-    private NodeState latestState;
-
-    private int readings;
-
-    /** False once a line was skipped without a copy. A change may then belong to any line, and so gets none. */
-    private boolean hasReadEachLine = true;
-
-    /**
-     * How a turn is watched.
-     *
-     * @param reader           copies the node's current state
-     * @param copiedBeforeTurn how many values the budget had counted when the turn began
-     * @param baseline         the state with which the end of the turn is compared
-     */
-    private record Watch(
-            Supplier<NodeState> reader,
-            StateBudget budget,
-            long copiedBeforeTurn,
-            NodeState baseline,
-            boolean describesChanges) {}
+    private StateWatch watch;
 
     TurnRecorder(String node, long nanos, Trigger trigger, ReplayBudget replayBudget) {
         this.node = node;
@@ -88,23 +48,9 @@ final class TurnRecorder implements LineListener {
         this.replayBudget = replayBudget;
     }
 
-    /**
-     * Watches this turn, and makes the first copy of the state.
-     *
-     * @param beforeKill       present if the turn handles the init of a restarted node. The end of the turn is then
-     *                         compared with this state, to show what the node has lost
-     * @param describesChanges false if it matters only whether anything changes, and not what
-     */
-    void watchState(
-            Supplier<NodeState> reader, StateBudget budget, Optional<NodeState> beforeKill, boolean describesChanges) {
-        long copiedBeforeTurn = budget.copied();
-        latestState = reader.get();
-        watch = new Watch(reader, budget, copiedBeforeTurn, beforeKill.orElse(latestState), describesChanges);
-    }
-
-    /** Copies the state at most before and after the turn, so that the turn's changes get no lines. */
-    void skipLines() {
-        hasReadEachLine = false;
+    /** Watches this turn. Must be called before the turn's first line. */
+    void watchWith(StateWatch newWatch) {
+        watch = newWatch;
     }
 
     Cause cause() {
@@ -137,36 +83,10 @@ final class TurnRecorder implements LineListener {
         lastBranch = Optional.of(line);
     }
 
-    /** Copies the state, and attributes to this line whatever has changed since the previous copy. */
     @Override
     public void acted(Frame line) {
-        if (!hasReadEachLine) {
-            return;
-        }
-        hasReadEachLine = admitReading();
-        if (!hasReadEachLine) {
-            return;
-        }
-
-        NodeState now = watch.reader.get();
-        now.fieldChangesSince(latestState).forEach(change -> attribute(change, line));
-        now.fileLossesSince(latestState).forEach(change -> attribute(change, line));
-        latestState = now;
-    }
-
-    /** Returns whether the state may be copied after one more line, and counts that copy. */
-    private boolean admitReading() {
-        if (watch == null || !watch.describesChanges || readings == MAX_READINGS) {
-            return false;
-        }
-        readings++;
-        return watch.budget.admitLine(watch.copiedBeforeTurn);
-    }
-
-    private void attribute(Change change, Frame line) {
-        changedAt.putLast(change.subject(), line);
-        if (!change.removed().isEmpty()) {
-            removedAt.putLast(change.subject(), line);
+        if (watch != null) {
+            watch.attributeChangesTo(line);
         }
     }
 
@@ -241,10 +161,10 @@ final class TurnRecorder implements LineListener {
         Turn.Change change = Turn.Change.UNKNOWN;
         Optional<Map<String, String>> fields = Optional.empty();
         if (watch != null) {
-            NodeState after = watch.reader.get();
+            NodeState after = watch.readState();
             change = classifyChange(after);
-            if (watch.describesChanges) {
-                effects.addAll(effectsOnState(after, isRestart));
+            if (watch.describesChanges()) {
+                effects.addAll(watch.effects(after, isRestart));
                 fields = after.fieldTexts();
             }
         }
@@ -257,43 +177,8 @@ final class TurnRecorder implements LineListener {
 
     /** Returns what kind of state the turn has changed. A new timer or wait is a change, even if no field shows it. */
     private Turn.Change classifyChange(NodeState after) {
-        Turn.Change change = after.changeSince(watch.baseline);
+        Turn.Change change = after.changeSince(watch.baseline());
         boolean hasNewTask = hasSetTimer || waitsFor.isPresent();
         return hasNewTask && change != Turn.Change.FILE ? Turn.Change.SOME : change;
-    }
-
-    /** Returns an effect for each file that has shrunk, and for each field that has changed. */
-    private List<Effect> effectsOnState(NodeState after, boolean isRestart) {
-        List<Effect> effects = new ArrayList<>();
-        for (Change loss : after.fileLossesSince(watch.baseline).toList()) {
-            effects.add(effectOf(loss, lineBehind(loss)));
-        }
-        for (Change change : after.fieldChangesSince(watch.baseline).limit(MAX_FIELD_CHANGES).toList()) {
-            // After a restart, it is the kill that has changed the fields, and not a line of this turn.
-            effects.add(effectOf(change, isRestart ? Optional.empty() : lineBehind(change)));
-        }
-        return effects;
-    }
-
-    private static Effect effectOf(Change change, Optional<Frame> line) {
-        return new Effect(change.subject(), change.toString(), line, Optional.of(change));
-    }
-
-    /**
-     * Returns the last line that has changed the same value, a part of it, or something that contains it.
-     *
-     * <p>If the net change only removes elements, only lines that removed something count. For example, if one line
-     * clears a list and a later line adds some of its elements back, the first line has lost the others.
-     */
-    private Optional<Frame> lineBehind(Change change) {
-        if (!hasReadEachLine) {
-            return Optional.empty();
-        }
-        boolean onlyRemoves = !change.removed().isEmpty() && change.added().isEmpty();
-        SequencedMap<String, Frame> linesByPath = onlyRemoves ? removedAt : changedAt;
-        return linesByPath.reversed().entrySet().stream()
-                .filter(entry -> change.overlaps(entry.getKey()))
-                .map(Map.Entry::getValue)
-                .findFirst();
     }
 }

@@ -34,9 +34,6 @@ final class WorkBudget {
     /** A slice that is split evenly gets this many runs, even beyond {@link #MAX_BUDGETS_PER_SLICE}. */
     private static final int MIN_RUNS_PER_SLICE = 2;
 
-    /** The single run of a kind that exceeds its part waits until the middle of the slice, after cheaper kinds. */
-    private static final double COSTLY_RUN_POSITION = 0.5;
-
     /** The fraction of the usual budget that large messages may cost. For a script, that is 30 MB. */
     private static final double LARGE_MESSAGES_FRACTION = 0.5;
 
@@ -55,13 +52,6 @@ final class WorkBudget {
      * @param sizeMillis the cost of messages beyond their usual size, summed over all attempts at the run
      */
     record Cost(double millis, double sizeMillis) {}
-
-    /**
-     * One run of a slice that is split evenly.
-     *
-     * @param position where the run belongs among the slice's runs, from 0 to 1. Sorting by it interleaves the kinds
-     */
-    private record Slot(RunKind kind, double position) {}
 
     WorkBudget(CostModel costs, TestOptions official) {
         this.official = official;
@@ -91,7 +81,7 @@ final class WorkBudget {
 
     private List<RunKind> grantEvenly(List<RunKind> entries, double sliceMillis, List<RunKind> otherRuns) {
         double millisPerEntry = sliceMillis / entries.size();
-        List<RunKind> wanted = interleavedRuns(entries, millisPerEntry);
+        List<RunKind> wanted = EvenSplit.runs(entries, kind -> (int) (millisPerEntry / estimateMillis(kind)));
 
         double otherMillis = otherRuns.stream().mapToDouble(this::estimateMillis).sum();
         int affordable = countAffordable(MAX_BUDGETS_PER_SLICE * costs.searchMillis() - otherMillis, wanted);
@@ -106,31 +96,6 @@ final class WorkBudget {
             }
         }
         return granted;
-    }
-
-    /** Returns as many runs for each entry as this work pays for, with the runs of all entries evenly mixed. */
-    private List<RunKind> interleavedRuns(List<RunKind> entries, double millisPerEntry) {
-        List<Slot> slots = new ArrayList<>();
-        for (int i = 0; i < entries.size(); i++) {
-            RunKind kind = entries.get(i);
-            int runsPerEntry = (int) (millisPerEntry / estimateMillis(kind));
-            if (kind.maxRuns().isPresent()) {
-                boolean isFirstEntryOfKind = entries.indexOf(kind) == i; // one cap covers all entries of a kind
-                if (isFirstEntryOfKind) {
-                    int uncappedRuns = Math.max(1, runsPerEntry) * Collections.frequency(entries, kind);
-                    slots.addAll(evenlySpaced(kind, Math.min(uncappedRuns, kind.maxRuns().getAsInt())));
-                }
-            } else if (runsPerEntry == 0) {
-                slots.add(new Slot(kind, COSTLY_RUN_POSITION));
-            } else {
-                slots.addAll(evenlySpaced(kind, runsPerEntry));
-            }
-        }
-        return slots.stream().sorted(Comparator.comparingDouble(Slot::position)).map(Slot::kind).toList();
-    }
-
-    private static List<Slot> evenlySpaced(RunKind kind, int runs) {
-        return IntStream.range(0, runs).mapToObj(i -> new Slot(kind, (double) i / runs)).toList();
     }
 
     /** Returns how many of the first runs together have an estimated cost of at most this many milliseconds. */
