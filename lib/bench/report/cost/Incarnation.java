@@ -15,7 +15,7 @@ final class Incarnation {
      * @param message the message that brought it; empty if a client did, or if only a read shows that the node has it
      * @param field   the place in that message's body where the value was
      */
-    record Arrival(long nanos, Optional<Carrier> message, Optional<ValueFollower.Field> field) {
+    record Arrival(long nanos, Optional<Carrier> message, Optional<BodyField> field) {
 
         static Arrival withoutMessage(long nanos) {
             return new Arrival(nanos, Optional.empty(), Optional.empty());

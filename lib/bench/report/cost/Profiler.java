@@ -18,12 +18,6 @@ import bench.report.graph.MessageGraph;
  */
 public final class Profiler {
 
-    /** How many nodes a replay covers. Three show a leader and its followers, or three levels of a tree. */
-    private static final int MAX_SAMPLED_NODES = 3;
-
-    /** An example must be among this many first messages of its sender, which keeps the replay short. */
-    private static final int MAX_SAMPLED_MESSAGES = 500;
-
     private static final Comparator<Row> LARGEST_FIRST =
             Comparator.comparingLong(Row::count).reversed().thenComparing(Row::isReply).thenComparing(Row::type);
 
@@ -49,38 +43,7 @@ public final class Profiler {
      * The example of the largest flow comes first.
      */
     public List<Long> examples() {
-        Map<Flow, SequencedMap<String, Long>> candidates = firstMessagesByFlowAndSender();
-        List<Flow> largestFirst = new ArrayList<>(candidates.keySet());
-        largestFirst.sort(Comparator.comparingInt((Flow flow) -> messagesOf(flow).size()).reversed());
-
-        // A node is added only for a flow that none of the nodes chosen so far sends.
-        Set<String> sampledNodes = new LinkedHashSet<>();
-        List<Long> examples = new ArrayList<>();
-        for (Flow flow : largestFirst) {
-            SequencedMap<String, Long> firstIdBySender = candidates.get(flow);
-            boolean needsAnotherNode = Collections.disjoint(sampledNodes, firstIdBySender.keySet());
-            if (needsAnotherNode && sampledNodes.size() < MAX_SAMPLED_NODES) {
-                sampledNodes.add(firstIdBySender.firstEntry().getKey());
-            }
-            Optional<Long> earliest =
-                    sampledNodes.stream().map(firstIdBySender::get).filter(Objects::nonNull).min(Long::compare);
-            earliest.ifPresent(examples::add);
-        }
-        return examples;
-    }
-
-    /** Returns for each flow and node the id of the node's first such message, if it is early enough to be sampled. */
-    private Map<Flow, SequencedMap<String, Long>> firstMessagesByFlowAndSender() {
-        Map<Flow, SequencedMap<String, Long>> firstIds = new LinkedHashMap<>();
-        Map<String, Integer> countsBySender = new HashMap<>();
-        for (ProfiledMessage message : classifier.messages.values()) {
-            int sentSoFar = countsBySender.merge(message.src, 1, Integer::sum);
-            boolean isServerMessageOfNode = message.flow != null && !message.src.equals(message.flow.service());
-            if (isServerMessageOfNode && sentSoFar <= MAX_SAMPLED_MESSAGES) {
-                firstIds.computeIfAbsent(message.flow, _ -> new LinkedHashMap<>()).putIfAbsent(message.src, message.id);
-            }
-        }
-        return firstIds;
+        return ExampleSelector.select(classifier);
     }
 
     /**

@@ -23,26 +23,22 @@ final class TrackedValue {
     /** When the client's request arrived at the origin. */
     final long addedNanos;
 
-    /** The origin's slot in a vector clock, which counts for each node how many of its values may be known. */
-    private final int clockSlot;
-
-    /** The count in that slot once this value was added: 1 for the origin's first value. */
-    private final int clockCount;
+    /** When the value was added, in terms of vector clocks. */
+    private final VectorClocks.Stamp stamp;
 
     private final Map<String, List<Carrier>> lostByReceiver = new HashMap<>();
 
-    TrackedValue(Object json, int index, String origin, long addedNanos, int clockSlot, int clockCount) {
+    TrackedValue(Object json, int index, String origin, long addedNanos, VectorClocks.Stamp stamp) {
         this.json = json;
         this.index = index;
         this.origin = origin;
         this.addedNanos = addedNanos;
-        this.clockSlot = clockSlot;
-        this.clockCount = clockCount;
+        this.stamp = stamp;
     }
 
     /** Whether a chain of messages could have brought this value to a node that has this vector clock. */
     boolean mayBeKnownAt(int[] vectorClock) {
-        return clockSlot < vectorClock.length && vectorClock[clockSlot] >= clockCount;
+        return stamp.hasReached(vectorClock);
     }
 
     /** Notes that a message with this value was lost on its way to a node. */

@@ -53,12 +53,12 @@ public final class ValuePropagation {
      * out a field of the messages for all later passes, so this ends.
      */
     private static ValueFollower followValues(Consumer<Journal> events) {
-        ValueFollower.Field fields = new ValueFollower.Field();
+        BodyField fields = new BodyField();
         ValueFollower pass;
         do {
             pass = new ValueFollower(fields);
             events.accept(pass);
-        } while (pass.isMisled);
+        } while (pass.isMisled());
         return pass;
     }
 
