@@ -7,13 +7,16 @@ import module java.base;
  *
  * <p>Bytes pass through two steps. {@link #drain} moves them from the pipe into the buffer, which keeps the process
  * from blocking on a full pipe. A background thread may do that at any time. {@link #makeReadable} then makes the
- * buffered bytes readable. A read returns only what had been written by the last call of {@code makeReadable}, and after that 0
- * bytes.
+ * buffered bytes readable. A read returns only what had been written by the last call of {@code makeReadable}, and
+ * after that 0 bytes.
  */
 public final class OutputPipe extends InputStream {
 
-    /** What a process may write in one turn. A backlog of this size must be read before the process continues. */
-    private static final int MAX_BACKLOG_BYTES = 1 << 20;
+    /**
+     * The size from which the buffer counts as {@linkplain #isBacklogged backlogged}. This class enforces no limit. Its
+     * callers stop draining and end the process's turn, so that an endless writer cannot fill the memory.
+     */
+    private static final int BACKLOG_THRESHOLD_BYTES = 1 << 20;
 
     private final InputStream pipe;
     private final ByteQueue buffer = new ByteQueue();
@@ -38,7 +41,7 @@ public final class OutputPipe extends InputStream {
 
     /** Whether the buffer is so large that it must be read before the process continues. */
     public synchronized boolean isBacklogged() {
-        return buffer.available() >= MAX_BACKLOG_BYTES;
+        return buffer.available() >= BACKLOG_THRESHOLD_BYTES;
     }
 
     /** Moves what is in the pipe into the buffer, without making it readable. */

@@ -97,7 +97,9 @@ public final class GoOverlay {
         for (List<PatchStep> variant : change.variants) {
             Map<Path, String> files = new TreeMap<>(before);
             try {
-                variant.forEach(step -> step.applyTo(library, files));
+                for (PatchStep step : variant) {
+                    files.putAll(step.editedFiles(library, files));
+                }
                 return files;
             } catch (GoPatchException e) {
                 mismatches.add(e.getMessage());

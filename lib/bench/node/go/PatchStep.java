@@ -12,21 +12,42 @@ import module java.base;
  * + virtualExit(0)
  * </pre>
  *
- * @param verb       "prepend" adds code at the start of a function, "replace" gives a function a new body, "edit"
- *                   replaces a piece of code, "require" only checks for a piece of code, and "declare" adds code to the
- *                   package
  * @param importPath the package, such as {@code runtime} or {@code internal/runtime/maps}
  * @param function   the name of a function, a prefix that ends in a star, or null for the whole package
  * @param removed    the code in the lines that begin with "-"
  * @param added      the code in the lines that begin with "+"
  */
-record PatchStep(String verb, String importPath, String function, String removed, String added) {
+record PatchStep(Action action, String importPath, String function, String removed, String added) {
 
-    /** Matches a step as in the example above: a line with the verb and the target, and then the lines of code. */
+    /** What a step does. The verb and the form of the target decide that together. */
+    enum Action {
+        /** {@code declare pkg} adds code to the package. */
+        DECLARE,
+        /** {@code edit pkg} replaces a piece of code anywhere in the package. */
+        EDIT_PACKAGE,
+        /** {@code edit pkg.prefix*} replaces a piece of code in several functions. */
+        EDIT_FUNCTIONS_WITH_PREFIX,
+        /** {@code edit pkg.Func} replaces a piece of code in a function. */
+        EDIT_FUNCTION,
+        /** {@code prepend pkg.Func} adds code at the start of a function. */
+        PREPEND,
+        /** {@code replace pkg.Func} gives a function a new body. */
+        REPLACE,
+        /** {@code require pkg.Func} only checks that a function has a piece of code. */
+        REQUIRE
+    }
+
+    private static final String VERB = "(?<verb>prepend|replace|edit|require|declare)";
+
+    /** Matches a target such as {@code time}, {@code runtime.main} or {@code internal/runtime/maps.*}. */
+    private static final String TARGET = "(?<importPath>[\\w/]+)(?:\\.(?<function>\\S+))?";
+
+    private static final String REMOVED_LINES = "(?<removed>(?:- .*\n)*)";
+    private static final String ADDED_LINES = "(?<added>(?:\\+ .*\n)*)";
+
+    /** Matches a whole step, as in the example above. */
     private static final Pattern STEP =
-            Pattern.compile(
-                    "(?m)^(?<verb>prepend|replace|edit|require|declare) (?<importPath>[\\w/]+)"
-                            + "(?:\\.(?<function>\\S+))?\n(?<removed>(?:- .*\n)*)(?<added>(?:\\+ .*\n)*)");
+            Pattern.compile("(?m)^" + VERB + " " + TARGET + "\n" + REMOVED_LINES + ADDED_LINES);
 
     /** The length of "- " or "+ " at the start of a line of code. */
     private static final int MARKER_LENGTH = 2;
@@ -42,7 +63,29 @@ record PatchStep(String verb, String importPath, String function, String removed
     private static PatchStep parse(MatchResult step) {
         String removed = stripMarkers(step.group("removed"));
         String added = stripMarkers(step.group("added"));
-        return new PatchStep(step.group("verb"), step.group("importPath"), step.group("function"), removed, added);
+        String function = step.group("function");
+        Action action = classify(step.group("verb"), function);
+        return new PatchStep(action, step.group("importPath"), function, removed, added);
+    }
+
+    /** Returns the action of a step. The format has only the verb "edit" for a target that is no single function. */
+    private static Action classify(String verb, String function) {
+        if (verb.equals("declare")) {
+            return Action.DECLARE;
+        }
+        if (function == null) {
+            return Action.EDIT_PACKAGE;
+        }
+        if (function.endsWith("*")) {
+            return Action.EDIT_FUNCTIONS_WITH_PREFIX;
+        }
+        return switch (verb) {
+            case "edit" -> Action.EDIT_FUNCTION;
+            case "prepend" -> Action.PREPEND;
+            case "replace" -> Action.REPLACE;
+            case "require" -> Action.REQUIRE;
+            default -> throw new AssertionError(verb);
+        };
     }
 
     private static String stripMarkers(String lines) {
@@ -50,54 +93,53 @@ record PatchStep(String verb, String importPath, String function, String removed
     }
 
     /**
-     * Applies this step in memory.
+     * Returns the new text of the files that this step edits or adds, by their paths.
      *
      * @param library the folder {@code src} of Go
-     * @param files   the text of the library's files by their paths, which this method updates
+     * @param files   the text of the library's files before this step
      * @throws GoPatchException if the library does not have the code that this step expects
      */
-    void applyTo(Path library, Map<Path, String> files) {
-        Path packageFolder = library.resolve(importPath);
-        if (verb.equals("declare")) {
-            declare(packageFolder, files);
-            return;
-        }
-
-        List<Path> packageFiles =
-                files.keySet().stream().filter(file -> file.getParent().equals(packageFolder)).toList();
-        if (function == null) {
-            editPackage(packageFiles, files);
-        } else if (function.endsWith("*")) {
-            editFunctionsWithPrefix(packageFiles, files);
-        } else {
-            changeNamedFunction(packageFiles, files);
-        }
+    Map<Path, String> editedFiles(Path library, Map<Path, String> files) {
+        Path folder = library.resolve(importPath);
+        return switch (action) {
+            case DECLARE -> declare(folder, files);
+            case EDIT_PACKAGE -> editPackage(filesIn(folder, files));
+            case EDIT_FUNCTIONS_WITH_PREFIX -> editFunctionsWithPrefix(filesIn(folder, files));
+            case EDIT_FUNCTION, PREPEND, REPLACE, REQUIRE -> changeNamedFunction(filesIn(folder, files));
+        };
     }
 
-    private void declare(Path packageFolder, Map<Path, String> files) {
+    private static Map<Path, String> filesIn(Path folder, Map<Path, String> files) {
+        Map<Path, String> inFolder = new LinkedHashMap<>(files);
+        inFolder.keySet().removeIf(file -> !file.getParent().equals(folder));
+        return inFolder;
+    }
+
+    private Map<Path, String> declare(Path packageFolder, Map<Path, String> files) {
         Path file = packageFolder.resolve(DECLARATIONS_FILE);
         String header = "package %s\n\nimport _ \"unsafe\" // for go:linkname\n".formatted(packageFolder.getFileName());
-        files.put(file, files.getOrDefault(file, header) + "\n" + added + "\n");
+        return Map.of(file, files.getOrDefault(file, header) + "\n" + added + "\n");
     }
 
     /** Replaces the removed code, which must occur exactly once in the whole package. */
-    private void editPackage(List<Path> packageFiles, Map<Path, String> files) {
-        int occurrences = packageFiles.stream().mapToInt(file -> countOccurrences(files.get(file), removed)).sum();
+    private Map<Path, String> editPackage(Map<Path, String> packageFiles) {
+        int occurrences = packageFiles.values().stream().mapToInt(source -> countOccurrences(source, removed)).sum();
         requireOnce(removed, occurrences);
-        for (Path file : packageFiles) {
-            files.put(file, files.get(file).replace(removed, added));
-        }
+
+        Map<Path, String> edited = new HashMap<>();
+        packageFiles.forEach((file, source) -> edited.put(file, source.replace(removed, added)));
+        return edited;
     }
 
     /**
      * Replaces the first occurrence of the removed code in each function whose name has the prefix. At least one of
      * these functions must contain that code.
      */
-    private void editFunctionsWithPrefix(List<Path> packageFiles, Map<Path, String> files) {
+    private Map<Path, String> editFunctionsWithPrefix(Map<Path, String> packageFiles) {
         String prefix = function.substring(0, function.length() - 1);
-        boolean hasEdited = false;
-        for (Path file : packageFiles) {
-            String source = files.get(file);
+        Map<Path, String> edited = new HashMap<>();
+        for (Map.Entry<Path, String> file : packageFiles.entrySet()) {
+            String source = file.getValue();
             if (!source.contains(removed)) {
                 continue;
             }
@@ -107,28 +149,28 @@ record PatchStep(String verb, String importPath, String function, String removed
                 if (candidate.name().startsWith(prefix) && body.contains(removed)) {
                     String newBody = body.replaceFirst(Pattern.quote(removed), Matcher.quoteReplacement(added));
                     source = candidate.withBody(source, newBody);
-                    hasEdited = true;
+                    edited.put(file.getKey(), source);
                 }
             }
-            files.put(file, source);
         }
 
-        if (!hasEdited) {
+        if (edited.isEmpty()) {
             throw new GoPatchException("no function %s has `%s`".formatted(describeTarget(), removed));
         }
+        return edited;
     }
 
-    private void changeNamedFunction(List<Path> packageFiles, Map<Path, String> files) {
+    /** Finds the function that this step names, and returns its file with the new text. */
+    private Map<Path, String> changeNamedFunction(Map<Path, String> packageFiles) {
         String nameWithoutType = function.substring(function.indexOf('.') + 1);
-        for (Path file : packageFiles) {
-            String source = files.get(file);
+        for (Map.Entry<Path, String> file : packageFiles.entrySet()) {
+            String source = file.getValue();
             if (!source.contains(" " + nameWithoutType + "(")) {
                 continue; // much faster than finding all functions of the file
             }
             for (GoFunction candidate : GoFunction.allIn(source)) {
                 if (candidate.name().equals(function)) {
-                    files.put(file, change(candidate, source));
-                    return;
+                    return Map.of(file.getKey(), change(candidate, source));
                 }
             }
         }
@@ -140,18 +182,18 @@ record PatchStep(String verb, String importPath, String function, String removed
         String body = target.body(source);
         String oldCode = target.substituteParameters(removed);
         String newCode = target.substituteParameters(added);
-        return switch (verb) {
-            case "prepend" -> target.withBody(source, "\n" + newCode + "\n" + body);
-            case "replace" -> target.withReplacement(source, newCode);
-            case "edit" -> {
+        return switch (action) {
+            case PREPEND -> target.withBody(source, "\n" + newCode + "\n" + body);
+            case REPLACE -> target.withReplacement(source, newCode);
+            case EDIT_FUNCTION -> {
                 requireOnce(oldCode, countOccurrences(body, oldCode));
                 yield target.withBody(source, body.replace(oldCode, newCode));
             }
-            case "require" -> {
+            case REQUIRE -> {
                 requireOnce(oldCode, countOccurrences(body, oldCode));
                 yield source;
             }
-            default -> throw new AssertionError(verb);
+            default -> throw new AssertionError(action + " has no single function");
         };
     }
 
