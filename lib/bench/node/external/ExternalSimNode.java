@@ -1,9 +1,7 @@
 package bench.node.external;
 
 import module java.base;
-import bench.base.os.CpuActivityProbe;
 import bench.base.os.CpuAffinity;
-import bench.base.text.Printable;
 import bench.finding.Code;
 import bench.finding.Frame;
 import bench.history.Cause;
@@ -88,11 +86,8 @@ public final class ExternalSimNode extends SimulatedNode {
     private boolean hadChildren;
 
     // For the watchdog, a thread that calls activity() to find stuck nodes.
-    private final CpuActivityProbe watchdogProbe = new CpuActivityProbe();
+    private final ActivityProbe activityProbe = new ActivityProbe();
     private volatile boolean isInTurn;
-
-    /** The text of the last message that the process was given; empty before the first. */
-    private volatile String lastMessage = "";
 
     /** Starts a node's process, whose clock begins at {@code startNanos}. */
     private interface Starter {
@@ -194,23 +189,34 @@ public final class ExternalSimNode extends SimulatedNode {
      * only if exactly one thing can have woken it.
      */
     private Cause causeOfTurn() {
-        boolean hasRun = question != Question.UNASKED;
-        boolean hasOldInput = (hasRun && question.unreadBytes() > 0) || input.hasPartialMessage();
-
-        boolean isInboxEmpty = peek() == null;
-        if (isInboxEmpty) {
+        if (peek() == null) {
             if (continuesLastTurn) {
                 return attribution().cause(); // the cause of the last turn
             }
-            return hasOldInput ? Cause.UNKNOWN : Cause.TIMER;
+            return hasOldInput() ? Cause.UNKNOWN : Cause.TIMER;
         }
 
-        boolean isTimerDue = hasRun && question.untilNanos() <= clock.now();
-        boolean hasOtherWork = hasOldInput || isTimerDue || continuesLastTurn;
-        if (hasOtherWork || backlog().messages() > 1) {
-            return Cause.UNKNOWN;
+        if (continuesLastTurn || hasOldInput() || isTimerDue()) {
+            return Cause.UNKNOWN; // the process has other work besides the message
+        }
+        if (backlog().messages() > 1) {
+            return Cause.UNKNOWN; // the process gets several messages at once
         }
         return new Cause.Arrival(peek().message().id());
+    }
+
+    /** Whether input from an earlier turn is still unread, or has been written only in part. */
+    private boolean hasOldInput() {
+        return (hasBooted() && question.unreadBytes() > 0) || input.hasPartialMessage();
+    }
+
+    private boolean isTimerDue() {
+        return hasBooted() && question.untilNanos() <= clock.now();
+    }
+
+    /** Whether the process has got as far as its first wait, or has exited. */
+    private boolean hasBooted() {
+        return question != Question.UNASKED;
     }
 
     /** Gives the process a turn. Returns when it needs the next one, by the node's clock. */
@@ -223,7 +229,7 @@ public final class ExternalSimNode extends SimulatedNode {
                 CpuAffinity.shareWith(process.program());
             }
 
-            if (question == Question.UNASKED) {
+            if (!hasBooted()) {
                 awaitBoot();
             }
             if (!hasExited()) {
@@ -263,7 +269,11 @@ public final class ExternalSimNode extends SimulatedNode {
             crash(process.exitValue(), output.hasPrintedLine(), Optional.empty());
             return NEVER;
         }
+        return planNextTurn(mayHaveMoreOutput);
+    }
 
+    /** Counts the turn if it has left work undone, and returns when the next one is due, by the node's clock. */
+    private long planNextTurn(boolean mayHaveMoreOutput) {
         boolean hasMoreInput = peek() != null || input.hasPartialMessage();
         if (!mayHaveMoreOutput && !hasMoreInput) {
             unfinishedTurns = 0;
@@ -298,7 +308,7 @@ public final class ExternalSimNode extends SimulatedNode {
             return null;
         }
         childWaiter.noteMessage();
-        lastMessage = next.message().text();
+        activityProbe.noteMessage(next.message().text());
         return next.message().line();
     }
 
@@ -425,31 +435,7 @@ public final class ExternalSimNode extends SimulatedNode {
     /** Returns what the process is doing, or null if the watchdog should not count this time against it. */
     @Override
     public Activity activity() {
-        if (!isInTurn || childWaiter.isWaiting()) {
-            return null;
-        }
-        ProcessHandle program = process.program();
-        boolean isComputing = watchdogProbe.computes(program);
-        if (!isComputing && isWaitingForCompiler(program)) {
-            return null;
-        }
-
-        boolean isBlocked = !isComputing;
-        boolean wasSentMessage = !lastMessage.isEmpty();
-        if (isComputing && !output.hasPrintedLine()) {
-            Optional<String> scriptWork = process.describeStartScript(wasSentMessage);
-            if (scriptWork.isPresent()) {
-                boolean isOfScript = true;
-                return new Activity(scriptWork.get(), isBlocked, watchdogProbe.processorTime(program), isOfScript);
-            }
-        }
-        String work = wasSentMessage ? "while it handles " + Printable.brief(lastMessage) : "before its first message";
-        return new Activity(work, isBlocked, watchdogProbe.processorTime(program));
-    }
-
-    /** Whether a child is computing while the node starts, as when {@code make run} compiles the program first. */
-    private boolean isWaitingForCompiler(ProcessHandle program) {
-        return childWaiter.mayBeCompiling() && program.descendants().anyMatch(watchdogProbe::computes);
+        return isInTurn ? activityProbe.sample(process, childWaiter, output) : null;
     }
 
     @Override

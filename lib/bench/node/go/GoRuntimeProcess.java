@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.os.Children;
 import bench.finding.Frame;
 import bench.node.LaunchSpec;
-import bench.node.NodeClock;
 import bench.node.NodeContext;
 import bench.node.SimulationAbortedException;
 import bench.node.external.ByteQueue;
@@ -25,14 +24,6 @@ public final class GoRuntimeProcess implements SteppedProcess {
 
     /** The size of the program's buffers ({@code virtualRoom}), which limits the payload of an answer or a packet. */
     private static final int MAX_PAYLOAD_BYTES = 1 << 16;
-
-    // The layout of the struct virtualAnswer. The bytes for the program's stdin follow it.
-    private static final int NOW_OFFSET = 0;
-    private static final int SEED_OFFSET = 8;
-    private static final int INPUT_SIZE_OFFSET = 16;
-    private static final int STALLS_OFFSET = 24;
-    private static final int WALL_CLOCK_OFFSET = 32;
-    private static final int ANSWER_HEADER_BYTES = 40;
 
     // The command byte that precedes the first answer, and every answer while stacks are being recorded.
     private static final int COMMAND_STAY_QUIET = 0;
@@ -63,13 +54,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
                     "has started another program that answers for it, and that program runs in real time",
                     "starts another program in its place, and that program runs in real time");
 
-    /** A program prints its stacks within milliseconds of SIGQUIT, unless it handles that signal itself. */
-    private static final Duration TRACEBACK_TIMEOUT = Duration.ofSeconds(5);
-
     private final String nodeId;
-
-    /** Whether the runtime may delay goroutines at random, as under {@code --stress}. */
-    private final boolean stallsGoroutines;
 
     /** How far the node's wall clock is behind, in nanoseconds. */
     private final LongSupplier wallLag;
@@ -88,9 +73,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
     /** The part of a packet that was read last. */
     private final ByteBuffer received = ByteBuffer.allocate(MAX_PAYLOAD_BYTES).order(ByteOrder.nativeOrder());
 
-    /** The next answer. Input collects behind its header, which is filled in when the answer is sent. */
-    private final ByteBuffer answer =
-            ByteBuffer.allocate(ANSWER_HEADER_BYTES + MAX_PAYLOAD_BYTES).order(ByteOrder.nativeOrder());
+    private final GoAnswer nextAnswer;
 
     // What the program has printed, unpacked from the packets.
     private final ByteQueue stdoutBytes = new ByteQueue();
@@ -101,18 +84,12 @@ public final class GoRuntimeProcess implements SteppedProcess {
     /** Whether the program has asked a question, and is blocked until the simulator writes to it. */
     private volatile boolean awaitsAnswer;
 
-    // For interrupt(), which runs on another thread. It sets isQuitting and sends SIGQUIT. From then on, listen()
-    // collects stderr in tracebackBytes. When the program exits, listen() completes the traceback, and waits for
-    // kill().
-    private volatile boolean isQuitting;
-    private final ByteArrayOutputStream tracebackBytes = new ByteArrayOutputStream();
-    private final CompletableFuture<String> traceback = new CompletableFuture<>();
-    private final CountDownLatch killed = new CountDownLatch(1);
+    private final GoStackDump stackDump = new GoStackDump();
 
     /** Starts the program with its clock at {@code startNanos}, and lets it run until its first question. */
     public GoRuntimeProcess(NodeContext context, LaunchSpec launch, long startNanos) throws IOException {
         nodeId = context.id();
-        stallsGoroutines = context.stalls();
+        nextAnswer = new GoAnswer(MAX_PAYLOAD_BYTES, context.stalls());
         wallLag = context.wallLag();
         trace = context.stacks().map(listener -> new GoTrace(nodeId, listener));
         loopTime = context.loop()::now;
@@ -125,7 +102,6 @@ public final class GoRuntimeProcess implements SteppedProcess {
         if (trace.isEmpty()) {
             process.getOutputStream().write(COMMAND_STAY_QUIET); // buffered until the answer is flushed
         }
-        answer.position(ANSWER_HEADER_BYTES);
         answer(startNanos, context.random().seed());
     }
 
@@ -144,17 +120,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
     /** Returns a stream that appends to the next answer. */
     @Override
     public OutputStream stdin() {
-        return new OutputStream() {
-            @Override
-            public void write(int value) {
-                answer.put((byte) value);
-            }
-
-            @Override
-            public void write(byte[] source, int offset, int length) {
-                answer.put(source, offset, length);
-            }
-        };
+        return nextAnswer;
     }
 
     @Override
@@ -169,12 +135,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
 
     @Override
     public void answer(long nanos, long seed) {
-        int totalBytes = answer.position();
-        answer.putLong(NOW_OFFSET, nanos)
-                .putLong(SEED_OFFSET, seed)
-                .putLong(INPUT_SIZE_OFFSET, totalBytes - ANSWER_HEADER_BYTES)
-                .putLong(STALLS_OFFSET, stallsGoroutines ? 1 : 0)
-                .putLong(WALL_CLOCK_OFFSET, NodeClock.WALL_EPOCH_NANOS - wallLag.getAsLong());
+        nextAnswer.fillHeader(nanos, seed, wallLag.getAsLong());
         awaitsAnswer = false;
 
         OutputStream toProgram = process.getOutputStream();
@@ -183,12 +144,11 @@ public final class GoRuntimeProcess implements SteppedProcess {
                 trace.get().beginTurn(loopTime.getAsLong());
                 toProgram.write(COMMAND_REPORT_EVENTS);
             }
-            toProgram.write(answer.array(), 0, totalBytes);
-            toProgram.flush();
+            nextAnswer.sendTo(toProgram);
         } catch (IOException e) {
             // The program has exited, which listen() will notice.
         }
-        answer.position(ANSWER_HEADER_BYTES);
+        nextAnswer.clearInput();
     }
 
     @Override
@@ -225,8 +185,8 @@ public final class GoRuntimeProcess implements SteppedProcess {
             if (kind == KIND_STDOUT) {
                 stdoutBytes.add(received.array(), 0, size);
                 hasStdout = true;
-            } else if (isQuitting) {
-                tracebackBytes.write(received.array(), 0, size);
+            } else if (stackDump.isRequested()) {
+                stackDump.append(received.array(), size);
             } else {
                 stderrBytes.add(received.array(), 0, size);
                 hasStderr = true;
@@ -285,9 +245,8 @@ public final class GoRuntimeProcess implements SteppedProcess {
 
     /** Waits for the exit of a program whose stdout has ended. */
     private void awaitExit() throws IOException, InterruptedException {
-        if (isQuitting) {
-            traceback.complete(tracebackBytes.toString(StandardCharsets.UTF_8));
-            killed.await(); // the bench has caused this exit, so it must not be reported as a crash
+        if (stackDump.isRequested()) {
+            stackDump.completeAndAwaitKill();
         }
         process.waitFor();
         collectRealStderr();
@@ -317,13 +276,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
     /** Sends SIGQUIT, on which Go prints the stacks of its goroutines and exits. */
     @Override
     public List<Frame> interrupt() throws InterruptedException {
-        isQuitting = true;
-        try {
-            Children.complaint(new ProcessBuilder("/bin/sh", "-c", "kill -s QUIT " + process.pid()));
-            return GoTraceback.runningFrames(traceback.get(TRACEBACK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (IOException | ExecutionException | TimeoutException e) {
-            return List.of(); // the failure is then reported without a line
-        }
+        return stackDump.request(process.pid());
     }
 
     @Override
@@ -338,7 +291,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
         } else {
             Children.kill(process);
         }
-        killed.countDown();
+        stackDump.noteKilled();
     }
 
     /** Makes the waiting program send a trace event for each of its goroutines, after which it exits. */

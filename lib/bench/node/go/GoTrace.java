@@ -11,10 +11,6 @@ import bench.node.stack.ThreadState.LockHolder;
  * Decodes the trace events of a Go program in the replay of a failure, and passes its stacks to a listener. The patched
  * runtime sends the events from {@code virtual_trace.go}.
  *
- * <p>The stack of a write often says little, because many programs have one goroutine that writes whatever it receives
- * on a channel. So this class also follows values through channels, and remembers the {@code go} statement that started
- * each goroutine. Those two stacks are the origin of a write.
- *
  * <p>Goroutines are identified by Go's IDs. A slot is the address of a place in a channel's buffer, or of the channel
  * itself if a value is handed over directly.
  */
@@ -64,32 +60,15 @@ final class GoTrace {
     private final StackListener listener;
     private final StallObserver stalls;
     private final GoLockTracker locks = new GoLockTracker();
+    private final GoWriteOrigins origins = new GoWriteOrigins();
 
     private final Map<Long, Frame> frameByAddress = new HashMap<>();
 
     /** Caches decoded stacks. A program has few different stacks, and reports each of them many times. */
     private final Map<LongBuffer, List<Frame>> stackByAddresses = new HashMap<>();
 
-    /** The goroutine that last put a value into each slot. The ID 0 stands for a timer. */
-    private final Map<Long, Long> senderBySlot = new HashMap<>();
-
-    /** For each slot, the stack that last put a value into it. */
-    private final Map<Long, List<Frame>> sendStackBySlot = new HashMap<>();
-
-    /** For each goroutine, the stack that sent the last value that it has received. */
-    private final Map<Long, List<Frame>> sendStackByReceiver = new HashMap<>();
-
-    /** For each goroutine, the stack of the {@code go} statement that started it. */
-    private final Map<Long, List<Frame>> startStackByGoroutine = new HashMap<>();
-
     /** For each goroutine, the cause of the turn in which it was started, such as a message or a timer. */
     private final Map<Long, Cause> startCauseByGoroutine = new HashMap<>();
-
-    /**
-     * For each goroutine, where it was waiting when the current turn began. A goroutine inherits this from another one
-     * that starts it or sends it a value during the turn. So a write can be traced to the sleep that led to it.
-     */
-    private final Map<Long, List<Frame>> wokeAtByGoroutine = new HashMap<>();
 
     /** The goroutines at the end of the run, in the order in which the program listed them. */
     private final Map<Long, Goroutine> liveGoroutines = new LinkedHashMap<>();
@@ -104,13 +83,11 @@ final class GoTrace {
 
     /** Notes that the following events belong to a new turn of the program, at this time of the run. */
     void beginTurn(long turnNanos) {
-        wokeAtByGoroutine.clear();
+        origins.forgetWakeUps();
         if (reportsLines) {
             // The trace then lists the lines that each turn has executed. An origin from an earlier turn would appear
             // among them, as if this turn had executed it.
-            sendStackBySlot.clear();
-            sendStackByReceiver.clear();
-            startStackByGoroutine.clear();
+            origins.forgetOrigins();
         }
         stalls.beginTurn(turnNanos);
     }
@@ -155,11 +132,14 @@ final class GoTrace {
 
     private void handle(Kind kind, long goroutine, long key, List<Frame> stack, byte[] text) {
         switch (kind) {
-            case PLACE -> frameByAddress.put(key, new Frame(utf8(text), (int) goroutine));
+            case PLACE -> {
+                int line = (int) goroutine; // this event has no goroutine, and uses that field for the line
+                frameByAddress.put(key, new Frame(utf8(text), line));
+            }
             case WRITE -> onWrite(goroutine, stack, text);
             case START -> onStart(goroutine, key, stack);
-            case PUT -> onPut(goroutine, key, stack);
-            case TAKE -> onTake(goroutine, key);
+            case PUT -> origins.notePut(goroutine, key, stack);
+            case TAKE -> origins.noteTake(goroutine, key);
             case LOCK -> locks.noteAttempt(goroutine, key, GoLockTracker.Mode.EXCLUSIVE, stack);
             case READ_LOCK -> locks.noteAttempt(goroutine, key, GoLockTracker.Mode.FIRST_READER, stack);
             case BUSY_READ_LOCK -> locks.noteAttempt(goroutine, key, GoLockTracker.Mode.LATER_READER, stack);
@@ -172,36 +152,17 @@ final class GoTrace {
     }
 
     private void onWrite(long writer, List<Frame> stack, byte[] text) {
-        List<Frame> sendStack = sendStackByReceiver.getOrDefault(writer, List.of());
-        List<Frame> startStack = startStackByGoroutine.getOrDefault(writer, List.of());
-        List<Frame> origin = Stream.concat(sendStack.stream(), startStack.stream()).toList();
-        listener.wokeAt(wokeAtByGoroutine.getOrDefault(writer, List.of()));
-        listener.wrote(text, stack, origin);
+        listener.wokeAt(origins.wokeAt(writer));
+        listener.wrote(text, stack, origins.originOf(writer));
     }
 
     private void onStart(long parent, long child, List<Frame> stack) {
-        startStackByGoroutine.put(child, stack);
+        origins.noteStart(parent, child, stack);
         startCauseByGoroutine.put(child, listener.cause());
-        wokeAtByGoroutine.put(child, wokeAtByGoroutine.getOrDefault(parent, List.of()));
-    }
-
-    private void onPut(long sender, long slot, List<Frame> stack) {
-        sendStackBySlot.put(slot, stack);
-        senderBySlot.put(slot, sender);
-    }
-
-    private void onTake(long receiver, long slot) {
-        sendStackByReceiver.put(receiver, sendStackBySlot.getOrDefault(slot, List.of()));
-
-        Long sender = senderBySlot.get(slot); // null if no PUT was reported
-        List<Frame> senderWokeAt = wokeAtByGoroutine.get(sender);
-        if (senderWokeAt != null) {
-            wokeAtByGoroutine.put(receiver, senderWokeAt);
-        }
     }
 
     private void onSleep(long goroutine, List<Frame> stack) {
-        wokeAtByGoroutine.put(goroutine, stack);
+        origins.noteWakeUp(goroutine, stack);
         stalls.noteSleep(goroutine, startCause(goroutine), stack);
     }
 

@@ -20,12 +20,6 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    /**
-     * Matches a source position such as {@code proc.go:12:}. It distinguishes a compiler error from other failures of
-     * the go command, such as a bad flag or a full disk.
-     */
-    private static final Pattern COMPILER_ERROR = Pattern.compile("\\.go:\\d+:");
-
     /** A template for {@code go list} that prints the packages that need cgo. The standard library works without it. */
     private static final String CGO_PACKAGES_TEMPLATE = "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}";
 
@@ -91,8 +85,8 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     private Path build(GoToolchain toolchain, Program.GoPackage source, Path executable, Path... overlays)
             throws IOException {
         BackgroundTask<GoCommand.Result> cgoPackages = BackgroundTask.start(() -> listCgoPackages(source));
-        boolean isFirstBuild = !Files.exists(readyMarker(toolchain)) && !Files.exists(failureMarker(toolchain));
-        if (isFirstBuild) {
+        PatchedLibrary library = new PatchedLibrary(toolchain);
+        if (!library.hasBeenTried()) {
             context.activities()
                     .note("maelstrom: compiling Go's standard library for virtual time (once; it takes some seconds)");
         }
@@ -109,13 +103,13 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         checkHasNoCgo(cgoPackages.await());
         if (!result.isSuccess()) {
             // The package os imports all patched packages, so this throws if the patch is to blame for the failure.
-            compileLibrary(toolchain, List.of("os"));
+            library.compile(List.of("os"));
             throw new GoPatchException("the build with that runtime, and without cgo, fails: " + result.firstError());
         }
         if (!Files.isExecutable(executable)) {
             throw new GoPatchException("it has no package main");
         }
-        markReady(toolchain);
+        library.markReady();
         return executable;
     }
 
@@ -198,7 +192,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      */
     public void prepare(Path folder) {
         cache.exclusively(() -> {
-            compileLibrary(toolchainFor(folder), COMMON_PACKAGES);
+            new PatchedLibrary(toolchainFor(folder)).compile(COMMON_PACKAGES);
             return folder; // ignored, but the action must have a result
         });
     }
@@ -211,9 +205,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     public String check(Path folder) {
         return cache.exclusively(() -> {
             GoToolchain toolchain = toolchainFor(folder);
-            if (Files.exists(failureMarker(toolchain))) {
-                throw toolchain.patchDoesNotCompile(Files.readString(failureMarker(toolchain)));
-            }
+            new PatchedLibrary(toolchain).checkHasNotFailed();
             return toolchain.version();
         });
     }
@@ -225,43 +217,5 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
 
     private GoToolchain toolchainFor(Path folder) throws IOException {
         return GoToolchain.patched(commandIn(folder), cache);
-    }
-
-    /**
-     * Compiles packages of the patched library into Go's build cache, and records whether they compile.
-     *
-     * @throws GoPatchException if the go command fails
-     */
-    private static void compileLibrary(GoToolchain toolchain, List<String> packages) throws IOException {
-        // Unlike the build of a program, this has no -buildmode=exe, with which Go ignores all packages but main.
-        List<String> arguments = new ArrayList<>(List.of("build"));
-        arguments.addAll(toolchain.libraryFlags());
-        arguments.addAll(packages);
-        GoCommand.Result result = toolchain.go().run(arguments);
-        if (result.isSuccess()) {
-            markReady(toolchain);
-            return;
-        }
-
-        if (COMPILER_ERROR.matcher(result.errors()).find()) {
-            Files.writeString(failureMarker(toolchain), result.firstError());
-            throw toolchain.patchDoesNotCompile(result.firstError());
-        }
-        throw new GoPatchException("go build failed: " + result.firstError());
-    }
-
-    private static void markReady(GoToolchain toolchain) throws IOException {
-        Files.writeString(readyMarker(toolchain), "");
-        Files.deleteIfExists(failureMarker(toolchain));
-    }
-
-    /** Returns the file that exists once the toolchain's patched library has compiled. */
-    private static Path readyMarker(GoToolchain toolchain) {
-        return toolchain.overlay().resolveSibling("ready");
-    }
-
-    /** Returns the file that has the compiler's error if the patched library failed to compile the last time. */
-    private static Path failureMarker(GoToolchain toolchain) {
-        return toolchain.overlay().resolveSibling("failure");
     }
 }

@@ -2,8 +2,6 @@ package bench.node.preload;
 
 import module java.base;
 import bench.base.os.Children;
-import bench.base.os.CpuActivityProbe;
-import bench.base.text.Printable;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
 import bench.node.SimulationAbortedException;
@@ -39,14 +37,7 @@ public final class PreloadProcess implements SteppedProcess {
                     "has threads that do not run in virtual time",
                     "runs on Erlang's virtual machine, which the simulator does not support");
 
-    /** Matches the folders of an absolute path in a command, such as {@code /usr/bin/} in {@code /usr/bin/make}. */
-    private static final String FOLDER_PREFIX = "(?<!\\S)/\\S*/";
-
-    /** The state in {@code /proc/PID/stat} of a process that waits for an event. */
-    private static final char SLEEPING = 'S';
-
     private final String nodeId;
-    private final String shimFileName;
     private final long startNanos;
 
     /** How far the node's wall clock is behind now, in nanoseconds. */
@@ -61,6 +52,13 @@ public final class PreloadProcess implements SteppedProcess {
     /** The process that the bench has started, which may be a shell script. */
     private final Process process;
 
+    /**
+     * Held while {@link #process} is started and assigned. The program may connect before the constructor gets to the
+     * assignment, and {@link #accept} then needs the field on another thread.
+     */
+    private final Object startLock = new Object();
+
+    private final RealTimeReaderGuard readerGuard;
     private final StdinBuffer stdin;
     private final OutputPipe stdout;
     private final OutputPipe stderr;
@@ -108,7 +106,6 @@ public final class PreloadProcess implements SteppedProcess {
         this.startNanos = startNanos;
         this.wallLag = context.wallLag();
         this.startWallLagNanos = wallLag.getAsLong();
-        this.shimFileName = library.getFileName().toString();
         ShimSocket socket = ShimSocket.open();
         registration = socket.register(this::accept);
 
@@ -118,11 +115,12 @@ public final class PreloadProcess implements SteppedProcess {
         disableGoPreemption(environment);
         adjustEnvironment.accept(environment);
 
-        synchronized (pendingConnections) { // the program may connect before the field is assigned; see accept()
+        synchronized (startLock) {
             process = Children.start(builder);
         }
         process.onExit().thenRun(() -> pendingConnections.add(ShimConnection.END));
 
+        readerGuard = new RealTimeReaderGuard(nodeId, library, process);
         stdin = new StdinBuffer(process.getOutputStream());
         stdout = new OutputPipe(process.getInputStream());
         stderr = new OutputPipe(process.getErrorStream());
@@ -169,24 +167,38 @@ public final class PreloadProcess implements SteppedProcess {
      * by the thread of {@link ShimSocket}.
      */
     private void accept(ShimConnection incoming) {
+        if (incoming.isRealTimeReader()) {
+            acceptRealTimeReader(incoming);
+        } else {
+            acceptStartingProgram(incoming);
+        }
+    }
+
+    /** Handles a program that has just started, and asks whether it should enter virtual time. */
+    private void acceptStartingProgram(ShimConnection incoming) {
         // Every program that a shell script starts connects, even grep in "echo $x | grep y". It must stay in real
         // time, because its wait for the shell would look like the node's wait for a message.
-        if (!incoming.isRealTimeReader() && ProcessPipes.readsFromElsewhere(incoming.pid())) {
+        if (ProcessPipes.readsFromElsewhere(incoming.pid())) {
             incoming.dismiss();
             return;
         }
-        synchronized (pendingConnections) { // waits until the constructor has started the process
-            if (incoming.isRealTimeReader() && !sharesStdinWithNode(incoming.pid())) {
+        synchronized (startLock) {
+            // Only waits until the constructor has started the process.
+        }
+        startInVirtualTime(incoming);
+        pendingConnections.add(incoming);
+    }
+
+    /** Handles a program in real time that is about to read its stdin. */
+    private void acceptRealTimeReader(ShimConnection incoming) {
+        synchronized (startLock) {
+            if (!sharesStdinWithNode(incoming.pid())) {
                 incoming.close(); // lets it continue with its read, which is harmless
                 return;
             }
         }
-
-        if (!incoming.isRealTimeReader()) {
-            startInVirtualTime(incoming);
-        }
         pendingConnections.add(incoming);
-        if (incoming.isRealTimeReader() && connection != null) {
+        if (connection != null) {
             connection.close(); // wakes listen(), which may be waiting for the reader's parent
         }
     }
@@ -238,7 +250,7 @@ public final class PreloadProcess implements SteppedProcess {
             if (connection == null) {
                 checkForRealTimeReader();
             } else if (connection.isRealTimeReader()) {
-                rejectReader(connection.pid());
+                readerGuard.rejectReportedReader(connection.pid());
                 dropConnection(); // the reader has exited meanwhile
             } else {
                 boolean hasTurnEnded = serveUntilEndOfTurn();
@@ -324,69 +336,14 @@ public final class PreloadProcess implements SteppedProcess {
         return hasThreads;
     }
 
-    /**
-     * Aborts the simulation because a process in real time has reported that it reads the node's messages. Returns
-     * normally only if that process has exited since.
-     */
-    private void rejectReader(long pid) {
-        if (pid == process.pid()) {
-            throw notSimulatable("is a shell that reads its messages, and its child processes run in real time");
-        }
-        abortUnlessExited(pid, "starts another program that reads its messages");
-    }
-
-    /**
-     * Aborts the simulation if a program that has not loaded the shim has the node's stdin. Such a program is linked
-     * statically, or was started with an environment of its own. It runs in the started process after an exec, or in a
-     * descendant of that process.
-     */
     @Override
     public void checkForRealTimeReader() throws IOException {
-        String nodeStdin = ProcessPipes.stdin(process.pid());
-        List<ProcessHandle> family = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
-        for (ProcessHandle member : family) {
-            if (waitsWithoutShim(member.pid()) && ProcessPipes.stdin(member.pid()).equals(nodeStdin)) {
-                abortUnlessExited(member.pid(), "reads its messages outside of virtual time");
-            }
-        }
-    }
-
-    /**
-     * Aborts the simulation because of a process that reads the node's messages, unless that process has just exited.
-     * The exception says how to start the reader, so that the bench can try to simulate it directly.
-     */
-    private void abortUnlessExited(long readerPid, String reason) {
-        LaunchSpec reader;
-        try {
-            reader = LaunchSpec.of(readerPid);
-        } catch (IOException e) {
-            boolean hasExited = e instanceof NoSuchFileException || ProcessHandle.of(readerPid).isEmpty();
-            if (hasExited) {
-                return;
-            }
-            throw notSimulatable(reason); // the bench may not inspect the reader
-        }
-        throw new SimulationAbortedException(nodeId, reason, reader);
+        readerGuard.checkForReaderWithoutShim();
     }
 
     private SimulationAbortedException notSimulatable(String reason) {
         LaunchSpec unknownReader = null;
         return new SimulationAbortedException(nodeId, reason, unknownReader);
-    }
-
-    /** Whether a process sleeps without having loaded the shim. A running process may still be about to load it. */
-    private boolean waitsWithoutShim(long pid) {
-        Path procFolder = Path.of("/proc/" + pid);
-        try {
-            // The libraries are checked twice, because the process may wake up and call exec between two checks.
-            return lacksShim(procFolder) && CpuActivityProbe.hasState(procFolder, SLEEPING) && lacksShim(procFolder);
-        } catch (IOException e) {
-            return false; // the process has exited
-        }
-    }
-
-    private boolean lacksShim(Path procFolder) throws IOException {
-        return !Files.readString(procFolder.resolve("maps")).contains(shimFileName);
     }
 
     @Override
@@ -425,19 +382,7 @@ public final class PreloadProcess implements SteppedProcess {
         if (hasReadMessage) {
             return Optional.empty();
         }
-
-        LaunchSpec shell = started.get();
-        String script = abbreviate(shell.commandLine().subList(1, shell.commandLine().size()));
-        Optional<LaunchSpec> current = directLaunch();
-        if (current.isPresent() && !current.get().equals(shell)) {
-            return Optional.of(script + " waits for " + abbreviate(current.get().commandLine()));
-        }
-        return Optional.of(script + " is still computing");
-    }
-
-    /** Shortens a command for a message to the user, and leaves out the folders of its absolute paths. */
-    private static String abbreviate(List<String> command) {
-        return Printable.brief(String.join(" ", command).replaceAll(FOLDER_PREFIX, ""));
+        return Optional.of(StartScriptText.describe(started.get(), directLaunch()));
     }
 
     /** Returns how a process was started; empty if it has exited, or if the bench may not inspect it. */
