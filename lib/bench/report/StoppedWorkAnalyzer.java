@@ -4,10 +4,10 @@ import module java.base;
 import bench.base.Lazy;
 import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.history.Cause;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.node.jvm.LongSleepDetector;
+import bench.report.MissedWrite.Holders;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
@@ -41,8 +41,7 @@ final class StoppedWorkAnalyzer {
     /** The violation's explanation, which names the messages that carried a lost value. It is costly to make. */
     private final Supplier<Explanation> explanation;
 
-    /** The invocation of the write that the reader has presumably missed. */
-    private final Supplier<Optional<Op>> missedWrite = new Lazy<>(this::findMissedWrite);
+    private final MissedWrite missedWrite;
 
     /** @param hasLogTimes whether the lines of the nodes' logs have times. Those of upstream Maelstrom do not */
     StoppedWorkAnalyzer(RunExplainer explainer, boolean hasLogTimes, Finding violation) {
@@ -52,6 +51,7 @@ final class StoppedWorkAnalyzer {
         this.detail = violation.detail(ViolationDetail.class).orElseThrow();
         this.isFailedRequest = detail.failed().isPresent();
         this.violationNanos = violation.nanos().orElse(0);
+        this.missedWrite = new MissedWrite(run, violation);
 
         boolean getsTrace = false;
         this.explanation = new Lazy<>(() -> explainer.explain(violation, getsTrace));
@@ -77,8 +77,14 @@ final class StoppedWorkAnalyzer {
         if (incident.isPermanent()) {
             return true;
         }
-        Supplier<Map<String, Long>> holders = new Lazy<>(() -> findHolders(incident)); // takes a pass over the journal
-        return incident.occurrencesUntil(violationNanos).anyMatch(occurrence -> stopsNeededWork(occurrence, holders));
+        if (isFailedRequest) {
+            return incident.occurrencesUntil(violationNanos).anyMatch(this::explainsFailedRequest);
+        }
+
+        // The holders come from times in the journal, and are of no use if the log has none to compare them with.
+        Supplier<Holders> holders = new Lazy<>(() -> hasLogTimes ? missedWrite.findHolders(incident) : Holders.NONE);
+        return incident.occurrencesUntil(violationNanos)
+                .anyMatch(occurrence -> explainsWrongAnswer(occurrence, holders));
     }
 
     /** Whether a script has read a needed reply as the wrong record, or has thrown a harmful exception over that. */
@@ -95,21 +101,29 @@ final class StoppedWorkAnalyzer {
                 .anyMatch(exception -> carriers.isEmpty() || hasStoppedNeededWork(exception, suspects));
     }
 
-    /**
-     * Whether one occurrence of an incident has stopped needed work. That depends on its effect: the program has only
-     * printed an exception, a sleep has blocked the node, the helper has objected to a misuse, or an exception has
-     * ended a task or the handler of a message.
-     *
-     * @param holders for each holder, the time since which it may have known of the missed write
-     */
-    private boolean stopsNeededWork(Occurrence occurrence, Supplier<Map<String, Long>> holders) {
+    /** Whether one occurrence of an incident has stopped work that a failed request needed. */
+    private boolean explainsFailedRequest(Occurrence occurrence) {
         return switch (occurrence.effect()) {
-            // The node may have recovered. Only if the log has no times must a failed request suffice as evidence.
-            case PRINTED -> isFailedRequest && !hasLogTimes;
-            case BLOCKED -> !wasRefused() && blocksLastOperation(occurrence);
-            case OBJECTED -> isFailedRequest || isOnOnlyHolder(occurrence, holders.get());
-            case ENDED_TASK -> isFailedRequest ? !wasRefused() : stopsSpreadOfWrite(occurrence, holders.get());
-            case ENDED_HANDLER -> isFailedRequest || dropsMessageWithWrite(occurrence, holders.get());
+            // The node may have recovered. Only if the log has no times must the failed request suffice as evidence.
+            case PRINTED -> !hasLogTimes;
+            case BLOCKED -> !wasRefused() && mayOverlapLastOperation(occurrence);
+            case ENDED_TASK -> !wasRefused();
+            case OBJECTED, ENDED_HANDLER -> true;
+        };
+    }
+
+    /**
+     * Whether one occurrence of an incident has kept a write from reaching the reader.
+     *
+     * @param holders costly, so only those effects ask for them that need them
+     */
+    private boolean explainsWrongAnswer(Occurrence occurrence, Supplier<Holders> holders) {
+        return switch (occurrence.effect()) {
+            case PRINTED -> false; // the node may have caught the exception, and recovered
+            case BLOCKED -> blocksNodeOfViolation(occurrence);
+            case OBJECTED -> holders.get().isOnly(occurrence.node()); // a misuse of the helper has kept the write there
+            case ENDED_TASK -> stopsSpreadOfWrite(occurrence, holders.get());
+            case ENDED_HANDLER -> dropsMessageWithWrite(occurrence, holders.get());
         };
     }
 
@@ -122,37 +136,31 @@ final class StoppedWorkAnalyzer {
         };
     }
 
-    /** Whether a blocking sleep may have lasted into the last operation, on a node that this operation needed. */
-    private boolean blocksLastOperation(Occurrence sleep) {
+    /** Whether a blocking sleep may have held up one of the violation's nodes during the last operation. */
+    private boolean blocksNodeOfViolation(Occurrence sleep) {
+        return !wasRefused() && mayOverlapLastOperation(sleep) && violation.nodes().contains(sleep.node());
+    }
+
+    /** Whether a blocking sleep may have lasted into the last operation. */
+    private boolean mayOverlapLastOperation(Occurrence sleep) {
         long invocationNanos = run.history.invocationOf(lastOperation()).time();
 
         // A node that stays blocked is reported only once per interval, so the report may be that much earlier.
-        boolean mayOverlap = invocationNanos - LongSleepDetector.REPORT_INTERVAL_NANOS <= sleep.nanos();
-        boolean isOnNeededNode = isFailedRequest || violation.nodes().contains(sleep.node());
-        return mayOverlap && isOnNeededNode;
-    }
-
-    /** Whether a misuse of the helper is on the only node that knows of the write, so the write has never left it. */
-    private static boolean isOnOnlyHolder(Occurrence misuse, Map<String, Long> holders) {
-        return holders.keySet().equals(Set.of(misuse.node()));
+        return invocationNanos - LongSleepDetector.REPORT_INTERVAL_NANOS <= sleep.nanos();
     }
 
     /** Whether an exception has ended a timer or another task that might have passed the write on. */
-    private boolean stopsSpreadOfWrite(Occurrence exception, Map<String, Long> holders) {
-        return isHolderAt(holders, exception.node(), exception.nanos()) || interruptsSending(exception);
+    private boolean stopsSpreadOfWrite(Occurrence exception, Holders holders) {
+        return holders.includes(exception.node(), exception.nanos()) || interruptsSending(exception);
     }
 
     /** Whether an exception has ended the handler of a holder's message, on a node that still lacked the write. */
-    private boolean dropsMessageWithWrite(Occurrence exception, Map<String, Long> holders) {
-        if (isHolderAt(holders, exception.node(), exception.nanos())) {
+    private boolean dropsMessageWithWrite(Occurrence exception, Holders holders) {
+        if (holders.includes(exception.node(), exception.nanos())) {
             return false;
         }
         Optional<LinkedMessage> handled = run.graph.find(exception.by().cause());
-        return handled.isPresent() && isHolderAt(holders, handled.get().src(), handled.get().nanos());
-    }
-
-    private static boolean isHolderAt(Map<String, Long> holders, String node, long nanos) {
-        return holders.getOrDefault(node, Long.MAX_VALUE) <= nanos;
+        return handled.isPresent() && holders.includes(handled.get().src(), handled.get().nanos());
     }
 
     /**
@@ -160,7 +168,7 @@ final class StoppedWorkAnalyzer {
      * known to have carried the write.
      */
     private boolean interruptsSending(Occurrence exception) {
-        Optional<Op> missed = missedWrite.get();
+        Optional<Op> missed = missedWrite.invocation();
         if (missed.isEmpty()) {
             return false;
         }
@@ -176,7 +184,8 @@ final class StoppedWorkAnalyzer {
             return true;
         }
 
-        // A send in the same instant may be another timer's, so it counts only where messages show their values.
+        // The node may have sent in the same instant for another timer. That is evidence only if the bench follows
+        // values, as for broadcast: it then knows that the write was in no message.
         boolean areValuesFollowed = !explanation.get().value().isEmpty();
         return areValuesFollowed && run.graph.hasSentToServer(exception.node(), exception.nanos());
     }
@@ -184,46 +193,6 @@ final class StoppedWorkAnalyzer {
     /** Returns the ids of the messages that should have prevented the violation; empty if none are known. */
     private List<Long> carriers() {
         return explanation.get().finding().messages();
-    }
-
-    /**
-     * Returns since when each node may have known of the missed write. A message whose handler the incident has ended
-     * has taught its receiver nothing. The map is empty if the reader is among the holders, because the bug then lies
-     * elsewhere.
-     */
-    private Map<String, Long> findHolders(Incident incident) {
-        Optional<Op> write = missedWrite.get();
-        if (write.isEmpty() || !hasLogTimes) {
-            return Map.of();
-        }
-        Set<Cause> unhandledMessages =
-                incident.occurrencesUntil(violationNanos)
-                        .filter(occurrence -> occurrence.effect() == Effect.ENDED_HANDLER)
-                        .map(occurrence -> occurrence.by().cause())
-                        .collect(Collectors.toSet());
-        Map<String, Long> holders = run.reach(write.get(), violationNanos, unhandledMessages);
-        return holders.containsKey(reader()) ? Map.of() : holders;
-    }
-
-    /** Returns the last write to a node other than the reader: among the violation's operations, or else in the run. */
-    private Optional<Op> findMissedWrite() {
-        Optional<Op> inProof = lastWriteAmong(violation.operations().stream().map(run.history.ops()::get));
-        return inProof.isPresent() ? inProof : lastWriteAmong(run.history.clientOps().filter(Op::isOk));
-    }
-
-    /** Returns the last invocation before the violation that has brought a value to a node other than the reader. */
-    private Optional<Op> lastWriteAmong(Stream<Op> operations) {
-        String reader = reader();
-        return operations
-                .map(run.history::invocationOf)
-                .filter(op -> op.value() != null && !op.isFinal() && op.time() <= violationNanos)
-                .filter(op -> !Objects.equals(run.nodeOf(op), reader))
-                .max(Comparator.comparingInt(Op::index));
-    }
-
-    /** Returns the node of the violation's last operation, or null if the journal does not say. */
-    private String reader() {
-        return run.nodeOf(lastOperation());
     }
 
     private Op lastOperation() {

@@ -28,7 +28,7 @@ record JournalFacts(Run run) {
         List<String> facts = new ArrayList<>();
 
         boolean isMessageLimit =
-                violation.anomaly().equals(Judge.LIMITS) && !ViolationSelector.isLatencyLimit(violation);
+                violation.anomaly().equals(Judge.LIMITS) && !ViolationFindings.isLatencyLimit(violation);
         if (isMessageLimit) {
             mostFrequentType().ifPresent(facts::add);
         }

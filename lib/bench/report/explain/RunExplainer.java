@@ -44,7 +44,7 @@ public final class RunExplainer {
 
     /** Returns a finding for each violation that is worth reporting, the most informative first. */
     public List<Finding> findings(Map<String, Verdict> verdicts) {
-        return new ViolationSelector(run, verdicts).findings();
+        return new ViolationFindings(run, verdicts).create();
     }
 
     /**

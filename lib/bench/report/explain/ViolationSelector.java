@@ -2,17 +2,14 @@ package bench.report.explain;
 
 import module java.base;
 import bench.check.Anomaly;
-import bench.check.Requirement;
 import bench.check.Stats;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.liveness.Recovery;
-import bench.finding.Finding;
 import bench.history.Op;
-import bench.run.result.Judge;
 
 /**
- * Chooses which of the checkers' violations are reported, and in which order, and makes a finding of each.
+ * Chooses which of the checkers' violations are reported, and in which order.
  *
  * <p>One bug often violates several checks. For example, a node that fails every read also never shows its values. So a
  * violation is left out if another one says the same, or explains it completely.
@@ -25,9 +22,6 @@ final class ViolationSelector {
 
     /** If a kind of request was tried less often than this, that it never succeeded is weak evidence. */
     private static final int MIN_CONVINCING_ATTEMPTS = 5;
-
-    /** The anomalies of a Kafka message that was acknowledged, but that polls have not returned. */
-    private static final Set<String> MISSED_MESSAGE_ANOMALIES = Set.of("unseen", "lost-write");
 
     /** How early a violation is reported. Those of equal priority keep the order of the verdicts. */
     private enum Priority {
@@ -44,7 +38,6 @@ final class ViolationSelector {
     private record Evidence(String anomaly, List<Op> operations) {}
 
     private final Run run;
-    private final Map<String, Verdict> verdicts;
 
     /** The violations of all checkers. */
     private final List<Violation> violations;
@@ -52,41 +45,18 @@ final class ViolationSelector {
     /** @param verdicts the verdicts by the names of their checkers */
     ViolationSelector(Run run, Map<String, Verdict> verdicts) {
         this.run = run;
-        this.verdicts = verdicts;
         this.violations =
                 verdicts.values().stream()
                         .flatMap(verdict -> verdict.violations().stream().sorted(CAUSES_FIRST))
                         .toList();
     }
 
-    /** Returns a finding for each violation that is reported, the most informative first. */
-    List<Finding> findings() {
+    /** Returns the violations that are reported, the most informative first. */
+    List<Violation> select() {
         boolean hasFailedRecovery = violations.stream().anyMatch(Recovery::hasReported);
-        List<Violation> reported =
-                withoutRedundant().stream()
-                        .sorted(Comparator.comparing(violation -> priority(violation, hasFailedRecovery)))
-                        .toList();
-        Violation firstLatencyLimit =
-                reported.stream().filter(ViolationSelector::isLatencyLimit).findFirst().orElse(null);
-
-        Optional<Verdict> workloadVerdict = Optional.ofNullable(verdicts.get("workload"));
-        Verdict safety = verdicts.get(Requirement.SAFETY.toString());
-        boolean isSafe = safety == null || safety.violations().isEmpty();
-
-        List<Finding> findings = new ArrayList<>();
-        for (Violation violation : reported) {
-            boolean isSlowest = violation == firstLatencyLimit;
-
-            // An explanation may call correct what the workload's checker accepts, but not beside a safety violation.
-            Optional<Verdict> citableVerdict = isSafe || isSlowest ? workloadVerdict : Optional.empty();
-            findings.add(toFinding(violation, citableVerdict, isSlowest));
-        }
-        return findings;
-    }
-
-    /** Whether a violation is an exceeded limit on latency, as opposed to the limit on messages. */
-    static boolean isLatencyLimit(Violation violation) {
-        return violation.anomaly().equals(Judge.LIMITS) && !violation.values().contains(Judge.MSGS_PER_OP);
+        return withoutRedundant().stream()
+                .sorted(Comparator.comparing(violation -> priority(violation, hasFailedRecovery)))
+                .toList();
     }
 
     /** Returns the violations without those that another one repeats or explains. */
@@ -158,43 +128,5 @@ final class ViolationSelector {
     /** Returns how often clients have tried the kind of request that never succeeded. */
     private long countAttempts(Violation neverSucceeded) {
         return run.history.invocations().filter(op -> neverSucceeded.values().contains(op.f())).count();
-    }
-
-    private Finding toFinding(Violation violation, Optional<Verdict> workloadVerdict, boolean isSlowest) {
-        List<Op> proof = proofOf(violation);
-        List<String> nodes = proof.stream().map(run::nodeOf).filter(Objects::nonNull).distinct().toList();
-
-        boolean endsWithError = !proof.isEmpty() && proof.getLast().error() != null;
-        Optional<Op> failed = endsWithError ? Optional.of(proof.getLast()) : Optional.empty();
-        Optional<Retries> retries = failed.flatMap(end -> Retries.before(end, run));
-        boolean isHang = endsWithError && run.wasStuck(proof.getLast());
-
-        boolean needsOthers = needsOtherNodes(violation, proof, nodes);
-        boolean isStaleRead = false; // only the run's first finding is checked for that, once it is known
-        ViolationDetail detail =
-                new ViolationDetail(violation, failed, retries, needsOthers, workloadVerdict, isSlowest, isStaleRead);
-
-        Finding.Kind kind = isHang ? Finding.Kind.HANG : Finding.Kind.VIOLATION;
-        return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR)
-                .with(detail)
-                .at(nodes, proof.stream().mapToLong(Op::time).max())
-                .provenBy(proof.stream().map(Op::index).toList(), violation.messages());
-    }
-
-    /** Returns the operations that prove a violation. For a missed Kafka message, this adds the poll that missed it. */
-    private List<Op> proofOf(Violation violation) {
-        List<Op> proof = new ArrayList<>(violation.operations());
-        if (MISSED_MESSAGE_ANOMALIES.contains(violation.anomaly()) && proof.getFirst().isOk()) {
-            MissedPoll.find(proof.getFirst(), run).ifPresent(proof::add);
-        }
-        return proof;
-    }
-
-    /** Whether a value had to travel between nodes for the operations of a proof to be correct. */
-    private boolean needsOtherNodes(Violation violation, List<Op> proof, List<String> nodesOfProof) {
-        if (proof.isEmpty() || run.nodes().size() <= 1) {
-            return false;
-        }
-        return nodesOfProof.size() > 1 || proof.getLast().isFinal() || violation.showsAtEnd();
     }
 }
