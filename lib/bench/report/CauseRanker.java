@@ -40,15 +40,16 @@ final class CauseRanker {
             return List.of(); // an exceeded limit follows from no single event
         }
         List<Incident> suspects = incidents.stream().filter(this::isSuspect).toList();
-        boolean isExplained = suspects.stream().anyMatch(this::hasLeftRequestUnanswered);
+        boolean isMissingReplyExplained = suspects.stream().anyMatch(this::hasLeftRequestUnanswered);
 
         List<Incident> causes = new ArrayList<>();
         for (Incident suspect : suspects) {
             if (hasLeftRequestUnanswered(suspect)) {
                 causes.add(suspect);
             } else if (stoppedWork.hasStoppedNeededWork(suspect, suspects)) {
-                // If another incident explains the missing reply, one that was over by then has nothing to add.
-                if (!isExplained || wasStillInEffect(suspect)) {
+                // Say that the handler of the failed request has thrown. That explains the missing reply, and an
+                // unrelated exception of a second earlier has nothing to add.
+                if (!isMissingReplyExplained || wasStillInEffect(suspect)) {
                     causes.add(suspect);
                 }
             }
@@ -85,19 +86,23 @@ final class CauseRanker {
      * Whether the violation is that a node does not recover after the faults, and the incident is an exception that
      * could only explain why the request failed at first.
      *
-     * <p>An exception stays relevant if it has ended a thread or a task. It also does if it comes again in the recovery
-     * phase, which follows the history's last operation, unless it is only a timeout.
+     * <p>For example, an rpc throws during a partition, and the request fails. A correct node may do that, too. The bug
+     * is that the node still fails requests once the partition has healed.
      */
     private boolean isIrrelevantToRecovery(Incident incident) {
         if (!Recovery.hasReported(detail.violation()) || incident.finding().kind() != Finding.Kind.EXCEPTION) {
             return false;
         }
         if (incident.isPermanent() || incident.hasEffect(Effect.ENDED_TASK)) {
-            return false;
+            return false; // the node may be stuck because that thread or task is gone
         }
+        if (incident.finding().is(Code.UNCAUGHT_TIMEOUT)) {
+            return true; // a timeout shows that the node is stuck, but not why
+        }
+
+        // Any other exception matters if it comes again in the recovery phase, which follows the last operation.
         long historyEndNanos = run.history.ops().getLast().time();
-        return incident.finding().is(Code.UNCAUGHT_TIMEOUT)
-                || incident.occurrences().stream().allMatch(occurrence -> occurrence.nanos() <= historyEndNanos);
+        return incident.occurrences().stream().allMatch(occurrence -> occurrence.nanos() <= historyEndNanos);
     }
 
     /** Whether an incident is permanent, or is a misuse or a blocking sleep that occurred while the request failed. */

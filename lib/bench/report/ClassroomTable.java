@@ -28,18 +28,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     /** The file in {@code store/} that the web page reads. */
     private static final String FILE = "class.json";
 
-    /** The width of the terminal that the lines must fit, in characters. */
-    private static final int TERMINAL_WIDTH = 100;
-
-    private static final int NAME_WIDTH = 24;
-
-    /** The number of spaces by which a column of costs is wider than its heading. */
-    private static final int COST_PADDING = 2;
-
-    /** The format of a person's line in the terminal: name, passed levels, failing level, and reason. */
-    private static final String PROGRESS_FORMAT = "%-" + NAME_WIDTH + "s %-8s %-5s %s";
-
-    private static final String COST_TITLE = "Cost of passed levels: server messages per operation, and stable latency";
+    static final String COST_TITLE = "Cost of passed levels: server messages per operation, and stable latency";
 
     /**
      * What one person has reached.
@@ -72,7 +61,8 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
             return endings.values().stream().filter(Status.VALID::equals).count();
         }
 
-        private String noteOnCopies() {
+        /** Returns a sentence that names the files that do not count. */
+        String noteOnCopies() {
             return "Not counted, because shipped with the project: " + Printable.text(String.join(", ", copies));
         }
     }
@@ -88,55 +78,16 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
      * @param good styles the line of a person who has no failure or warning
      */
     public String forTerminal(UnaryOperator<String> dim, UnaryOperator<String> good) {
-        List<String> lines = new ArrayList<>();
-        lines.add(dim.apply(PROGRESS_FORMAT.formatted("name", "passed", "fails", "why")));
-        for (Person person : people) {
-            String line = progressLine(person);
-            lines.add(person.story.isEmpty() ? good.apply(line) : line);
-            if (!person.copies.isEmpty()) {
-                lines.add(dim.apply(truncate("  " + person.noteOnCopies(), TERMINAL_WIDTH)));
-            }
-        }
-
-        List<List<String>> costs = costRows();
-        if (!costs.isEmpty()) {
-            lines.add("");
-            lines.add(COST_TITLE);
-            lines.add(dim.apply(costLine(costRow("", CostColumn::level))));
-            lines.add(dim.apply(costLine(costRow("name", column -> column.metric().heading()))));
-            costs.forEach(row -> lines.add(costLine(row)));
-        }
-        return String.join("\n", lines);
-    }
-
-    private String progressLine(Person person) {
-        String name = truncate(Printable.text(person.name), NAME_WIDTH);
-        String line = PROGRESS_FORMAT.formatted(name, score(person), person.failed, person.story);
-        return truncate(line.stripTrailing(), TERMINAL_WIDTH);
-    }
-
-    /** Lays out a row of costs for the terminal: the name is aligned to the left, and the values to the right. */
-    private static String costLine(List<String> row) {
-        StringBuilder format = new StringBuilder("%-" + NAME_WIDTH + "s");
-        for (CostColumn column : CostColumn.ALL) {
-            int width = column.metric().heading().length() + COST_PADDING;
-            format.append(" %").append(width).append("s");
-        }
-        Object[] cells = row.stream().map(cell -> truncate(Printable.text(cell), NAME_WIDTH)).toArray();
-        return format.toString().formatted(cells);
-    }
-
-    private static String truncate(String text, int maxLength) {
-        return text.length() <= maxLength ? text : text.substring(0, maxLength - 1) + "…";
+        return new ClassroomTerminalPrinter(this, dim, good).print();
     }
 
     /** Returns a text such as {@code 3 of 14}. */
-    private String score(Person person) {
+    String score(Person person) {
         return person.passed() + " of " + levels.size();
     }
 
     /** Returns a row for each person who has passed a level that is about cost. */
-    private List<List<String>> costRows() {
+    List<List<String>> costRows() {
         List<List<String>> rows = new ArrayList<>();
         for (Person person : people) {
             boolean hasCosts = CostColumn.ALL.stream().anyMatch(column -> column.valueFor(person) != null);
@@ -147,46 +98,19 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         return rows;
     }
 
-    private static List<String> costHeadings() {
+    /** Returns the headings for {@link #costRows}, each with its level and its metric. */
+    static List<String> costHeadings() {
         return costRow("name", column -> column.level() + " " + column.metric().heading());
     }
 
     /** Returns the first cell, followed by one cell for each column of costs. */
-    private static List<String> costRow(String firstCell, Function<CostColumn, String> cellOfColumn) {
+    static List<String> costRow(String firstCell, Function<CostColumn, String> cellOfColumn) {
         return Stream.concat(Stream.of(firstCell), CostColumn.ALL.stream().map(cellOfColumn)).toList();
     }
 
     /** Returns a Markdown table of the progress, and another of the costs if there are any. */
     public String markdown() {
-        List<String> headings = List.of("name", "passed", "levels", "fails", "why");
-        String progress = markdownTable(headings, people.stream().map(this::markdownCells).toList());
-
-        List<List<String>> costs = costRows();
-        if (costs.isEmpty()) {
-            return progress;
-        }
-        return String.join("\n\n", progress, COST_TITLE, markdownTable(costHeadings(), costs));
-    }
-
-    private List<String> markdownCells(Person person) {
-        List<String> passedLevels = levels.stream().filter(level -> person.endings.get(level) == Status.VALID).toList();
-        return List.of(person.name, score(person), String.join(" ", passedLevels), person.failed, person.why());
-    }
-
-    private static String markdownTable(List<String> headings, List<List<String>> rows) {
-        List<String> lines = new ArrayList<>();
-        lines.add(markdownLine(headings));
-        lines.add(markdownLine(Collections.nCopies(headings.size(), "---")));
-        rows.forEach(row -> lines.add(markdownLine(row)));
-        return String.join("\n", lines);
-    }
-
-    private static String markdownLine(List<String> cells) {
-        return cells.stream().map(ClassroomTable::escapeMarkdown).collect(Collectors.joining(" | ", "| ", " |"));
-    }
-
-    private static String escapeMarkdown(String text) {
-        return Printable.text(text).replace("&", "&amp;").replace("<", "&lt;").replace("|", "\\|");
+        return new ClassroomMarkdownPrinter(this).print();
     }
 
     /** Returns the table for a spreadsheet. Add new columns at the end, because formulas and scripts count columns. */

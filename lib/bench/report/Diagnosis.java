@@ -3,15 +3,11 @@ package bench.report;
 import module java.base;
 import bench.check.Status;
 import bench.finding.Code;
-import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.finding.Finding.Kind;
 import bench.finding.Finding.Severity;
-import bench.history.Op;
-import bench.history.OpError;
 import bench.node.NodeFailure;
 import bench.report.explain.RunExplainer;
-import bench.report.explain.ViolationDetail;
 import bench.rules.Rule;
 import bench.run.result.FaultCoverage;
 import bench.run.result.RunResult;
@@ -38,16 +34,11 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
 
     /** Returns only the incidents, in the order of time, without those that are harmless by themselves. */
     List<Finding> incidents() {
-        return findIncidents().stream().map(Incident::finding).filter(Diagnosis::isWrongByItself).toList();
+        return findIncidents().stream().map(Incident::finding).filter(IncidentGrader::isWrongByItself).toList();
     }
 
     private List<Incident> findIncidents() {
         return new IncidentFinder(run, explainer.run).find();
-    }
-
-    /** Whether an incident is reported even if it causes no failure. A blocking sleep is allowed until it does. */
-    private static boolean isWrongByItself(Finding incident) {
-        return !incident.is(Code.BLOCKING_SLEEP);
     }
 
     /** Returns the findings of all sources by rank. Those of equal rank keep the order in which they are collected. */
@@ -103,64 +94,8 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
     private List<Finding> findingsOfCheckedRun() {
         List<Finding> violations = explainer.findings(run.verdicts());
         List<Finding> advice = explainer.findings(run.advice());
-        return concat(gradeIncidents(violations), gradeViolations(violations, advice), coverageNotes());
-    }
-
-    /** Returns the incidents to report. Those that have caused one of the violations are errors. */
-    private List<Finding> gradeIncidents(List<Finding> violations) {
-        List<Incident> incidents = findIncidents();
-        Map<Finding, Finding> errorsByCause = run.reason().isValid() ? Map.of() : findCauses(incidents, violations);
-
-        List<Finding> reported = new ArrayList<>();
-        for (Incident incident : incidents) {
-            Finding finding = incident.finding();
-            boolean matters = errorsByCause.containsKey(finding) || isWrongByItself(finding);
-            if (matters && !isQuotedByAny(violations, finding)) {
-                reported.add(errorsByCause.getOrDefault(finding, finding));
-            }
-        }
-        return reported;
-    }
-
-    /**
-     * Maps the finding of each incident that has caused a violation to the error that replaces it. If an incident has
-     * caused several violations, the first of them counts.
-     *
-     * <p>An incident that has left a request unanswered, or made a node deaf, gets a trace of its own. Any other
-     * incident shows the trace of its violation, provided that the violation has operations to trace.
-     */
-    private Map<Finding, Finding> findCauses(List<Incident> incidents, List<Finding> violations) {
-        boolean hasLogTimes = run.upstream().isEmpty();
-        Map<Finding, Finding> errorsByCause = new HashMap<>();
-        for (Finding violation : violations) {
-            CauseRanker ranker = new CauseRanker(explainer, hasLogTimes, violation);
-            for (Incident cause : ranker.causesAmong(incidents)) {
-                Finding error = cause.finding().with(Severity.ERROR);
-                boolean hasOwnTrace =
-                        violation.operations().isEmpty()
-                                || error.kind() == Kind.DEAF_NODE
-                                || ranker.hasLeftRequestUnanswered(cause);
-                Finding linked = hasOwnTrace ? error : error.with(new Detail.CauseOf(violation));
-                errorsByCause.putIfAbsent(cause.finding(), linked);
-            }
-        }
-        return errorsByCause;
-    }
-
-    /** Whether an incident is a malformed reply that ended an operation of a violation, whose text then quotes it. */
-    private static boolean isQuotedByAny(List<Finding> violations, Finding incident) {
-        if (incident.kind() != Kind.PROTOCOL) {
-            return false;
-        }
-        for (Finding violation : violations) {
-            ViolationDetail detail = violation.detail(ViolationDetail.class).orElseThrow();
-            for (Op op : detail.violation().operations()) {
-                if (op.time() == Incident.beginNanos(incident) && op.error() instanceof OpError.Malformed) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        List<Finding> incidents = new IncidentGrader(run, explainer, violations).grade(findIncidents());
+        return concat(incidents, gradeViolations(violations, advice), coverageNotes());
     }
 
     /**

@@ -14,10 +14,8 @@ import bench.history.Journal;
 import bench.history.format.EdnMap;
 import bench.program.Program;
 import bench.report.cost.Profile;
-import bench.report.cost.ProfileFile;
 import bench.report.cost.Sample;
 import bench.report.explain.Explanation;
-import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
 import bench.report.explain.Run;
@@ -28,7 +26,6 @@ import bench.run.TestOptions;
 import bench.run.result.Judge;
 import bench.run.result.RaftCheck;
 import bench.run.result.RunResult;
-import bench.run.storage.Store;
 
 /**
  * What the user is shown of a run that has just ended: its findings in sentences, and what it has cost. A report also
@@ -241,20 +238,7 @@ public record RunReport(
         if (!hasJournal(run)) {
             return this;
         }
-        Store store = run.store().orElseThrow();
-        store.recording().failure().ifPresent(store::note);
-        if (run.upstream().isPresent()) {
-            // Upstream has written its own results.edn, so only the warning is left to store.
-            new StoredRun(folder()).warn(results().get(WARNING, String.class).orElse(""));
-        } else if (run.failure().isEmpty()) {
-            store.writeResults(results(), closingLine(run.ending()));
-        }
-
-        List<Finding> notes = new ArrayList<>();
-        if (store.recording().failure().isPresent()) {
-            notes.add(Finding.of(Code.INCOMPLETE_JOURNAL));
-        }
-        store.trouble().map(RunReport::notStored).ifPresent(notes::add);
+        List<Finding> notes = new RunReportWriter(this).writeResults();
         return with(findings.and(Explanations.of(notes)));
     }
 
@@ -268,20 +252,6 @@ public record RunReport(
         if (!hasJournal(run)) {
             return Optional.empty();
         }
-        try {
-            ProfileFile.write(folder(), profile.get(), level);
-            if (pass.isPresent()) {
-                ExplanationFile.writePass(folder(), pass.get());
-            }
-            new StoredRun(folder()).report(bench, results(), findings, run.store().get().recording(), explainer);
-            return Optional.empty();
-        } catch (IOException e) {
-            boolean hasFailedBefore = run.store().flatMap(Store::trouble).isPresent();
-            return hasFailedBefore ? Optional.empty() : Optional.of(notStored(e));
-        }
-    }
-
-    private static Finding notStored(IOException e) {
-        return Finding.of(Code.NOT_STORED).with("error", e);
+        return new RunReportWriter(this).writePage(bench);
     }
 }

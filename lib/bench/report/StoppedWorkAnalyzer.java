@@ -115,7 +115,7 @@ final class StoppedWorkAnalyzer {
     /**
      * Whether one occurrence of an incident has kept a write from reaching the reader.
      *
-     * @param holders costly, so only those effects ask for them that need them
+     * @param holders computed on first use, because that takes a pass over the journal
      */
     private boolean explainsWrongAnswer(Occurrence occurrence, Supplier<Holders> holders) {
         return switch (occurrence.effect()) {

@@ -26,15 +26,11 @@ record JournalFacts(Run run) {
     Explanation addTo(Explanation explanation, ViolationDetail detail) {
         Violation violation = detail.violation();
         List<String> facts = new ArrayList<>();
-
-        boolean isMessageLimit =
-                violation.anomaly().equals(Judge.LIMITS) && !ViolationFindings.isLatencyLimit(violation);
-        if (isMessageLimit) {
+        if (isMessageLimit(violation)) {
             mostFrequentType().ifPresent(facts::add);
         }
         if (Recovery.hasReported(violation)) {
-            // A correct node may fail a request during a fault, so only facts about its lasting state matter here.
-            detail.failed().flatMap(this::deafness).or(run::finalSilence).ifPresent(facts::add);
+            aboutLastingState(detail).ifPresent(facts::add);
         } else if (detail.failed().isPresent()) {
             facts.addAll(aboutFailedRequest(detail.failed().get(), detail.retries()));
         }
@@ -42,15 +38,31 @@ record JournalFacts(Run run) {
         if (isWrongAnswer) {
             facts.addAll(aboutWrongAnswer(detail));
         }
+        return withRouteOfValue(explanation.and(facts), detail);
+    }
 
-        Explanation explained = explanation.and(facts);
+    private static boolean isMessageLimit(Violation violation) {
+        return violation.anomaly().equals(Judge.LIMITS) && !ViolationFindings.isLatencyLimit(violation);
+    }
+
+    /** Adds the way that a slow or lost value took from node to node, if the violation is about such a value. */
+    private Explanation withRouteOfValue(Explanation explanation, ViolationDetail detail) {
+        Violation violation = detail.violation();
         if (detail.isSlowest()) {
-            return ValueRoute.addToLatencyLimit(explained, violation, run);
+            return ValueRoute.addToLatencyLimit(explanation, violation, run);
         }
         if (violation.anomaly().equals("lost")) {
-            return ValueRoute.addToLostValue(explained, violation, run);
+            return ValueRoute.addToLostValue(explanation, violation, run);
         }
-        return explained;
+        return explanation;
+    }
+
+    /**
+     * Says why a node has not recovered after the faults. A correct node may also fail a request during a fault, so the
+     * reason for the first failure does not matter here.
+     */
+    private Optional<String> aboutLastingState(ViolationDetail detail) {
+        return detail.failed().flatMap(this::deafness).or(run::finalSilence);
     }
 
     /** Names the most frequent type of message, for those who see only the findings, and not the profile. */

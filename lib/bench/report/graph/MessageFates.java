@@ -70,9 +70,6 @@ public final class MessageFates {
     /** Reads the journal, and fills in the three sets of positions. */
     private final class Classifier implements Journal {
 
-        private static final int NEVER_KILLED = -1;
-        private static final int STILL_DOWN = Integer.MAX_VALUE;
-
         /** For each message that has not arrived so far, by its id, the position at which it was sent. */
         private final Map<Long, Integer> sendPositions = new HashMap<>();
 
@@ -82,7 +79,10 @@ public final class MessageFates {
         /** By sender and receiver, the highest id that has arrived. Ids grow in the order of sending. */
         private final Map<List<String>, Long> newestArrivals = new HashMap<>();
 
-        /** For each node that was killed, the position of its restart after the last kill, or {@link #STILL_DOWN}. */
+        /** The nodes that a fault has killed, and that have not been restarted since. */
+        private final Set<String> downNodes = new HashSet<>();
+
+        /** For each node that was killed, the position of its latest restart. */
         private final Map<String, Integer> restartPositions = new HashMap<>();
 
         /** The position of the current event. */
@@ -96,12 +96,18 @@ public final class MessageFates {
                 case Event.Lost lost -> noteLoss(lost);
                 case Event.Late late -> delays.set(position, late.untilNanos() - nanos >= MIN_DELAY_NANOS);
                 case Event.Fault fault when fault.begins() && fault.type().has(Property.LOSES_MEMORY) ->
-                        fault.target().nodes().forEach(node -> restartPositions.put(node, STILL_DOWN));
-                case Event.NodeChange change when change.state() == Event.State.STARTED ->
-                        restartPositions.replace(change.node(), STILL_DOWN, position);
+                        downNodes.addAll(fault.target().nodes());
+                case Event.NodeChange change when change.state() == Event.State.STARTED -> noteStart(change.node());
                 default -> {}
             }
             position++;
+        }
+
+        private void noteStart(String node) {
+            boolean isRestart = downNodes.remove(node);
+            if (isRestart) {
+                restartPositions.put(node, position);
+            }
         }
 
         private void noteArrival(Event.Recv recv) {
@@ -130,16 +136,24 @@ public final class MessageFates {
         }
 
         /**
-         * Marks the losses that no fault explains. Their receiver was gone, but not because of a kill: it was never
-         * killed, or was restarted for the last time before the message was sent.
+         * Marks the losses that no fault explains. For example, a node replies to a client that has already left. The
+         * receiver was gone, but not because of a kill.
          */
         private void markFaultlessLosses() {
             firstLosses.forEach((id, loss) -> {
                 boolean wasReceiverGone = loss.event.why() == Event.Loss.DEAD;
-                int restartPosition = restartPositions.getOrDefault(loss.event.dest(), NEVER_KILLED);
-                boolean wasSentAfterAllKills = restartPosition < sendPositions.get(id);
-                faultlessLosses.set(loss.position, wasReceiverGone && wasSentAfterAllKills);
+                boolean mayBeDueToKill = wasDownAtOrAfter(loss.event.dest(), sendPositions.get(id));
+                faultlessLosses.set(loss.position, wasReceiverGone && !mayBeDueToKill);
             });
+        }
+
+        /** Whether a kill has kept a node down at this position, or at any later one. */
+        private boolean wasDownAtOrAfter(String node, int sendPosition) {
+            if (downNodes.contains(node)) {
+                return true;
+            }
+            Integer restartPosition = restartPositions.get(node);
+            return restartPosition != null && restartPosition >= sendPosition;
         }
     }
 }
