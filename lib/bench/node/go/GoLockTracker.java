@@ -55,7 +55,7 @@ final class GoLockTracker {
 
     /**
      * Returns, for each blocked goroutine, who holds the lock that it waits for. A goroutine is left out if that is not
-     * known. Call this once, at the end of the run.
+     * known. The run must have ended.
      *
      * @param blockedGoroutines the goroutines that wait for a lock
      * @param liveStacks        the current stack of each goroutine that has not ended
@@ -63,13 +63,13 @@ final class GoLockTracker {
     Map<Long, LockHolder> findHolders(List<Long> blockedGoroutines, Map<Long, List<Frame>> liveStacks) {
         List<Attempt> blockedAttempts =
                 blockedGoroutines.stream().map(lastAttemptByGoroutine::get).filter(Objects::nonNull).toList();
-        for (Attempt blocked : blockedAttempts) {
-            attemptsByLock.get(blocked.lock).remove(blocked); // leaves only the successful attempts
-        }
+        Set<Long> blockedNumbers = blockedAttempts.stream().map(Attempt::number).collect(Collectors.toSet());
 
         Map<Long, LockHolder> holders = new HashMap<>();
         for (Attempt blocked : blockedAttempts) {
-            Optional<Attempt> holder = findHoldingAttempt(blocked.lock);
+            List<Attempt> successful = new ArrayList<>(attemptsByLock.get(blocked.lock));
+            successful.removeIf(attempt -> blockedNumbers.contains(attempt.number));
+            Optional<Attempt> holder = findHoldingAttempt(successful.reversed());
             if (holder.isPresent()) {
                 holders.put(blocked.goroutine, describe(holder.get(), blocked, liveStacks));
             }
@@ -78,27 +78,28 @@ final class GoLockTracker {
     }
 
     /**
-     * Returns the successful attempt that is responsible for a lock being held now.
+     * Returns the attempt that is responsible for a lock being held now; empty if that is not known.
      *
-     * <p>That is usually the last one. If several readers have shared the lock, it is not known which of them have
-     * released it. This then returns the reader that found the lock free, because it has been held ever since. Readers
-     * that waited for a writer got the lock all at once, so the result is empty if there are several of those.
+     * @param latestFirst the successful attempts to take the lock
      */
-    private Optional<Attempt> findHoldingAttempt(long lock) {
-        List<Attempt> latestFirst = List.copyOf(attemptsByLock.get(lock).reversed());
-        int laterReaders = 0;
-        while (laterReaders < latestFirst.size() && latestFirst.get(laterReaders).mode == Mode.LATER_READER) {
-            laterReaders++;
-        }
-
-        boolean hasFirstReader =
-                laterReaders < latestFirst.size() && latestFirst.get(laterReaders).mode == Mode.FIRST_READER;
-        if (hasFirstReader) {
-            return Optional.of(latestFirst.get(laterReaders));
-        }
-        if (latestFirst.isEmpty() || laterReaders > 1) {
+    private static Optional<Attempt> findHoldingAttempt(List<Attempt> latestFirst) {
+        if (latestFirst.isEmpty()) {
             return Optional.empty();
         }
+        int laterReaders = (int) latestFirst.stream().takeWhile(attempt -> attempt.mode == Mode.LATER_READER).count();
+
+        // A reader found the lock free, and others may have joined it. Any of them may be the one that has not released
+        // the lock, but it has been held ever since the first.
+        if (laterReaders < latestFirst.size() && latestFirst.get(laterReaders).mode == Mode.FIRST_READER) {
+            return Optional.of(latestFirst.get(laterReaders));
+        }
+
+        // Several readers waited for a writer, and then got the lock all at once, so none of them is the first.
+        if (laterReaders > 1) {
+            return Optional.empty();
+        }
+
+        // The last attempt is that of a writer, or of the only reader after one.
         return Optional.of(latestFirst.getFirst());
     }
 

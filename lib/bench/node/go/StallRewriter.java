@@ -17,19 +17,26 @@ public final class StallRewriter {
 
     private static final String STALL_CALL = GoText.RUNTIME_ALIAS + ".VirtualStallAtLine(); ";
 
-    /**
-     * Matches a line with one assignment, such as {@code n++}, {@code s.sum += x} or {@code m[k] = f(m[k])}. The target
-     * has no calls, so it is safe to evaluate twice. The operator is empty for a plain assignment.
-     */
-    private static final Pattern ASSIGNMENT =
-            Pattern.compile(
-                    "\\s*(?<target>\\*?[\\w.\\[\\]]+)\\s*"
-                            + "(?:(?<incOrDec>\\+\\+|--)"
-                            + "|(?<operator>[-+*/%|&^]?)=\\s*(?<operand>[^;]*[\\w)\\]}]))\\s*");
+    /** Matches {@code n}, {@code *p}, {@code s.sum} or {@code m[k]}. Without calls, it is safe to evaluate twice. */
+    private static final String TARGET = "(?<target>\\*?[\\w.\\[\\]]+)";
 
-    /** Matches a line that a new statement may follow, because it ends with a statement, a brace or a case label. */
+    private static final String INC_OR_DEC = "(?<incOrDec>\\+\\+|--)";
+
+    /** Matches {@code =}, {@code +=} and the like. The group is empty for a plain assignment. */
+    private static final String OPERATOR = "(?<operator>[-+*/%|&^]?)=";
+
+    /** Matches an expression that ends with a name, a literal or a bracket, and so does not continue after the line. */
+    private static final String OPERAND = "(?<operand>[^;]*[\\w)\\]}])";
+
+    /** Matches a line with one assignment, such as {@code n++}, {@code s.sum += x} or {@code m[k] = f(m[k])}. */
+    private static final Pattern ASSIGNMENT =
+            Pattern.compile("\\s*" + TARGET + "\\s*(?:" + INC_OR_DEC + "|" + OPERATOR + "\\s*" + OPERAND + ")\\s*");
+
+    /** Matches a line that a new statement may follow. */
     private static final Pattern PRECEDES_STATEMENT =
-            Pattern.compile(".*(?:[\\w)\\]{}]|\\+\\+|--)|(?:case .*|default):");
+            Pattern.compile(
+                    ".*(?:[\\w)\\]{}]|\\+\\+|--)" // it ends with a statement or a brace, as in "n++" or "if ok {"
+                            + "|(?:case .*|default):"); // it is the label of a case
 
     /** Matches a line that does not begin a statement. */
     private static final Pattern NOT_A_STATEMENT =

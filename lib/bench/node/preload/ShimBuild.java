@@ -2,12 +2,9 @@ package bench.node.preload;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.FileTree;
 import bench.base.io.Resource;
 import bench.base.os.Capability;
-import bench.base.os.Children;
 import bench.program.Cache;
-import bench.program.ExecDiagnostics;
 import bench.program.NotSimulatableException;
 
 /**
@@ -19,7 +16,7 @@ import bench.program.NotSimulatableException;
 public record ShimBuild(Context context, Cache cache) {
 
     private static final String RESOURCE_FOLDER = "bench/node/preload/";
-    private static final String MAIN_SOURCE = "virtual_time.c";
+    static final String MAIN_SOURCE = "virtual_time.c";
 
     /** Matches a line that includes another of the shim's files, such as {@code #include "virtual_time/turns.c"}. */
     private static final Pattern LOCAL_INCLUDE = Pattern.compile("(?m)^#include \"(?<file>.+)\"$");
@@ -62,11 +59,6 @@ public record ShimBuild(Context context, Cache cache) {
      */
     public record Library(Path file, String origin) {}
 
-    /** Creates a library, by compiling or copying it. */
-    private interface LibraryWriter {
-        void write(Path file) throws IOException;
-    }
-
     /**
      * Returns the first build of the shim that works on this machine. It tries each installed compiler, and then the
      * prebuilt copy of a release package.
@@ -81,7 +73,7 @@ public record ShimBuild(Context context, Cache cache) {
 
     private Library firstWorkingLibrary() throws IOException {
         checkPlatform();
-        checkCacheFolder();
+        libraries().checkFolder();
 
         List<NotSimulatableException> failures = new ArrayList<>();
         for (Path compiler : installedCompilers(hostArchitecture())) {
@@ -113,17 +105,6 @@ public record ShimBuild(Context context, Cache cache) {
         }
     }
 
-    /** Checks that Linux can preload a library from the cache. In {@code LD_PRELOAD}, a space separates two paths. */
-    private void checkCacheFolder() throws IOException {
-        Path folder = cache.place("libraries", "");
-        if (folder.toString().contains(" ") || ExecDiagnostics.isMountedWithNoexec(folder)) {
-            throw new NotSimulatableException(
-                    "runs in virtual time only if the cache folder has no space in its name and allows "
-                            + "executables: set XDG_CACHE_HOME to a folder other than "
-                            + cache.folder());
-        }
-    }
-
     /**
      * Returns the variant of the shim for {@code --power-loss}, which also reports the files that a node syncs. A
      * release package has no prebuilt copy of it.
@@ -151,7 +132,7 @@ public record ShimBuild(Context context, Cache cache) {
         Path compiler = compilers.getFirst();
         byte[] sourceBytes = source.getBytes(StandardCharsets.UTF_8);
         try {
-            return cache.exclusively(() -> compileCached(compiler, sourceBytes, COMPANION_OPTIONS));
+            return cache.exclusively(() -> libraries().compiled(compiler, sourceBytes, COMPANION_OPTIONS));
         } catch (NotSimulatableException e) {
             throw new IOException(compiler + " cannot build a library", e);
         }
@@ -169,7 +150,7 @@ public record ShimBuild(Context context, Cache cache) {
         for (String architecture : new TreeSet<>(CROSS_COMPILERS.keySet())) {
             List<Path> compilers = installedCompilers(architecture);
             if (!compilers.isEmpty()) {
-                Path library = compileCached(compilers.getFirst(), shimSource(), SHIM_OPTIONS);
+                Path library = libraries().compiled(compilers.getFirst(), shimSource(), SHIM_OPTIONS);
                 Files.copy(library, folder.resolve(prebuiltName(architecture)));
                 packed.add(architecture);
             }
@@ -178,12 +159,12 @@ public record ShimBuild(Context context, Cache cache) {
     }
 
     private Library compileAndTest(Path compiler, List<String> options) throws IOException {
-        Path library = compileCached(compiler, shimSource(), options);
+        Path library = libraries().compiled(compiler, shimSource(), options);
         return test(library, "that " + compiler + " has built");
     }
 
     private Library copyAndTest(Path prebuilt) throws IOException {
-        Path library = getOrCreate(List.of(Files.readAllBytes(prebuilt)), file -> Files.copy(prebuilt, file));
+        Path library = libraries().copyOf(prebuilt);
         return test(library, "of this package (install gcc to get one for this machine)");
     }
 
@@ -192,50 +173,8 @@ public record ShimBuild(Context context, Cache cache) {
         return new Library(library, origin);
     }
 
-    /** Compiles a library unless it is in the cache. An update of the compiler's file causes a new build. */
-    private Path compileCached(Path compiler, byte[] source, List<String> options) throws IOException {
-        Path executable = compiler.toRealPath();
-        long size = Files.size(executable);
-        FileTime modified = Files.getLastModifiedTime(executable);
-        List<?> inputs = List.of(source, options, compiler, executable, size, modified);
-        return getOrCreate(inputs, library -> compile(compiler, source, options, library));
-    }
-
-    /** Returns the library in the cache that is made from these inputs. If it is missing, the writer creates it. */
-    private Path getOrCreate(List<?> inputs, LibraryWriter writer) throws IOException {
-        Path library = cache.place("libraries", Cache.key(inputs) + ".so");
-        if (Files.exists(library)) {
-            return library;
-        }
-
-        Path workFolder = cache.workFolder();
-        try {
-            Path unfinished = workFolder.resolve("library");
-            writer.write(unfinished);
-            Files.move(unfinished, library, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            FileTree.delete(workFolder);
-        }
-        return library;
-    }
-
-    private void compile(Path compiler, byte[] source, List<String> options, Path library) throws IOException {
-        Path sourceFile = Files.write(library.resolveSibling(MAIN_SOURCE), source);
-        List<String> command =
-                new ArrayList<>(List.of(compiler.toString(), "-o", library.toString(), sourceFile.toString()));
-        command.addAll(options);
-
-        Optional<String> failureOutput = Children.complaint(context.process(command));
-        if (failureOutput.isPresent()) {
-            String error = firstError(failureOutput.get());
-            throw new NotSimulatableException(
-                    "cannot run in virtual time, because %s failed: %s".formatted(compiler.getFileName(), error));
-        }
-    }
-
-    /** Returns the first line of a compiler's output that mentions an error, or all of it if no line does. */
-    private static String firstError(String output) {
-        return output.lines().filter(line -> line.contains("error")).findFirst().orElse(output).strip();
+    private LibraryCache libraries() {
+        return new LibraryCache(context, cache);
     }
 
     /** Returns the shim's source as one text, in which its own files stand in place of their includes. */
