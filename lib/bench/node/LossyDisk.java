@@ -3,14 +3,13 @@ package bench.node;
 import module java.base;
 import bench.base.io.FileTree;
 import bench.history.Event;
-import bench.net.nemesis.Fates.Dice;
 
 /**
  * Simulates what a power failure does to a node's disk. Under {@code --power-loss}, each kill is a power failure.
  *
  * <p>The node writes real files, and the code that intercepts its calls reports each sync to this class. When the node
- * restarts, {@link #powerOn} truncates the files. A file is tracked by its <i>pin</i>, a hard link outside the disk, so
- * the node can rename the file: see {@link FilePins}.
+ * restarts, {@link #powerOn} truncates the files. A file is tracked by a hard link outside the disk, so the node can
+ * rename the file: see {@link TrackingLinks}.
  *
  * <p><b>The model.</b>
  *
@@ -41,27 +40,20 @@ public final class LossyDisk {
      */
     public static final String REPORTS_VARIABLE = "VIRTUAL_TIME_SYNCS";
 
-    /** The folder for pins and reports. It lies beside the disks, and no node has such a name. */
+    /** The folder for links and reports. It lies beside the disks, and no node has such a name. */
     static final String BOOKKEEPING = ".syncs";
 
     /** The synced length of a file that syncs each write. */
     private static final long ALWAYS_SYNCED = Long.MAX_VALUE;
 
-    /**
-     * The upper bound when drawing the fraction of unsynced bytes that a file keeps. It exceeds 1 so that some files
-     * keep everything, which lets one file be ahead of another after a power failure.
-     */
-    private static final double MAX_KEPT_FRACTION = 1.25;
-
     private final Path folder;
-    private final FilePins pins;
+    private final TrackingLinks links;
     private final Path reports;
-    private final long seed;
-    private final boolean sparesNames;
+    private final LossModel lossModel;
     private final LongSupplier clock;
     private final PowerLossCoverage coverage;
 
-    /** The last sync of each file, by the file's pin. */
+    /** The last sync of each file, by the file's link. */
     private final Map<Path, Sync> lastSyncs = new HashMap<>();
 
     /** False if the node has a way to sync that is not reported. The next power failure then loses nothing. */
@@ -89,12 +81,11 @@ public final class LossyDisk {
         Path bookkeeping = folder.resolveSibling(BOOKKEEPING).resolve(folder.getFileName());
         this.folder = folder;
         this.reports = bookkeeping.resolve("reports");
-        this.seed = seed;
-        this.sparesNames = sparesNames;
+        this.lossModel = new LossModel(seed, sparesNames);
         this.clock = clock;
         this.coverage = coverage;
         try {
-            this.pins = new FilePins(bookkeeping.resolve("pins"));
+            this.links = new TrackingLinks(bookkeeping.resolve("pins"));
             Files.createDirectories(reports);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -102,15 +93,16 @@ public final class LossyDisk {
     }
 
     /**
-     * Returns the pin of a file: a name that stays valid when the file is moved, even from a temporary folder onto this
-     * disk. Returns empty if it is not a regular file, or if no move can bring it onto this disk.
+     * Returns the tracking link of a file, and creates it if needed. The link stays valid when the file is moved, even
+     * from a temporary folder onto this disk. Returns empty if it is not a regular file, or if no move can bring it
+     * onto this disk.
      */
     public Optional<Path> find(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(pins.pin(file.toRealPath()));
+            return Optional.of(links.getOrCreate(file.toRealPath()));
         } catch (FileSystemException e) {
             if (file.toRealPath().startsWith(folder.toRealPath())) {
                 throw e;
@@ -126,39 +118,39 @@ public final class LossyDisk {
      * @param owner the node's process, or empty if the node runs in-process
      */
     public void releaseDeletedFiles(Optional<ProcessHandle> owner) {
-        unchecked(() -> pins.release(owner).forEach(lastSyncs::remove));
+        unchecked(() -> links.releaseDeleted(owner).forEach(lastSyncs::remove));
     }
 
     /**
      * Records that a file is durable up to its current length.
      *
-     * @param pin from {@link #find}. It may have been released, since a node can sync an open file that it has deleted
+     * @param link from {@link #find}. It may have been released: a node can sync an open file that it has deleted
      */
-    public void sync(Path pin) {
-        if (Files.exists(pin)) {
-            unchecked(() -> recordSync(pin, Files.size(pin)));
+    public void sync(Path link) {
+        if (Files.exists(link)) {
+            unchecked(() -> recordSync(link, Files.size(link)));
         }
     }
 
     /** Records that a file was opened with {@code O_SYNC} or {@code O_DSYNC}, so that each write to it is durable. */
-    public void syncEachWrite(Path pin) {
-        recordSync(pin, ALWAYS_SYNCED);
+    public void syncEachWrite(Path link) {
+        recordSync(link, ALWAYS_SYNCED);
     }
 
-    private void recordSync(Path pin, long length) {
+    private void recordSync(Path link, long length) {
         if (length == ALWAYS_SYNCED) {
             coverage.noteSyncOfEachWrite();
         }
         Sync sync = new Sync(length, OptionalLong.of(clock.getAsLong()));
         // A file that syncs each write stays that way, even if the node also syncs it explicitly.
-        lastSyncs.merge(pin, sync, (earlier, later) -> earlier.length == ALWAYS_SYNCED ? earlier : later);
+        lastSyncs.merge(link, sync, (earlier, later) -> earlier.length == ALWAYS_SYNCED ? earlier : later);
     }
 
     /** Marks the current contents of all files as durable. A node never loses what it found when it started. */
-    public void keepAll() {
+    public void markAllDurable() {
         unchecked(() -> {
             for (Path file : regularFiles()) {
-                lastSyncs.put(pins.pin(file), new Sync(Files.size(file), OptionalLong.empty()));
+                lastSyncs.put(links.getOrCreate(file), new Sync(Files.size(file), OptionalLong.empty()));
             }
         });
     }
@@ -168,7 +160,7 @@ public final class LossyDisk {
         coverage.noteAssumedSync();
         unchecked(() -> {
             for (Path file : regularFiles()) {
-                sync(pins.pin(file));
+                sync(links.getOrCreate(file));
             }
         });
     }
@@ -200,7 +192,7 @@ public final class LossyDisk {
             } else {
                 // The reports have no order, so the greatest length of a file counts.
                 long length = suffix.equals("always") ? ALWAYS_SYNCED : Long.parseLong(suffix);
-                syncedLengths.merge(pins.pin(report), length, Math::max);
+                syncedLengths.merge(links.getOrCreate(report), length, Math::max);
             }
             coverage.noteSyncOfProcess();
             Files.delete(report);
@@ -226,27 +218,28 @@ public final class LossyDisk {
                     dropUnsyncedBytes(node, file).ifPresent(losses::add);
                 }
             }
-            pins.releaseAll();
+            links.releaseAll();
         });
 
         lastSyncs.clear();
         areAllSyncsReported = true;
-        keepAll();
+        markAllDurable();
         return losses;
     }
 
     /** Truncates a file to what survives the power failure. Returns the loss, or empty if the file keeps everything. */
     private Optional<Event.PowerLoss> dropUnsyncedBytes(String node, Path file) throws IOException {
-        Path pin = pins.pin(file);
-        Sync lastSync = lastSyncs.getOrDefault(pin, Sync.NEVER);
+        Path link = links.getOrCreate(file);
+        Sync lastSync = lastSyncs.getOrDefault(link, Sync.NEVER);
         String name = folder.relativize(file).toString();
 
         long size = Files.size(file);
         long synced = Math.min(size, lastSync.length);
-        long kept = Math.min(size, synced + (long) (keptFraction(name) * (size - synced)));
+        long kept = lossModel.survivingLength(name, synced, size);
 
-        // The file may have another hard link on this disk, and must not lose more under that name.
-        lastSyncs.put(pin, new Sync(kept, lastSync.nanos));
+        // If the node has hard-linked "log" to "backup", this method sees the same file twice. What has survived under
+        // the first name counts as synced, so that the file is not truncated again under the second.
+        lastSyncs.put(link, new Sync(kept, lastSync.nanos));
 
         if (synced == size) {
             return Optional.empty();
@@ -260,21 +253,6 @@ public final class LossyDisk {
         }
         truncate(file, kept);
         return Optional.of(new Event.PowerLoss(node, name, size - kept, kept, lastSync.nanos));
-    }
-
-    /**
-     * Returns the fraction of its unsynced bytes that a file keeps; 1 or more means all. The fraction depends neither
-     * on the time nor on the number of the kill, so that a shrunk run loses what the original run has lost.
-     */
-    private double keptFraction(String file) {
-        Dice dice = Dice.of(seed, "disk " + file);
-        boolean losesAll = dice.nextBoolean();
-        if (losesAll) {
-            return 0;
-        }
-        double fraction = dice.nextDouble(MAX_KEPT_FRACTION);
-        boolean keepsAll = fraction >= 1;
-        return keepsAll && !sparesNames ? 0 : fraction;
     }
 
     /** Truncates a file even if it is read-only. */

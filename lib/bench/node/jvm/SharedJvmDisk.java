@@ -25,7 +25,8 @@ public final class SharedJvmDisk {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        context.lossyDisk().ifPresent(LossyDisk::keepAll); // The copies are new files, which would count as unsynced.
+        // The copies are new files, which would count as unsynced.
+        context.lossyDisk().ifPresent(LossyDisk::markAllDurable);
         return disk;
     }
 

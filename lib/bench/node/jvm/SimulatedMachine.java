@@ -5,7 +5,7 @@ import bench.node.LeftoverFiles;
 import bench.node.NodeClock;
 import bench.node.NodeContext;
 import bench.node.jvm.rewrite.Machine;
-import bench.node.jvm.rewrite.SyncReports;
+import bench.node.jvm.rewrite.SyncTracker;
 
 /**
  * Gives an in-process node its own wall clock, random numbers, identity hash codes, thread ids and system properties.
@@ -41,7 +41,7 @@ public abstract class SimulatedMachine extends Machine {
     private final LeftoverFiles leftovers;
 
     /** Present under {@code --power-loss}. */
-    private final Optional<SyncReports> syncs;
+    private final Optional<SyncTracker> syncs;
 
     protected SimulatedMachine(NodeContext context, JavaOptions options, LeftoverFiles leftovers) {
         this.context = context;
@@ -50,11 +50,11 @@ public abstract class SimulatedMachine extends Machine {
         this.salt = hashGenerator.nextInt();
         this.properties = options.newProperties();
         this.leftovers = leftovers;
-        this.syncs = context.lossyDisk().map(SyncReports::new);
+        this.syncs = context.lossyDisk().map(SyncTracker::new);
     }
 
     @Override
-    protected Optional<SyncReports> syncs() {
+    protected Optional<SyncTracker> syncs() {
         return syncs;
     }
 

@@ -8,7 +8,7 @@ import java.lang.constant.DirectMethodHandleDesc.Kind;
  *
  * <p>A call can have a <i>replacement</i>: a sequence of instructions with the same effect on the operand stack, given
  * as a function that emits them. Replacements come from the {@link Redirector}, {@link FileCalls} and
- * {@link SyncReports}.
+ * {@link UnreportedSyncGuard}.
  *
  * <p>A method reference such as {@code System::nanoTime} has no call instruction that could be replaced. It is pointed
  * to a <i>bridge</i> instead: a new static method of the class, whose body is the replacement.
@@ -68,7 +68,7 @@ final class CallRewriter implements CodeTransform {
         } else if (element instanceof NewObjectInstruction creation) {
             code.new_(redirector.instantiated(creation.className().asSymbol()));
         } else if (element instanceof MonitorInstruction monitor && monitor.opcode() == Opcode.MONITORENTER) {
-            code.dup().invokestatic(KILL_HOOKS, "locks", TAKES_MONITOR); // KillHooks.locks(monitor)
+            code.dup().invokestatic(KILL_HOOKS, "beforeMonitorEnter", TAKES_MONITOR);
             code.with(monitor);
         } else {
             code.with(element);
@@ -100,7 +100,7 @@ final class CallRewriter implements CodeTransform {
         }
 
         // Redirected or not, a call that may sync a file unnoticed is reported first.
-        return prepend(SyncReports.guard(owner, name, type), replacement, original);
+        return prepend(UnreportedSyncGuard.before(owner, name, type), replacement, original);
     }
 
     /** Puts a prefix before the replacement, or before the original call. Returns empty if there is nothing to add. */

@@ -119,7 +119,7 @@ public final class ClassRewriter implements ClassTransform {
             return Optional.empty();
         }
         String file = Frame.fileOf(model.thisClass().asInternalName(), source.get().sourceFile().stringValue());
-        return Optional.of(new LineProbes(file, code));
+        return Optional.of(new LineProbeInserter(file, code));
     }
 
     /** Gives the new code the original stack maps. They refer to labels, which move with their instructions. */

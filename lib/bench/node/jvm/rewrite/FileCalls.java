@@ -20,10 +20,12 @@ import module java.base;
  */
 final class FileCalls {
 
-    /** The classes of output streams and writers, except those that write to memory. */
-    private static final String STREAM =
-            "(java\\.io|java\\.util\\.zip)\\.(?!String|CharArray|ByteArray)"
-                    + "(\\w*(OutputStream|Writer|Output)|PrintStream|RandomAccessFile)";
+    private static final String STREAM_PACKAGE = "(java\\.io|java\\.util\\.zip)\\.";
+    private static final String NOT_IN_MEMORY = "(?!String|CharArray|ByteArray)";
+    private static final String STREAM_CLASS = "(\\w*(OutputStream|Writer|Output)|PrintStream|RandomAccessFile)";
+
+    /** The classes of output streams and writers, such as {@code java.io.FileWriter}, but not {@code StringWriter}. */
+    private static final String STREAM = STREAM_PACKAGE + NOT_IN_MEMORY + STREAM_CLASS;
 
     private static final String CHANNEL = "java\\.nio\\.channels\\.(File|\\w*Byte)Channel";
     private static final String FILES = "java\\.nio\\.file\\.Files";
@@ -56,6 +58,7 @@ final class FileCalls {
     private static final Pattern FILE_TYPE = anyOf("java\\.nio\\.file\\.Path", "java\\.io\\.File", STREAM, CHANNEL);
 
     private static final ClassDesc KILL_HOOKS = Redirects.describe(KillHooks.class);
+    private static final ClassDesc MID_CALL_KILL_HOOKS = Redirects.describe(MidCallKillHooks.class);
     private static final ClassDesc OPEN_OPTIONS = Redirects.describe(OpenOption[].class);
 
     // The types of the hooks. They take a file as an Object, since it may be a path, a name, a stream or a channel.
@@ -173,7 +176,7 @@ final class FileCalls {
         if (name.equals("move")) {
             emitReportOfChange(code, arguments, 1); // Files.move(source, target, options)
             arguments.loadAll();
-            code.invokestatic(KILL_HOOKS, "insideMove", type.changeReturnType(ConstantDescs.CD_void));
+            code.invokestatic(MID_CALL_KILL_HOOKS, "beforeMove", type.changeReturnType(ConstantDescs.CD_void));
         }
 
         // The hooks need a copy of the result. A constructor returns nothing, so its object is copied beforehand.
@@ -189,7 +192,7 @@ final class FileCalls {
         if (isConstructor() || returnsObject()) {
             emitReportOfOpenedFile(code, arguments, fileIndex);
             arguments.load(fileIndex);
-            code.invokestatic(KILL_HOOKS, "made", TAKES_RESULT_AND_FILE); // consumes the copy
+            code.invokestatic(KILL_HOOKS, "trackStream", TAKES_RESULT_AND_FILE); // consumes the copy
         }
         emitKillPoint(code, "after", arguments, fileIndex);
     }
@@ -205,7 +208,7 @@ final class FileCalls {
         } else {
             code.iconst_0().anewarray(OPEN_OPTIONS.componentType()); // new OpenOption[0]
         }
-        code.invokestatic(KILL_HOOKS, "beforeRewrite", TAKES_FILE_CALL_AND_OPTIONS);
+        code.invokestatic(MID_CALL_KILL_HOOKS, "beforeWholeFileWrite", TAKES_FILE_CALL_AND_OPTIONS);
 
         emitRemovalOfSyncOptions(code, arguments);
         emitOriginalCall(code, arguments);
@@ -219,7 +222,7 @@ final class FileCalls {
         Operands arguments = Operands.take(code, type.parameterList());
         MethodTypeDesc takesAnySource = type.changeParameterType(0, ConstantDescs.CD_Object);
         arguments.loadAll();
-        code.invokestatic(KILL_HOOKS, "beforeCopy", takesAnySource.changeReturnType(ConstantDescs.CD_void));
+        code.invokestatic(MID_CALL_KILL_HOOKS, "beforeCopy", takesAnySource.changeReturnType(ConstantDescs.CD_void));
         emitOriginalCall(code, arguments);
     }
 
@@ -237,17 +240,17 @@ final class FileCalls {
         code.invokestatic(KILL_HOOKS, hook, TAKES_FILE_AND_CALL);
     }
 
-    /** Emits a call of {@link KillHooks#changes}. */
+    /** Emits a call of {@link KillHooks#reportChange}. */
     private static void emitReportOfChange(CodeBuilder code, Operands arguments, int fileIndex) {
         arguments.load(fileIndex);
-        code.invokestatic(KILL_HOOKS, "changes", TAKES_FILE);
+        code.invokestatic(KILL_HOOKS, "reportChange", TAKES_FILE);
     }
 
-    /** Emits a call of {@link SyncReports#opened} for the result on top of the stack, which stays there. */
+    /** Emits a call of {@link SyncReports#afterOpen} for the result on top of the stack, which stays there. */
     private static void emitReportOfOpenedFile(CodeBuilder code, Operands arguments, int fileIndex) {
         code.dup();
         arguments.load(fileIndex);
-        code.invokestatic(Redirects.describe(SyncReports.class), "opened", TAKES_RESULT_AND_FILE);
+        code.invokestatic(Redirects.describe(SyncReports.class), "afterOpen", TAKES_RESULT_AND_FILE);
     }
 
     /**

@@ -104,7 +104,7 @@ public class Machine {
     }
 
     /** Returns the receiver of the program's syncs. Present only if a kill loses unsynced data. */
-    protected Optional<SyncReports> syncs() {
+    protected Optional<SyncTracker> syncs() {
         return Optional.empty();
     }
 

@@ -67,7 +67,7 @@ public final class SyncSubstitutes {
         if (!syncsEachWrite) {
             return mode;
         }
-        SyncReports.opensWithSync(file);
+        SyncReports.beforeOpenWithSync(file);
         return "rw";
     }
 
@@ -93,7 +93,7 @@ public final class SyncSubstitutes {
         if (!syncsEachWrite || !isRealFile) {
             return option;
         }
-        SyncReports.opensWithSync(file);
+        SyncReports.beforeOpenWithSync(file);
         return StandardOpenOption.SPARSE;
     }
 }
