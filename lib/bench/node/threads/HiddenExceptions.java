@@ -53,7 +53,7 @@ public final class HiddenExceptions {
         recordFatal(cause);
         if (isInPeriodicTask()) {
             log(cause, Fate.PERIODIC); // even a deliberate exception matters here: the task will never run again
-        } else if (isAccidental(cause)) {
+        } else if (looksLikeBug(cause)) {
             log(cause, Fate.FUTURE);
         } else if (!node.stack.programFrames(cause.getStackTrace()).isEmpty()) {
             node.observer.caught(cause);
@@ -76,27 +76,6 @@ public final class HiddenExceptions {
         logIfRace(exception, Fate.UNCAUGHT);
     }
 
-    /** Prints an uncaught exception on the node's stderr, as a JVM does for a thread without a handler. */
-    void print(Thread thread, Throwable exception) {
-        String prefix = "Exception in thread \"" + thread.getName() + "\" ";
-        NodeStreams.awaitStderr();
-
-        String text = prefix + exception;
-        List<Frame> frames =
-                chainOfCauses(exception)
-                        .flatMap(cause -> node.stack.programFrames(cause.getStackTrace()).stream())
-                        .distinct()
-                        .toList();
-        // The announcement attaches the exception to the next line of the node's log.
-        node.announce(new Thrown(Fate.ENDED_THREAD, exception.getClass().getSimpleName(), text, frames));
-
-        node.streams.err().print(prefix);
-        exception.printStackTrace(node.streams.err());
-
-        // If the program has redirected its stderr, nothing has reached the log, and the announcement must be dropped.
-        node.takeAnnounced();
-    }
-
     /** Returns the last exception from the program's code that has ended a thread or a task. */
     Optional<Thrown> lastFatal() {
         return lastFatal.map(cause -> describe(cause, Fate.UNCAUGHT));
@@ -105,7 +84,7 @@ public final class HiddenExceptions {
     /** Whether an exception shows that a collection was changed while a thread iterated over it. */
     boolean isRace(Throwable exception) {
         Throwable cause = rootCauseOf(exception);
-        return cause instanceof ConcurrentModificationException && isAccidental(cause);
+        return cause instanceof ConcurrentModificationException && looksLikeBug(cause);
     }
 
     /** Ends the simulation if the simulator's rewriting of classes, and not the program, may be at fault. */
@@ -131,7 +110,7 @@ public final class HiddenExceptions {
     }
 
     /** Whether an exception looks like a bug, and not like the program's way to report a timeout or an error reply. */
-    private boolean isAccidental(Throwable cause) {
+    private boolean looksLikeBug(Throwable cause) {
         if (cause instanceof ConcurrentModificationException) {
             // A program may throw this type itself, to report a conflict between transactions.
             StackTraceElement[] trace = cause.getStackTrace();
@@ -187,7 +166,7 @@ public final class HiddenExceptions {
     }
 
     /** Returns the exception, its cause, the cause of that, and so on. */
-    private static Stream<Throwable> chainOfCauses(Throwable exception) {
+    static Stream<Throwable> chainOfCauses(Throwable exception) {
         return Stream.iterate(exception, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 }

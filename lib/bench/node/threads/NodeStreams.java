@@ -2,15 +2,12 @@ package bench.node.threads;
 
 import module java.base;
 import bench.base.Lazy;
-import bench.history.Cause;
 import bench.history.KillPoint;
-import bench.net.Message;
 import bench.net.StdoutLine;
 import bench.node.LineReader;
 import bench.node.NodeContext;
 import bench.node.SimulationAbortedException;
 import bench.node.jvm.LineSplitter;
-import bench.node.threads.Fiber.WaitReason;
 import bench.rules.Rule;
 
 /**
@@ -22,15 +19,13 @@ import bench.rules.Rule;
  * {@code System.in}, {@code System.out} and {@code System.err}, which the program can replace.
  */
 public final class NodeStreams {
-    private static final String CLOSED = "Stream closed";
+    private final LineSplitter messageOutput = new MessageOutput();
 
-    private final LineSplitter messageOutput = new Output();
+    public final NodeStdin stdin;
+    public final OutputStream stdout = new OutputDescriptor(messageOutput);
+    public final OutputStream stderr = new OutputDescriptor(new LineSplitter(this::log, LineReader.LONGEST_LOG_LINE));
 
-    public final InputStream stdin = new Input();
-    public final OutputStream stdout = new Closable(messageOutput);
-    public final OutputStream stderr = new Closable(new LineSplitter(this::log, LineReader.LONGEST_LOG_LINE));
-
-    private InputStream in = stdin;
+    private InputStream in;
     private PrintStream out = new PrintStream(stdout, /* autoFlush= */ false, StandardCharsets.UTF_8);
     private PrintStream err = new PrintStream(stderr, /* autoFlush= */ false, StandardCharsets.UTF_8);
 
@@ -40,18 +35,13 @@ public final class NodeStreams {
     private final ThreadedNode node;
     private final NodeContext context;
 
-    /** The threads that wait for a message on stdin, the earliest first. */
-    private final Queue<Fiber> blockedReaders = new ArrayDeque<>();
-
-    /** The thread that has read the latest message, or null before the first message. */
-    private Fiber lastReader;
-
-    private long messagesRead;
     private boolean hasSentMessage;
 
     NodeStreams(ThreadedNode node, NodeContext context) {
         this.node = node;
         this.context = context;
+        this.stdin = new NodeStdin(node);
+        this.in = stdin;
     }
 
     // ---- What the program sees ----
@@ -95,22 +85,6 @@ public final class NodeStreams {
 
     // ---- What the simulator sees ----
 
-    /** Wakes one thread that waits for input, because this message is now the next one on stdin. */
-    void wakeReaderFor(Message next) {
-        if (!blockedReaders.isEmpty()) {
-            node.scheduler.wake(blockedReaders.remove(), new Cause.Arrival(next.id()));
-        }
-    }
-
-    /** Whether this thread has read the latest message. In most programs, one thread reads all of them. */
-    public boolean isReader(Fiber fiber) {
-        return fiber == lastReader;
-    }
-
-    public long messagesRead() {
-        return messagesRead;
-    }
-
     /** Whether the node has written a whole line to stdout. Its first line is usually the reply to init. */
     public boolean hasSentMessage() {
         return hasSentMessage;
@@ -139,10 +113,10 @@ public final class NodeStreams {
     }
 
     /** Stands for a file descriptor: once any of the program's streams has closed it, every write fails. */
-    private static final class Closable extends FilterOutputStream {
+    private static final class OutputDescriptor extends FilterOutputStream {
         private boolean isClosed;
 
-        private Closable(OutputStream target) {
+        private OutputDescriptor(OutputStream target) {
             super(target);
         }
 
@@ -154,7 +128,7 @@ public final class NodeStreams {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             if (isClosed) {
-                throw new IOException(CLOSED);
+                throw new IOException("Stream closed");
             }
             out.write(bytes, offset, length);
         }
@@ -166,9 +140,9 @@ public final class NodeStreams {
     }
 
     /** Splits stdout into lines, and sends each line as a message. The nemesis may kill the node before a message. */
-    private final class Output extends LineSplitter {
+    private final class MessageOutput extends LineSplitter {
 
-        private Output() {
+        private MessageOutput() {
             super(NodeStreams.this::send, LineReader.LONGEST_LINE);
         }
 
@@ -194,83 +168,6 @@ public final class NodeStreams {
          */
         private boolean beginsMessage(int length) {
             return length > 0 && unfinished().isEmpty();
-        }
-    }
-
-    /** Delivers at most one message per read, so that the simulator knows which message the program works on. */
-    private final class Input extends InputStream {
-        /** What the program has not yet read of the current message. */
-        private ByteArrayInputStream line = new ByteArrayInputStream(new byte[0]);
-
-        /** Whether the program has read from this stream since its last call of {@link #available}. */
-        private boolean hasJustRead;
-
-        private boolean isClosed;
-
-        @Override
-        public int read() throws IOException {
-            return awaitLine().read();
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            return length == 0 ? 0 : awaitLine().read(bytes, offset, length);
-        }
-
-        /**
-         * Returns the unread bytes of the current message, or else the length of the next message. Right after a read,
-         * the next message is not counted: a buffered stream asks at that moment, and would read that message, too.
-         */
-        @Override
-        public int available() throws IOException {
-            requireOpen();
-            boolean countsNextMessage = line.available() == 0 && !hasJustRead;
-            hasJustRead = false;
-            if (!countsNextMessage) {
-                return line.available();
-            }
-            Optional<Message> next = node.unread().findFirst();
-            return next.isPresent() ? bytesOf(next.get()).length : 0;
-        }
-
-        @Override
-        public void close() {
-            isClosed = true;
-        }
-
-        private void requireOpen() throws IOException {
-            if (isClosed) {
-                throw new IOException(CLOSED);
-            }
-        }
-
-        /** Returns the rest of the current message. If nothing is left of it, waits for the next message. */
-        private ByteArrayInputStream awaitLine() throws IOException {
-            requireOpen();
-            node.checkThread();
-            Fiber reader = node.scheduler.running();
-            while (line.available() == 0) {
-                Optional<Message> next = node.takeNextMessage();
-                if (next.isPresent()) {
-                    beginMessage(next.get(), reader);
-                } else {
-                    blockedReaders.add(reader);
-                    node.scheduler.await(WaitReason.INPUT, Scheduler.NEVER);
-                }
-            }
-            hasJustRead = true;
-            return line;
-        }
-
-        private void beginMessage(Message message, Fiber reader) {
-            line = new ByteArrayInputStream(bytesOf(message));
-            lastReader = reader;
-            messagesRead++;
-            node.observer.reads(message);
-        }
-
-        private static byte[] bytesOf(Message message) {
-            return (message.line() + "\n").getBytes(StandardCharsets.UTF_8);
         }
     }
 }

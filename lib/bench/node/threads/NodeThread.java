@@ -77,7 +77,7 @@ public class NodeThread extends Thread {
             throw new IllegalThreadStateException("Already started");
         }
         ThreadedNode node = ThreadedNode.current();
-        node.observer.starts(fiber);
+        node.tasks.starts(fiber);
         node.scheduler.start(fiber);
     }
 

@@ -28,10 +28,8 @@ public final class Scheduler {
     /** The virtual time that passes for that many switches. A real switch takes about a microsecond. */
     private static final long MAX_SWITCHES_NANOS = 10_000_000;
 
-    /** The names of the copies of ReentrantLock and ReentrantReadWriteLock begin with this. */
-    private static final String REENTRANT_LOCKS = JdkCopyNames.copyName("java.util.concurrent.locks.Reentrant");
-
     private final ThreadedNode node;
+    private final WaitChecker waitChecker;
 
     /**
      * Creates the virtual threads that run the program's code. The JVM would keep a blocked virtual thread forever,
@@ -72,6 +70,7 @@ public final class Scheduler {
 
     Scheduler(ThreadedNode node) {
         this.node = node;
+        this.waitChecker = new WaitChecker(node);
     }
 
     private static int compareDeadlines(Fiber first, Fiber second) {
@@ -221,7 +220,7 @@ public final class Scheduler {
     /** Blocks the running thread until another thread wakes it, or until the node's clock reaches the deadline. */
     public void await(WaitReason reason, long deadlineNanos) {
         Fiber fiber = running;
-        checkMayWait(fiber, reason);
+        waitChecker.check(fiber, reason);
         fiber.beginWait(reason, deadlineNanos);
         if (deadlineNanos != NEVER) {
             timedWaiters.add(fiber);
@@ -234,13 +233,16 @@ public final class Scheduler {
         if (reason != WaitReason.PREEMPTION) {
             fiber.resetProgress(node.now());
         }
-        node.observer.runs(fiber);
+        node.tasks.runs(fiber);
     }
 
     /**
      * Passes the turn on, and blocks until it comes back. Meanwhile, the thread holds the real monitors of the given
-     * objects. Otherwise another thread could take one of them inside the JDK, although this thread has it in the
-     * simulation. The recursion nests one synchronized block for each object.
+     * objects. The recursion nests one synchronized block for each object.
+     *
+     * <p>For example, a thread sleeps inside {@code synchronized (buffer)}, which has taken only the simulated monitor
+     * of that StringBuffer. The JDK's own code knows only the real monitor. If that were free, another thread could
+     * change the buffer from inside the JDK, which no JVM would allow.
      */
     private void park(Fiber fiber, List<Object> realMonitors) {
         if (realMonitors.isEmpty()) {
@@ -272,50 +274,6 @@ public final class Scheduler {
             fiber.endWait(cause);
             ready.add(fiber);
         }
-    }
-
-    /** Aborts the simulation if this wait could hang it, or could lead to a schedule that no JVM allows. */
-    private void checkMayWait(Fiber fiber, WaitReason reason) {
-        if (node.isOutsideSimulation()) {
-            throw new IllegalStateException("the bench reads a collection that a thread has locked");
-        }
-        if (fiber.initializerDepth > 0) {
-            throw refuse("waits in a static initializer");
-        }
-        for (Object locked : fiber.heldSelfLockingObjects) {
-            if (!mayWaitWhileHolding(locked)) {
-                throw refuse("waits while it has the monitor of a " + locked.getClass().getSimpleName());
-            }
-        }
-
-        // A parallel stream is simulated on one thread. If one element waits for another, a real JVM would go on. A
-        // wait for a lock is safe, because the holder goes on whether or not the other elements do.
-        boolean mayWaitForOtherElement = reason != WaitReason.PREEMPTION && !isWaitForLock(fiber, reason);
-        if (mayWaitForOtherElement && fiber.isInParallelStream()) {
-            throw refuse("waits in a parallel stream");
-        }
-    }
-
-    /** Whether a wait is for a monitor or a reentrant lock. Older versions recognize only monitors. */
-    private boolean isWaitForLock(Fiber fiber, WaitReason reason) {
-        if (reason == WaitReason.MONITOR) {
-            return true;
-        }
-        Object blocker = fiber.thread.parkBlocker;
-        return node.follows(Rule.EXACT_FALLBACK)
-                && blocker != null
-                && blocker.getClass().getName().startsWith(REENTRANT_LOCKS);
-    }
-
-    /** Whether a thread may wait while it holds the monitor of an object that also locks itself inside the JDK. */
-    private boolean mayWaitWhileHolding(Object locked) {
-        if (node.follows(Rule.SIMULATE_JDK_MONITORS)) {
-            return locked instanceof Closeable || locked instanceof StringBuffer || locked instanceof File;
-        }
-        // In older versions, another thread can write to a locked stream. That matters only in the middle of a line.
-        boolean isStream = locked instanceof Closeable;
-        boolean isOutput = locked instanceof Flushable;
-        return isStream && (!isOutput || node.unfinishedLine().isEmpty());
     }
 
     // ---- Stopping the node ----

@@ -2,21 +2,15 @@ package bench.node.threads;
 
 import module java.base;
 import bench.finding.Frame;
-import bench.history.Cause;
-import bench.net.Message;
 import bench.node.NodeContext;
 import bench.node.stack.LineListener;
 import bench.node.stack.StackListener;
-import bench.node.stack.Task;
 
 /**
- * Watches the threads of a node, so that a failure can be explained.
+ * Reports what the threads of a node do to a {@link StackListener}, in the replay of a failure: the lines that they
+ * execute, what they write, and where they wait. The explanation of the failure is made from these reports.
  *
- * <p>In every run, it tracks which request each thread works for, as a {@link Task}. A thread works for the message
- * that it has read, and passes that on when it starts another thread or puts work into a queue. For example, if the
- * main thread reads a request and submits a handler to a pool, the pool's thread then works for that request.
- *
- * <p>In the replay of a failure, it also reports lines, writes and waits to the replay's {@link StackListener}.
+ * <p>Outside a replay there is no listener, and nothing is reported.
  */
 public final class ThreadObserver implements LineListener {
     /** The most {@link #roots} that are kept. Later objects are mostly messages, or parts of earlier objects. */
@@ -29,9 +23,6 @@ public final class ThreadObserver implements LineListener {
 
     /** Empty outside a replay. */
     private final Optional<WaitReporter> waitReporter;
-
-    /** The work that threads have put into queues, such as a Runnable or a line to print, and who has queued it. */
-    private final Map<Object, Handover> handovers = new IdentityHashMap<>();
 
     /**
      * For a thread that has taken data from a queue, the stack that queued the data. If a writer thread prints the
@@ -47,98 +38,31 @@ public final class ThreadObserver implements LineListener {
     /** The last line that the running thread has reported since it got the turn or a new task. */
     private Optional<Frame> lastLine = Optional.empty();
 
-    /**
-     * How a piece of work got into a queue.
-     *
-     * @param giver the task that queued it
-     * @param nanos when that was, by the node's clock
-     * @param isScheduled whether the queue is that of a timer, in which work waits until it is due
-     * @param stack where it was queued; empty outside a replay
-     */
-    private record Handover(Task giver, long nanos, boolean isScheduled, List<Frame> stack) {}
-
     ThreadObserver(ThreadedNode node, NodeContext context) {
         this.node = node;
         this.replay = context.stacks();
         this.waitReporter = replay.map(listener -> new WaitReporter(node, listener));
     }
 
-    // ---- Which request a thread works for ----
+    // ---- Changes of task ----
 
-    /** Notes that the running thread starts another thread. */
-    void starts(Fiber child) {
-        Fiber parent = node.scheduler.running();
-        // A library's own subclass of Thread serves any request, and not the one that happened to start it.
-        Class<?> type = child.thread.getClass();
-        boolean inheritsRequest = type == NodeThread.class || node.program.isOwnClass(type.getName());
-        Cause origin = inheritsRequest ? parent.task.origin() : Cause.UNKNOWN;
-
-        child.cause = parent.cause;
-        child.task = new Task(child.number, parent.number, origin, List.of());
-    }
-
-    /** Notes that a thread has got the turn or a new task. What the node does next is attributed to its task. */
-    void runs(Fiber fiber) {
+    /** Forgets the last executed line, because another thread or another task runs now. */
+    void forgetLine() {
         lastLine = Optional.empty();
-        node.attributeTo(fiber);
     }
 
     /** Notes that the running thread reads a message from stdin. */
-    void reads(Message message) {
+    void readsMessage() {
         hasReadMessage = true;
         replay.ifPresent(StackListener::readsInOwnLoop);
-
-        Fiber fiber = node.scheduler.running();
-        fiber.cause = new Cause.Arrival(message.id());
-        assign(fiber, new Task(fiber.number, Task.UNKNOWN.number(), fiber.cause, List.of()));
     }
 
-    /** Notes that the running thread puts work into a queue, for another thread to take at once. */
-    public void handsOver(Object work) {
-        recordHandover(work, /* isScheduled= */ false);
-    }
-
-    /** Notes that the running thread puts work into a timer's queue. A periodic task keeps its first handover. */
-    public void schedules(Object work) {
-        if (!handovers.containsKey(work)) {
-            recordHandover(work, /* isScheduled= */ true);
-        }
-    }
-
-    private void recordHandover(Object work, boolean isScheduled) {
-        Task giver = node.scheduler.running().task;
-        handovers.put(work, new Handover(giver, node.now(), isScheduled, stackIfReplay()));
-    }
-
-    /**
-     * Notes that the running thread takes work from a queue. The thread now works for the same request as the task that
-     * has queued the work. If the work has waited in a timer's queue, the thread works for that timer instead.
-     */
-    public void takesOver(Object work) {
-        Handover handover = handovers.get(work);
-        if (handover == null) {
-            return;
-        }
-        if (!handover.isScheduled) { // scheduled work may be periodic, and come again
-            handovers.remove(work);
-        }
-
-        Fiber fiber = node.scheduler.running();
+    /** Notes that a thread takes a task or data from a queue, which another thread has queued at this stack. */
+    void takesFromQueue(Fiber fiber, Object work, List<Frame> queuingStack) {
         if (replay.isPresent()) {
             boolean isData = !(work instanceof Runnable);
-            queuedAt.put(fiber, isData ? handover.stack : List.of());
+            queuedAt.put(fiber, isData ? queuingStack : List.of());
         }
-
-        boolean isTimer = handover.isScheduled && node.now() > handover.nanos;
-        Cause origin = isTimer ? Cause.TIMER : handover.giver.origin();
-        List<Frame> timerSetAt = isTimer ? handover.stack : List.of();
-        assign(fiber, new Task(fiber.number, handover.giver.number(), origin, timerSetAt));
-    }
-
-    private void assign(Fiber fiber, Task task) {
-        fiber.task = task;
-        fiber.resetProgress(node.now());
-        runs(fiber);
     }
 
     // ---- Locks and waits ----
@@ -172,7 +96,7 @@ public final class ThreadObserver implements LineListener {
         waitReporter.ifPresent(WaitReporter::reportThreadsAtEnd);
     }
 
-    // ---- What only a replay records ----
+    // ---- The node's state, its output, and executed lines ----
 
     /**
      * Returns the objects of the program's classes that were created before the first message was read. A replay finds
@@ -239,7 +163,7 @@ public final class ThreadObserver implements LineListener {
     }
 
     /** Returns the program's frames of the running thread. Reading them is slow, so they are empty outside a replay. */
-    private List<Frame> stackIfReplay() {
+    List<Frame> stackIfReplay() {
         if (replay.isEmpty()) {
             return List.of();
         }

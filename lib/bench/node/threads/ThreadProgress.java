@@ -6,7 +6,7 @@ import module java.base;
  * Counts what a thread has done in its current stretch of work, which begins when the thread ends a wait or takes a new
  * task. A stall or other preemption does not begin a new stretch.
  *
- * <p>{@link ThreadedMachine} uses the counts to notice that a thread loops without waiting. A {@link StallStrategy}
+ * <p>The {@link Preemptor} uses the counts to notice that a thread loops without waiting. A {@link StallStrategy}
  * uses them to spread stalls over the stretch.
  */
 public final class ThreadProgress {

@@ -1,85 +1,33 @@
 package bench.node.threads;
 
 import module java.base;
-import bench.finding.NodeError;
 import bench.node.NodeContext;
-import bench.node.NodeFailure;
 import bench.node.jvm.SimulatedMachine;
 import bench.node.stack.LineListener;
 import bench.node.threads.Fiber.WaitReason;
 import bench.rules.Rule;
 
 /**
- * The clock and the processor of a node with threads. It answers the program's questions about time, and preempts the
- * running thread where an operating system would.
- *
- * <p>Virtual time stands still while a thread runs. So a thread that busy-waits for the clock or for another thread
- * would never end. This class therefore counts the thread's loop iterations, polls and caught exceptions. When one of
- * these counts has used up a <em>time slice</em>, the thread is preempted, and some virtual time passes. A thread is
- * also preempted where the node's {@link StallStrategy} asks for a stall.
+ * The machine that the rewritten code of a node with threads sees. It answers the program's questions about time, and
+ * connects the hooks for loops, kill points and source lines to the other parts of the node.
  *
  * <p>Released seeds depend on all the constants here.
  */
 public final class ThreadedMachine extends SimulatedMachine {
-    /** The loop iterations in a time slice. Each counts as a nanosecond, and no real processor is much faster. */
-    static final int ITERATIONS_PER_SLICE = 1 << 17;
-
-    /** Passing a stall site costs the bench, or a JVM that is not warm yet, as much as this many empty iterations. */
-    private static final int ITERATIONS_PER_STEP = 16;
-
-    /** A loop this long may be spinning until a stalled thread continues. A handler's other loops are shorter. */
-    private static final int ITERATIONS_OF_A_SPIN = 1 << 12;
-
-    /**
-     * When a node exceeds its limit of iterations, the running thread is taken to loop forever if it alone has made
-     * 1/64 of that many without a wait. It need not reach the limit, because stall sites and other threads count toward
-     * the limit, too.
-     */
-    private static final int ENDLESS_LOOP_DIVISOR = 64;
-
-    /** The polls in a time slice: a power of two, and more than the JDK's locks and queues make before they park. */
-    private static final int POLLS_PER_SLICE = 512;
-
-    /** The caught exceptions in a time slice. They take a JVM about as long as the iterations of a slice. */
-    private static final int EXCEPTIONS_PER_SLICE = 16;
-
-    /** The longest time for which a thread that keeps catching exceptions waits for another thread to run. */
-    private static final long MAX_RETRY_PAUSE_NANOS = 8_000_000;
-
-    /** After its nth time slice, a polling thread pauses for n times this long. */
-    private static final long POLL_PAUSE_NANOS = 10_000;
-
-    /** The longest pause of a polling thread. A pause delays the moment at which the thread notices a change. */
-    private static final long MAX_POLL_PAUSE_NANOS = 2_000_000;
-
     /** The shortest wait, which is Linux's timer slack. With less, a loop around a wait would hardly move the clock. */
     private static final long MIN_WAIT_NANOS = 50_000;
 
     /** The longest wait. Adding it to the current time does not overflow. */
     private static final long MAX_WAIT_NANOS = Scheduler.NEVER / 2;
 
-    /** Whether the methods of a class take real locks, which the simulator does not see. */
-    private static final ClassValue<Boolean> TAKES_REAL_LOCKS =
-            new ClassValue<>() {
-                @Override
-                protected Boolean computeValue(Class<?> type) {
-                    return RedirectTable.LOCKING.has(type.getName());
-                }
-            };
-
     private final ThreadedNode node;
-    private final StallStrategy stalls;
-
-    /** The cost of all time slices that the node's threads have used up, in empty iterations. */
-    private long busyIterations;
 
     /** The last time that the program has read from the clock. It may be slightly ahead of the node's clock. */
     private long lastReadingNanos;
 
-    ThreadedMachine(ThreadedNode node, NodeContext context, ThreadedProgram program, StallStrategy stalls) {
+    ThreadedMachine(ThreadedNode node, NodeContext context, ThreadedProgram program) {
         super(context, program.command().options(), program.leftovers());
         this.node = node;
-        this.stalls = stalls;
         properties().setProperty("user.dir", program.command().folder().toString());
         if (node.follows(Rule.LOGGING_IN_JVM)) {
             // All nodes would share their MBeans. Since Log4j 2.24, JMX is off by default anyway.
@@ -95,7 +43,7 @@ public final class ThreadedMachine extends SimulatedMachine {
         if (ThreadedNode.active() == null) {
             return node.now();
         }
-        countPoll();
+        node.preemptor.countPoll();
         lastReadingNanos = Math.max(node.now(), lastReadingNanos + 1);
         return lastReadingNanos;
     }
@@ -110,141 +58,25 @@ public final class ThreadedMachine extends SimulatedMachine {
         Fiber fiber = ThreadedNode.current().scheduler.running();
         fiber.checkInterrupt();
         if (nanos <= 0) {
-            yieldProcessor();
+            node.preemptor.yieldProcessor();
         } else {
             node.scheduler.await(WaitReason.SLEEP, deadlineAfter(nanos));
         }
         fiber.checkInterrupt();
     }
 
-    // ---- Threads that do not wait ----
-
-    /** Counts a poll: the running thread has checked something that only time or another thread can change. */
-    public void countPoll() {
-        Fiber fiber = node.scheduler.running();
-        ThreadProgress progress = fiber.progress();
-        progress.polls++;
-        if (progress.polls % POLLS_PER_SLICE == 0) {
-            long slices = progress.polls / POLLS_PER_SLICE;
-            preempt(fiber, Math.min(POLL_PAUSE_NANOS * slices, MAX_POLL_PAUSE_NANOS));
-        }
-    }
-
-    /** Implements {@code Thread.yield}: the running thread gives up the remaining polls of its time slice. */
-    public void yieldProcessor() {
-        node.scheduler.running().progress().polls |= POLLS_PER_SLICE - 1; // the next poll is the last of the slice
-        countPoll();
-    }
-
-    /** Counts a caught exception. A thread that catches many may be retrying until another thread has done its part. */
-    public void countCaughtException() {
-        Fiber fiber = node.scheduler.running();
-        fiber.progress().caughtExceptions++;
-        long count = fiber.progress().caughtExceptions;
-        boolean endsSlice = count % EXCEPTIONS_PER_SLICE == 0;
-        if (!endsSlice || !node.follows(Rule.YIELD_IN_RETRY_LOOPS) || !hasOtherThreads()) {
-            return;
-        }
-
-        // After 16, 32, 64 and so on exceptions, pause until another thread can run, which may end the retries.
-        boolean isPowerOfTwo = Long.bitCount(count) == 1;
-        if (isPowerOfTwo) {
-            long nanosUntilOtherThread = node.scheduler.nextTurnNanos() - node.now();
-            preempt(fiber, Math.min(nanosUntilOtherThread, MAX_RETRY_PAUSE_NANOS));
-        } else {
-            endSlice(fiber);
-        }
-    }
+    // ---- Loops ----
 
     @Override
     protected void countIterations(int count, int line) {
-        if (ThreadedNode.active() == null) {
-            return;
-        }
-        Fiber fiber = node.scheduler.running();
-        fiber.progress().iterations += count;
-        if (node.scheduler.hasStopped()) {
-            throw node.scheduler.halt();
-        }
-
-        // Iterations are reported in batches, so these ask whether the batch has reached or crossed a multiple.
-        long iterations = fiber.progress().iterations;
-        boolean endsSlice = iterations % ITERATIONS_PER_SLICE < count;
-        boolean maySpin = iterations % ITERATIONS_OF_A_SPIN < count;
-        if (endsSlice) {
-            endSlice(fiber);
-        } else if (maySpin && node.scheduler.hasStalledThread() && node.follows(Rule.YIELD_IN_RETRY_LOOPS)) {
-            preempt(fiber, node.scheduler.stallsEndNanos() - node.now());
+        if (ThreadedNode.active() != null) {
+            node.preemptor.countIterations(count);
         }
     }
 
-    /** Preempts a thread that has used up a time slice, for about as long as the slice would really have taken. */
-    private void endSlice(Fiber fiber) {
-        long cost = ITERATIONS_PER_SLICE + ITERATIONS_PER_STEP * fiber.progress().stepsInSlice;
-        fiber.progress().stepsInSlice = 0;
-        busyIterations += cost;
-        if (busyIterations > maxIterations) { // the node may be making progress, but the run would take hours
-            throw giveUp(fiber);
-        }
-        long nanos = node.follows(Rule.YIELD_IN_RETRY_LOOPS) ? cost : ITERATIONS_PER_SLICE;
-        preempt(fiber, nanos);
-    }
-
-    /**
-     * Aborts the simulation of a node that computes too much. If the node merely has much work, it is run as a process
-     * instead, which is faster. An endless loop is reported as a failure, because it would stop virtual time in a
-     * process, too.
-     */
-    private Scheduler.Stopped giveUp(Fiber fiber) {
-        long iterations = fiber.progress().iterations;
-        boolean loopsForever = iterations >= maxIterations / ENDLESS_LOOP_DIVISOR;
-        if (!loopsForever) {
-            return node.scheduler.refuse("keeps a processor busy");
-        }
-        String location = node.stack.locationSuffix(new Throwable()).strip();
-        NodeError error = NodeError.Type.MANY_ITERATIONS.with(iterations, location);
-        NodeFailure failure = new NodeFailure(NodeFailure.Kind.LOOP, node.id(), error);
-        node.scheduler.stop(failure.withLoopingTurn(node.id() + " " + location));
-        return node.scheduler.halt();
-    }
-
-    // ---- Stalls and preemption ----
-
-    /**
-     * Counts that the running thread passes a stall site, and stalls it if the strategy says so. A stall takes virtual
-     * time, so the next request can arrive meanwhile.
-     */
-    public void mayStall(int site) {
-        Fiber fiber = node.scheduler.running();
-        fiber.progress().stepsInSlice++;
-        if (!hasOtherThreads()) {
-            return;
-        }
-        long nanos = stalls.nanosBefore(fiber, site);
-        if (nanos > 0 && mayPreempt(fiber)) {
-            stalls.begins(fiber, nanos);
-            node.scheduler.stall(nanos);
-        }
-    }
-
-    private boolean hasOtherThreads() {
-        return node.scheduler.alive().size() > 1;
-    }
-
-    private void preempt(Fiber fiber, long nanos) {
-        if (mayPreempt(fiber)) {
-            node.scheduler.await(WaitReason.PREEMPTION, deadlineAfter(nanos));
-        }
-    }
-
-    /**
-     * Whether the running thread holds no real lock. Another thread that needed such a lock would block outside the
-     * simulation, and never pass the turn on.
-     */
-    private static boolean mayPreempt(Fiber fiber) {
-        return fiber.initializerDepth == 0
-                && fiber.heldSelfLockingObjects.isEmpty()
-                && !CallStack.hasFrameOf(TAKES_REAL_LOCKS::get);
+    /** Returns how many loop iterations the node may execute without waiting, before it is stopped. */
+    long maxIterations() {
+        return maxIterations;
     }
 
     // ---- Kill points, stderr, thread ids and source lines ----

@@ -11,7 +11,6 @@ import bench.node.SimulationAbortedException;
 import bench.node.jvm.AbandonedThreads;
 import bench.node.jvm.MainMethod;
 import bench.node.jvm.NodeConsole;
-import bench.node.jvm.ThreadCpuMeter;
 import bench.node.jvm.rewrite.Machine;
 import bench.rules.Rule;
 
@@ -24,32 +23,22 @@ import bench.rules.Rule;
  * {@link #current} or {@link #active}.
  */
 public final class ThreadedNode extends SimulatedNode {
-    /** The node to which a thread belongs. Threads that the JDK starts inherit it, and so can be detected. */
-    private static final InheritableThreadLocal<ThreadedNode> CURRENT = new InheritableThreadLocal<>();
-
-    /** A power of two, so that a mask can select the slot. */
-    private static final int CACHE_SLOTS = 256;
-
-    /**
-     * Caches {@link #CURRENT}, indexed by the low bits of a thread's id. Every hook asks for the node, and an array is
-     * faster than a thread-local variable. An entry is only a guess, which is verified before use.
-     */
-    private static final ThreadedNode[] CURRENT_CACHE = new ThreadedNode[CACHE_SLOTS];
-
     public final ThreadedProgram program;
     public final CallStack stack;
     public final Scheduler scheduler = new Scheduler(this);
     public final ThreadedMachine machine;
+    public final Preemptor preemptor;
     public final ProcessState process;
     public final NodeStreams streams;
+    public final TaskTracker tasks = new TaskTracker(this);
     public final ThreadObserver observer;
     public final Monitors monitors;
     public final HiddenExceptions exceptions = new HiddenExceptions(this);
 
     private final NodeContext context;
 
-    /** Used only by the watchdog's thread. */
-    private final ThreadCpuMeter processorTime = new ThreadCpuMeter();
+    private final UncaughtExceptions uncaughtExceptions = new UncaughtExceptions(this);
+    private final TurnInspector inspector = new TurnInspector(this);
 
     /** Above 0 while the running thread is {@linkplain #isOutsideSimulation outside the simulation}. */
     private int outsideSimulationDepth;
@@ -67,7 +56,9 @@ public final class ThreadedNode extends SimulatedNode {
         this.program = program;
         this.context = context;
         this.stack = new CallStack(program);
-        this.machine = new ThreadedMachine(this, context, program, strategies.create(this, context.stalls()));
+        StallStrategy stalls = strategies.create(this, context.stalls());
+        this.machine = new ThreadedMachine(this, context, program);
+        this.preemptor = new Preemptor(this, stalls, machine.maxIterations());
         this.process = new ProcessState(program, context);
         this.streams = new NodeStreams(this, context);
         this.observer = new ThreadObserver(this, context);
@@ -116,7 +107,7 @@ public final class ThreadedNode extends SimulatedNode {
     protected long run() {
         Arrival next = peek();
         if (next != null) {
-            streams.wakeReaderFor(next.message());
+            streams.stdin.wakeReaderFor(next.message());
         }
         return scheduler.runAll();
     }
@@ -133,7 +124,7 @@ public final class ThreadedNode extends SimulatedNode {
         cancel();
 
         // These caches would keep the dead node's classes in memory.
-        Arrays.fill(CURRENT_CACHE, null);
+        NodeLookup.clearCache();
         program.clearLibraryCaches();
 
         boolean areAllThreadsWaiting = scheduler.running() == null;
@@ -172,15 +163,7 @@ public final class ThreadedNode extends SimulatedNode {
 
     @Override
     public Activity activity() {
-        Optional<Thread> carrier = runningCarrier();
-        if (carrier.isEmpty()) {
-            return null;
-        }
-        boolean isWaiting = carrier.get().getState() != Thread.State.RUNNABLE;
-        Optional<String> line = stack.innermostLine(carrier.get().getStackTrace());
-        String location = line.isPresent() ? "at " + line.get() : "in a library";
-        Optional<Thread> computingThread = isWaiting ? Optional.empty() : carrier;
-        return new Activity(location, isWaiting, processorTime.sample(computingThread));
+        return inspector.activity();
     }
 
     @Override
@@ -191,30 +174,12 @@ public final class ThreadedNode extends SimulatedNode {
     @Override
     public boolean continuesLoop() {
         Fiber fiber = scheduler.running();
-        return fiber != null && fiber.progress().iterations >= ThreadedMachine.ITERATIONS_PER_SLICE;
+        return fiber != null && fiber.progress().iterations >= Preemptor.ITERATIONS_PER_SLICE;
     }
 
-    /**
-     * Detects that the running thread is blocked on a real monitor inside the JDK. The holder of that monitor is a
-     * waiting thread, which needs the turn to release it, but the blocked thread cannot pass the turn on.
-     */
     @Override
     public Optional<NodeFailure> deadlock() {
-        Optional<Thread> carrier = runningCarrier();
-        if (carrier.isEmpty() || carrier.get().getState() != Thread.State.BLOCKED) {
-            return Optional.empty();
-        }
-        StackTraceElement[] trace = carrier.get().getStackTrace();
-        if (trace.length == 0) {
-            return Optional.empty();
-        }
-        String blockedIn = trace[0].getClassName();
-        if (!RedirectTable.LOCKING.has(blockedIn) || blockedIn.startsWith("java.util.concurrent.")) {
-            return Optional.empty();
-        }
-        String location = stack.innermostLine(trace).map(line -> ", at " + line).orElse("");
-        String what = "needs a monitor inside %s while another thread has it%s".formatted(blockedIn, location);
-        return Optional.of(refusal(what));
+        return inspector.deadlock();
     }
 
     @Override
@@ -223,7 +188,7 @@ public final class ThreadedNode extends SimulatedNode {
     }
 
     /** Returns the virtual thread that has the turn, or empty if the simulator has it. */
-    private Optional<Thread> runningCarrier() {
+    Optional<Thread> runningCarrier() {
         Fiber fiber = scheduler.running();
         return fiber == null ? Optional.empty() : fiber.carrier;
     }
@@ -232,18 +197,7 @@ public final class ThreadedNode extends SimulatedNode {
 
     /** Returns the node of the calling thread, or null for a thread of the bench. This hot path allocates nothing. */
     public static ThreadedNode current() {
-        int slot = (int) Thread.currentThread().threadId() & (CACHE_SLOTS - 1);
-        ThreadedNode cached = CURRENT_CACHE[slot];
-        if (cached != null && cached.isCallersTurn()) {
-            return cached;
-        }
-
-        ThreadedNode node = CURRENT.get();
-        if (node != null) {
-            node.checkThread();
-            CURRENT_CACHE[slot] = node.scheduler.hasStopped() ? null : node;
-        }
-        return node;
+        return NodeLookup.ofCurrentThread();
     }
 
     /**
@@ -262,7 +216,8 @@ public final class ThreadedNode extends SimulatedNode {
         }
     }
 
-    private boolean isCallersTurn() {
+    /** Whether the calling thread is the one that this node's scheduler is running. */
+    boolean isCallersTurn() {
         Optional<Thread> carrier = runningCarrier();
         return carrier.isPresent() && carrier.get() == Thread.currentThread();
     }
@@ -323,16 +278,16 @@ public final class ThreadedNode extends SimulatedNode {
 
     /** Runs a thread of the program from its start to its end. The thread's carrier calls this. */
     void runThread(Fiber fiber) {
-        CURRENT.set(this);
+        NodeLookup.bindCurrentThread(this);
         Thread.currentThread().setContextClassLoader(fiber.thread.getContextClassLoader());
-        observer.runs(fiber);
+        tasks.runs(fiber);
         Machine.call(
                 () -> machine,
                 () -> {
                     try {
                         fiber.thread.run();
                     } catch (Throwable e) {
-                        uncaught(fiber.thread, e);
+                        uncaughtExceptions.handle(fiber.thread, e);
                     }
                     return null;
                 });
@@ -349,25 +304,7 @@ public final class ThreadedNode extends SimulatedNode {
             boolean isWrapped = e instanceof ExceptionInInitializerError && e.getCause() != null;
             Throwable cause = isWrapped ? e.getCause() : e;
             failureOfMain = Optional.of(cause + stack.locationSuffix(cause));
-            uncaught(scheduler.running().thread, e);
-        }
-    }
-
-    /** Handles an exception that ends a thread as a JVM does: with the thread's handler, the default one, or stderr. */
-    private void uncaught(Thread thread, Throwable exception) {
-        Thread.UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler();
-        exceptions.uncaught(exception);
-        if (scheduler.hasStopped()) {
-            return;
-        }
-
-        boolean hasOwnHandler = handler.getClass() != ThreadGroup.class; // without one, a thread returns its group
-        if (hasOwnHandler) {
-            handler.uncaughtException(thread, exception);
-        } else if (process.defaultExceptionHandler().isPresent()) {
-            process.defaultExceptionHandler().get().uncaughtException(thread, exception);
-        } else {
-            exceptions.print(thread, exception);
+            uncaughtExceptions.handle(scheduler.running().thread, e);
         }
     }
 

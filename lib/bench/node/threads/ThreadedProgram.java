@@ -14,7 +14,6 @@ import bench.node.threads.rewrite.ClassHierarchy;
 import bench.node.threads.rewrite.ClassOrigin;
 import bench.node.threads.rewrite.SharedLibraries;
 import bench.node.threads.rewrite.ThreadRewriter;
-import bench.program.java.HelperClasses;
 import bench.rules.Rule;
 
 /**
@@ -25,12 +24,6 @@ import bench.rules.Rule;
  * compile the classes only once.
  */
 public final class ThreadedProgram implements NodeFactory {
-    /** Matches the name of a configuration file without a folder, such as {@code log4j2.xml}. */
-    private static final Pattern CONFIGURATION_FILE = Pattern.compile("[^/]*\\.(xml|properties|json|ya?ml)");
-
-    /** Matches an option with an absolute path for a logger, such as {@code -Dlog4j.configurationFile=/etc/a.xml}. */
-    private static final Pattern LOGGING_OPTION = Pattern.compile("-D.*log.*=(file:)?/.*");
-
     private final Command command;
     private final Set<Rule> rules;
     private final StallStrategy.Factory stalls;
@@ -40,18 +33,13 @@ public final class ThreadedProgram implements NodeFactory {
 
     private final SharedLibraries libraries;
     private final RewrittenClasses classes;
-
-    /** The index of the jar or folder on the class path that has the main class. */
-    private final int mainEntry;
-
-    /** For each class that rewriting has met so far, whether it is the program's own and not a library's. */
-    private final Map<String, Boolean> isOwnByName = new ConcurrentHashMap<>();
+    private final OwnClasses ownClasses;
 
     /** The loader that all nodes share. Empty if a class has static state. */
     private final Optional<ClassLoader> commonLoader;
 
     private final LeftoverFiles leftovers = new LeftoverFiles();
-    private volatile Optional<String> logConfiguration;
+    private final LoggingConfiguration logging;
 
     /**
      * How the program would be started as a process.
@@ -87,13 +75,13 @@ public final class ThreadedProgram implements NodeFactory {
         this.command = command;
         this.rules = rules;
         this.stalls = stalls;
-        this.logConfiguration = logConfigurationIn(command.options());
+        this.logging = new LoggingConfiguration(command.options());
 
         URL[] classpath = command.classpath().stream().map(Script::url).toArray(URL[]::new);
         this.resources = new URLClassLoader(classpath, ClassLoader.getPlatformClassLoader());
         this.libraries = SharedLibraries.of(command.classpath());
         this.classes = new RewrittenClasses(resources.getURLs(), newRewriter(originOfOwnClasses));
-        this.mainEntry = classes.entryOf(command.mainClass()).orElse(0);
+        this.ownClasses = new OwnClasses(classes, command.classpath(), command.mainClass());
         this.commonLoader = sharesLoader ? Optional.of(new Loader()) : Optional.empty();
     }
 
@@ -101,15 +89,6 @@ public final class ThreadedProgram implements NodeFactory {
     private static boolean hasStaticState(List<Path> classpath) {
         Predicate<String> isLoadedPerNode = className -> !RedirectTable.SHARED.has(className);
         return classpath.stream().anyMatch(entry -> ClassFiles.hasStatics(entry, isLoadedPerNode));
-    }
-
-    /** Returns the name of the file with which an option of the JVM configures a logging library, if one does. */
-    private static Optional<String> logConfigurationIn(JavaOptions options) {
-        return options.options().stream()
-                .filter(LOGGING_OPTION.asMatchPredicate())
-                .map(option -> option.substring(option.lastIndexOf('/') + 1))
-                .filter(CONFIGURATION_FILE.asMatchPredicate())
-                .findFirst();
     }
 
     private RewrittenClasses.Rewriter newRewriter(ClassOrigin originOfOwnClasses) {
@@ -122,25 +101,12 @@ public final class ThreadedProgram implements NodeFactory {
 
     /** Returns whether a class is the program's own, and remembers the answer for {@link #isOwnClass}. */
     private boolean classifyAsOwn(String className) {
-        return isOwnByName.computeIfAbsent(className, this::looksLikeOwnClass);
-    }
-
-    /** Whether a class is in the main class's jar or in a folder, and belongs to no known library or to the helper. */
-    private boolean looksLikeOwnClass(String className) {
-        if (RedirectTable.LIBRARY.has(className) || HelperClasses.contains(className)) {
-            return false;
-        }
-        Optional<Integer> entry = classes.entryOf(className);
-        if (entry.isEmpty()) {
-            return false;
-        }
-        int index = entry.get();
-        return index == mainEntry || Files.isDirectory(command.classpath().get(index));
+        return ownClasses.classify(className);
     }
 
     /** Whether a class that has already been loaded is the program's own, and not a library's. */
     boolean isOwnClass(String className) {
-        return isOwnByName.getOrDefault(className, false);
+        return ownClasses.isKnownAsOwn(className);
     }
 
     @Override
@@ -194,7 +160,7 @@ public final class ThreadedProgram implements NodeFactory {
 
     /** Returns the name of a logging library's configuration file, if an option names one or a node has read one. */
     Optional<String> logConfiguration() {
-        return logConfiguration;
+        return logging.fileName();
     }
 
     ClassLoader loaderForNode() {
@@ -226,8 +192,8 @@ public final class ThreadedProgram implements NodeFactory {
         @Override
         public URL findResource(String name) {
             URL found = resources.findResource(name);
-            if (found != null && name.contains("log") && CONFIGURATION_FILE.matcher(name).matches()) {
-                logConfiguration = Optional.of(name);
+            if (found != null) {
+                logging.noteResource(name);
             }
             return found;
         }

@@ -18,7 +18,7 @@
  * waits, and then the seed chooses the next thread. When all threads wait, the {@link ThreadedNode} returns to the
  * simulator.
  *
- * <p><b>Races.</b> {@link ThreadedMachine} may <em>stall</em> a thread: it holds the thread up for some virtual time,
+ * <p><b>Races.</b> The {@link Preemptor} may <em>stall</em> a thread: it holds the thread up for some virtual time,
  * as an operating system may. Rewriting marks the <em>stall sites</em> where that is possible, and a
  * {@link StallStrategy} chooses among them. Memory is always consistent, and a call of the JDK is atomic unless it
  * waits or calls the program. So a real JVM allows every simulated schedule, but not every real schedule can be
@@ -26,8 +26,8 @@
  * or a StringBuffer. A race is detected only through its effect, so a race that merely leaves a rare request unanswered
  * looks like any other timeout.
  *
- * <p><b>Explaining.</b> {@link ThreadObserver} tracks which request each thread works for, and reports lines and waits
- * in a replay. {@link HiddenExceptions} logs the exceptions that a future has swallowed.
+ * <p><b>Explaining.</b> {@link TaskTracker} tracks which request each thread works for, and {@link ThreadObserver}
+ * reports lines and waits in a replay. {@link HiddenExceptions} logs the exceptions that a future has swallowed.
  *
  * <p><b>Differences from a process.</b> Besides those in lib/docs/languages.md:
  * <ul>

@@ -2,11 +2,7 @@ package bench.node.threads.rewrite;
 
 import module java.base;
 import bench.node.threads.RedirectTable;
-import bench.node.threads.SplitMix;
-import bench.node.threads.substitute.StallingCallbacks;
 import bench.rules.Rule;
-import java.lang.classfile.attribute.StackMapFrameInfo.ObjectVerificationTypeInfo;
-import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
 
 /**
  * Inserts {@linkplain Hook hooks} into the code of one method. A hook is a call that tells the simulator what the
@@ -16,151 +12,49 @@ import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
  * <p>Each hook leaves the operand stack as it was, so the method's stack map frames stay valid.
  */
 final class HookInserter implements CodeTransform {
-    /** The local variable that holds the receiver of an instance method. */
-    private static final int THIS_SLOT = 0;
-
-    /** The local variable that holds the first argument of an instance method. */
-    private static final int FIRST_ARGUMENT_SLOT = 1;
-
-    /** The functional interfaces that {@link StallingCallbacks} can wrap. */
-    private static final Set<ClassDesc> CALLBACK_TYPES =
-            Stream.of(Consumer.class, BiConsumer.class, Function.class, Predicate.class)
-                    .map(Descriptors::describe)
-                    .collect(Collectors.toSet());
-
-    private final CodeAttribute original;
     private final ThreadRedirector redirector;
     private final ClassOrigin origin;
-    private final MethodModel method;
-    private final ClassDesc thisClass;
-
-    /** The method's name as in {@code redirects.txt}, such as {@code java.util.TaskQueue#add}. */
-    private final String methodName;
-
-    private final boolean isStaticInitializer;
-    private final boolean isConstructor;
-    private final boolean hasStallSites;
+    private final StallSiteInserter stallSites;
+    private final EntryAndExitHooks entryAndExit;
 
     /** Where the method's catch blocks begin. Finally blocks are not among them. */
     private final Set<Label> catchBlocks;
 
-    /** Where the method's original code begins, after the hooks on entry. */
-    private Label bodyStart;
-
     /** Whether the next instruction is the first one of a catch block. */
     private boolean isAtStartOfCatch;
 
-    /**
-     * The number of the last stall site. Sites count up from a hash of the method's name and type, so a site has the
-     * same number in every JVM and in a replay. Released seeds depend on these numbers.
-     */
-    private int lastSite;
-
     HookInserter(CodeAttribute original, ThreadRedirector redirector) {
-        this.original = original;
         this.redirector = redirector;
         this.origin = redirector.origin();
-        this.method = original.parent().orElseThrow();
-        this.thisClass = method.parent().orElseThrow().thisClass().asSymbol();
-        this.methodName = Descriptors.memberName(thisClass, method.methodName().stringValue());
-        this.isStaticInitializer = method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME);
-        this.isConstructor = method.methodName().equalsString(ConstantDescs.INIT_NAME);
-        this.hasStallSites = redirector.sites().areAllowedIn(method);
+        this.stallSites = new StallSiteInserter(original.parent().orElseThrow(), redirector.sites());
+        this.entryAndExit = new EntryAndExitHooks(original, origin, stallSites);
         this.catchBlocks =
                 original.exceptionHandlers().stream()
                         .filter(handler -> handler.catchType().isPresent())
                         .map(ExceptionCatch::handler)
                         .collect(Collectors.toSet());
-        this.lastSite = (int) SplitMix.mix((methodName + method.methodType()).hashCode());
     }
-
-    // ---- Entering and leaving the method ----
 
     @Override
     public void atStart(CodeBuilder code) {
-        if (isStaticInitializer) {
-            Hook.BEGIN_INITIALIZER.call(loadIsShared(code));
-        } else if (isSynchronized()) {
-            // A thread may wait here, so its stack trace needs the method's first line number.
-            original.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code::with);
-            insertStallSite(code);
-            Hook.ENTER_MONITOR.call(loadMonitor(code));
-        } else if (origin == ClassOrigin.JDK) {
-            reportArguments(code);
-        }
-        bodyStart = code.newBoundLabel();
-    }
-
-    /** Makes the JDK's queues, futures and locks report the tasks, exceptions and owners that they are given. */
-    private void reportArguments(CodeBuilder code) {
-        if (RedirectTable.SCHEDULES.has(methodName)) {
-            Hook.SCHEDULE.call(code.aload(FIRST_ARGUMENT_SLOT));
-        } else if (RedirectTable.HANDS_OVER.has(methodName)) {
-            Hook.HAND_OVER.call(code.aload(FIRST_ARGUMENT_SLOT));
-        } else if (RedirectTable.TAKES_OVER.has(methodName) && method.methodTypeSymbol().returnType().isPrimitive()) {
-            Hook.TAKE_OVER.call(code.aload(THIS_SLOT)); // the method returns no task, so its receiver is the task
-        } else if (RedirectTable.KEEPS_EXCEPTION.has(methodName)) {
-            Hook.KEEP_EXCEPTION.call(code.aload(code.parameterSlot(0))); // the method may be static
-        } else if (RedirectTable.SETS_OWNER.has(methodName)) {
-            Hook.SET_OWNER.call(code.aload(THIS_SLOT).aload(FIRST_ARGUMENT_SLOT));
-        }
-    }
-
-    /** Emits a return, after hooks that report a task taken from a queue, a new object, or the method's exit. */
-    private void rewriteReturn(CodeBuilder code, ReturnInstruction instruction) {
-        if (instruction.typeKind() == TypeKind.REFERENCE && RedirectTable.TAKES_OVER.has(methodName)) {
-            Hook.TAKE_OVER.call(code.dup());
-        } else if (isConstructor && origin == ClassOrigin.PROBED_PROGRAM) {
-            Hook.CONSTRUCTED.call(code.aload(THIS_SLOT));
-        }
-        insertExitHook(code);
-        code.with(instruction);
+        entryAndExit.emitEntry(code);
     }
 
     @Override
     public void atEnd(CodeBuilder code) {
-        List<StackMapFrameInfo> newFrames = new ArrayList<>();
-        if (isStaticInitializer || isSynchronized()) {
-            newFrames.add(appendFinallyBlock(code));
-        }
-        CodeTransforms.emitFrames(code, original, newFrames);
+        entryAndExit.emitEnd(code);
     }
-
-    /** Appends a handler that calls the exit hook if the method throws. Returns the handler's stack map frame. */
-    private StackMapFrameInfo appendFinallyBlock(CodeBuilder code) {
-        Label handler = code.newBoundLabel();
-        insertExitHook(code);
-        code.athrow();
-        code.exceptionCatchAll(bodyStart, handler, handler); // covers everything from the body up to the handler
-
-        List<VerificationTypeInfo> locals = isStatic() ? List.of() : List.of(ObjectVerificationTypeInfo.of(thisClass));
-        List<VerificationTypeInfo> stack = List.of(ObjectVerificationTypeInfo.of(ConstantDescs.CD_Throwable));
-        return StackMapFrameInfo.of(handler, locals, stack);
-    }
-
-    /** Reports the end of a static initializer, or releases the monitor of a synchronized method. */
-    private void insertExitHook(CodeBuilder code) {
-        if (isStaticInitializer) {
-            Hook.END_INITIALIZER.call(loadIsShared(code));
-        } else if (isSynchronized()) {
-            Hook.LEAVE_MONITOR.call(loadMonitor(code));
-        }
-    }
-
-    // ---- The instructions of the body ----
 
     @Override
     public void accept(CodeBuilder code, CodeElement element) {
-        if (hasStallSites && redirector.sites().isNeededBefore(element)) {
-            insertStallSite(code);
-        }
+        stallSites.insertIfNeededBefore(code, element);
 
         switch (element) {
             case MonitorInstruction monitor -> {
                 Hook replacement = monitor.opcode() == Opcode.MONITORENTER ? Hook.ENTER_MONITOR : Hook.LEAVE_MONITOR;
                 replacement.call(code);
             }
-            case ReturnInstruction instruction -> rewriteReturn(code, instruction);
+            case ReturnInstruction instruction -> entryAndExit.emitReturn(code, instruction);
             case FieldInstruction read when read.opcode() == Opcode.GETSTATIC -> rewriteStaticRead(code, read);
             case InvokeInstruction call -> rewriteCall(code, call);
             case InvokeDynamicInstruction call when !redirector.checksReferencesWhenCalled() -> {
@@ -208,8 +102,8 @@ final class HookInserter implements CodeTransform {
         String callee = Descriptors.calleeName(call);
         ClassDesc resultType = call.typeSymbol().returnType();
 
-        if (hasStallSites && RedirectTable.STALLS_IN_CALLBACK.has(callee)) {
-            wrapCallback(code, call.typeSymbol().parameterList());
+        if (RedirectTable.STALLS_IN_CALLBACK.has(callee)) {
+            stallSites.wrapCallback(code, call.typeSymbol().parameterList());
         }
         refuseIfUnsupported(code, call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
         reportReflectiveCall(code, callee);
@@ -281,46 +175,5 @@ final class HookInserter implements CodeTransform {
             Hook.PER_NODE.call(code);
             code.checkcast(type);
         }
-    }
-
-    /** Wraps the function on top of the operand stack, so that each call of the function passes a stall site. */
-    private void wrapCallback(CodeBuilder code, List<ClassDesc> parameters) {
-        if (parameters.size() != 1 || !CALLBACK_TYPES.contains(parameters.getFirst())) {
-            return;
-        }
-        ClassDesc callback = parameters.getFirst();
-        String factory = "of" + callback.displayName(); // such as ofConsumer
-        MethodTypeDesc factoryType = MethodTypeDesc.of(callback, callback, ConstantDescs.CD_int);
-        code.loadConstant(nextSite());
-        code.invokestatic(Descriptors.describe(StallingCallbacks.class), factory, factoryType);
-    }
-
-    private void insertStallSite(CodeBuilder code) {
-        if (hasStallSites) {
-            Hook.MAY_STALL.call(code.loadConstant(nextSite()));
-        }
-    }
-
-    private int nextSite() {
-        lastSite++;
-        return lastSite;
-    }
-
-    /** Pushes a boolean: whether all nodes share this class, as they do the copies of the JDK. */
-    private CodeBuilder loadIsShared(CodeBuilder code) {
-        return code.loadConstant(origin == ClassOrigin.JDK ? 1 : 0);
-    }
-
-    /** Pushes the object whose monitor a synchronized method takes. */
-    private CodeBuilder loadMonitor(CodeBuilder code) {
-        return isStatic() ? code.ldc(thisClass) : code.aload(THIS_SLOT);
-    }
-
-    private boolean isSynchronized() {
-        return method.flags().has(AccessFlag.SYNCHRONIZED);
-    }
-
-    private boolean isStatic() {
-        return method.flags().has(AccessFlag.STATIC);
     }
 }

@@ -4,43 +4,24 @@ import module java.base;
 import bench.node.threads.JdkCopyNames;
 import bench.node.threads.substitute.InheritedMethods;
 import java.lang.classfile.Attributes;
-import java.lang.classfile.attribute.StackMapFrameInfo.ObjectVerificationTypeInfo;
-import java.lang.classfile.attribute.StackMapFrameInfo.SimpleVerificationTypeInfo;
-import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
 import java.lang.constant.DirectMethodHandleDesc.Kind;
 
 /**
  * Redirects the calls that reach a method of the JDK through an interface of the program or of a library.
  *
  * <p>With {@code class Worker extends Thread implements Job}, a call of {@code Job.join} may be {@code Thread.join},
- * and only the receiver shows that, at run time. So the call goes to a <em>dispatcher</em>, which is a new method of
- * the calling class:
- *
- * <pre>{@code
- * private static void dispatch$0(Job job) {
- *     if (InheritedMethods.inherits(job, indexOfThreadJoin)) {
- *         ThreadSubstitutes.join((Thread) job);
- *         return;
- *     }
- *     job.join();
- * }
- * }</pre>
+ * and only the receiver shows that, at run time. So the call goes to a <em>dispatcher</em>: a new static method of the
+ * calling class, which looks at the receiver. See {@link DispatcherBody} for its code.
  *
  * <p>This is the last pass of rewriting, so that dispatchers get no hooks and add no stall sites to a run.
  */
 final class InterfaceCalls implements ClassTransform {
     private static final ClassDesc LAMBDA_FACTORY = Descriptors.describe(LambdaMetafactory.class);
-    private static final ClassDesc INHERITED_METHODS = Descriptors.describe(InheritedMethods.class);
-    private static final MethodTypeDesc INHERITS_TYPE =
-            MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Object, ConstantDescs.CD_int);
     private static final int DISPATCHER_FLAGS = ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
 
     // Indexes among the bootstrap arguments of a lambda; see LambdaMetafactory.altMetafactory.
     private static final int TARGET_ARGUMENT = 1;
     private static final int FLAGS_ARGUMENT = 3;
-
-    /** A dispatcher's first parameter, and its first local variable, is the receiver of the original call. */
-    private static final int RECEIVER = 0;
 
     private final ClassModel model;
     private final ThreadRedirector redirector;
@@ -122,7 +103,7 @@ final class InterfaceCalls implements ClassTransform {
             code.with(call);
             return;
         }
-        DirectMethodHandleDesc dispatcher = dispatcherFor(call.method());
+        DirectMethodHandleDesc dispatcher = registerDispatcher(call.method());
         code.invokestatic(dispatcher.owner(), dispatcher.methodName(), dispatcher.invocationType(), isInterface());
     }
 
@@ -132,7 +113,7 @@ final class InterfaceCalls implements ClassTransform {
         if (target instanceof MethodHandleEntry handle
                 && handle.kind() == MethodHandleInfo.REF_invokeInterface
                 && jdkMethodBehind(handle.reference()).isPresent()) {
-            code.invokedynamic(withTarget(lambda, dispatcherFor(handle.reference())));
+            code.invokedynamic(withTarget(lambda, registerDispatcher(handle.reference())));
         } else {
             code.with(lambda);
         }
@@ -167,7 +148,7 @@ final class InterfaceCalls implements ClassTransform {
     }
 
     /** Returns the dispatcher for an interface method. Its code is added in {@link #atEnd}. */
-    private DirectMethodHandleDesc dispatcherFor(MemberRefEntry callee) {
+    private DirectMethodHandleDesc registerDispatcher(MemberRefEntry callee) {
         return dispatchers.computeIfAbsent(callee, this::describeNewDispatcher);
     }
 
@@ -175,7 +156,7 @@ final class InterfaceCalls implements ClassTransform {
         Kind kind = isInterface() ? Kind.INTERFACE_STATIC : Kind.STATIC;
         String name = "dispatch$" + dispatchers.size();
         MethodTypeDesc calleeType = MethodTypeDesc.ofDescriptor(callee.type().stringValue());
-        MethodTypeDesc type = calleeType.insertParameterTypes(RECEIVER, callee.owner().asSymbol());
+        MethodTypeDesc type = calleeType.insertParameterTypes(DispatcherBody.RECEIVER, callee.owner().asSymbol());
         return MethodHandleDesc.ofMethod(kind, model.thisClass().asSymbol(), name, type);
     }
 
@@ -187,58 +168,10 @@ final class InterfaceCalls implements ClassTransform {
             MemberRefEntry callee = entry.getKey();
             String name = entry.getValue().methodName();
             MethodTypeDesc signature = entry.getValue().invocationType();
-            type.withMethodBody(name, signature, DISPATCHER_FLAGS, code -> emitDispatcher(code, callee, signature));
+            Method jdkMethod = jdkMethodBehind(callee).orElseThrow();
+            DispatcherBody body = new DispatcherBody(callee, jdkMethod, refusalOf(jdkMethod), substituteOf(jdkMethod));
+            type.withMethodBody(name, signature, DISPATCHER_FLAGS, code -> body.emit(code, signature));
         }
-    }
-
-    /** Emits the body of a dispatcher, as in the class comment. */
-    private void emitDispatcher(CodeBuilder code, MemberRefEntry callee, MethodTypeDesc signature) {
-        Method jdkMethod = jdkMethodBehind(callee).orElseThrow();
-        TypeKind result = TypeKind.from(signature.returnType());
-        Label originalCall = code.newLabel();
-
-        code.aload(RECEIVER).loadConstant(InheritedMethods.indexOf(jdkMethod));
-        code.invokestatic(INHERITED_METHODS, "inherits", INHERITS_TYPE);
-        code.ifeq(originalCall);
-
-        // The receiver inherits the JDK's method, so do what a direct call of that method would do.
-        refusalOf(jdkMethod).ifPresent(refusal -> refusal.accept(code));
-        Optional<Consumer<CodeBuilder>> substitute = substituteOf(jdkMethod);
-        if (substitute.isPresent()) {
-            code.aload(RECEIVER).checkcast(ownerOf(jdkMethod));
-            loadArguments(code, signature);
-            substitute.get().accept(code);
-            code.return_(result);
-        }
-
-        code.labelBinding(originalCall);
-        code.aload(RECEIVER);
-        loadArguments(code, signature);
-        code.invoke(Opcode.INVOKEINTERFACE, callee);
-        code.return_(result);
-
-        // The target of the branch needs a stack map frame.
-        List<VerificationTypeInfo> locals = signature.parameterList().stream().map(InterfaceCalls::inFrame).toList();
-        StackMapFrameInfo frame = StackMapFrameInfo.of(originalCall, locals, /* stack= */ List.of());
-        code.with(StackMapTableAttribute.of(List.of(frame)));
-    }
-
-    /** Pushes the parameters of a dispatcher that follow the receiver. */
-    private static void loadArguments(CodeBuilder code, MethodTypeDesc signature) {
-        for (int i = RECEIVER + 1; i < signature.parameterCount(); i++) {
-            code.loadLocal(TypeKind.from(signature.parameterType(i)), code.parameterSlot(i));
-        }
-    }
-
-    /** Returns how a stack map frame describes a value of this type. */
-    private static VerificationTypeInfo inFrame(ClassDesc type) {
-        return switch (TypeKind.from(type)) {
-            case REFERENCE -> ObjectVerificationTypeInfo.of(type);
-            case LONG -> SimpleVerificationTypeInfo.LONG;
-            case FLOAT -> SimpleVerificationTypeInfo.FLOAT;
-            case DOUBLE -> SimpleVerificationTypeInfo.DOUBLE;
-            default -> SimpleVerificationTypeInfo.INTEGER;
-        };
     }
 
     private static ClassDesc ownerOf(Method method) {

@@ -30,16 +30,29 @@ record StallSites(ThreadRewriter rewriter, ClassOrigin origin) {
     }
 
     /** Whether this instruction gets a site before it. */
-    boolean isNeededBefore(CodeElement element) {
+    boolean hasSiteBefore(CodeElement element) {
+        return stallsAnywhere() ? mayTouchSharedState(element) : getsSiteInOlderVersions(element);
+    }
+
+    private boolean mayTouchSharedState(CodeElement element) {
         return switch (element) {
             case MonitorInstruction monitor -> monitor.opcode() == Opcode.MONITORENTER;
-            case FieldInstruction access -> mayRace(access);
-            case ArrayStoreInstruction store -> stallsAnywhere() || store.typeKind() != TypeKind.REFERENCE;
-            case ArrayLoadInstruction _ -> stallsAnywhere();
-            case InvokeInstruction call when stallsAnywhere() ->
-                    isNeededBeforeCall(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
+            // Even the write of a final field can race: an object can escape from its constructor before that write.
+            case FieldInstruction access -> access.opcode() == Opcode.PUTFIELD || !isFinalField(access);
+            case ArrayStoreInstruction _, ArrayLoadInstruction _ -> true;
+            case InvokeInstruction call ->
+                    hasSiteBeforeCallOf(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
+            case InvokeDynamicInstruction call -> readsMutableOperand(call);
+            default -> false;
+        };
+    }
+
+    private boolean getsSiteInOlderVersions(CodeElement element) {
+        return switch (element) {
+            case MonitorInstruction monitor -> monitor.opcode() == Opcode.MONITORENTER;
+            case FieldInstruction access -> !isFinalField(access);
+            case ArrayStoreInstruction store -> store.typeKind() != TypeKind.REFERENCE;
             case InvokeInstruction call -> isListedInTable(call);
-            case InvokeDynamicInstruction call -> stallsAnywhere() && readsMutableOperand(call);
             default -> false;
         };
     }
@@ -48,7 +61,7 @@ record StallSites(ThreadRewriter rewriter, ClassOrigin origin) {
      * Whether a call gets a site under {@link Rule#STALL_ANYWHERE}: it leaves the program's code, and may touch shared
      * state there. The call may be that of a method reference.
      */
-    boolean isNeededBeforeCall(ClassDesc owner, String name, MethodTypeDesc type) {
+    boolean hasSiteBeforeCallOf(ClassDesc owner, String name, MethodTypeDesc type) {
         if (!origin.isProgram() || !stallsAnywhere()) {
             return false;
         }
@@ -64,13 +77,9 @@ record StallSites(ThreadRewriter rewriter, ClassOrigin origin) {
         return !RedirectTable.IMMUTABLE.has(ownerName) || hasMutableParameter(type);
     }
 
-    /** Whether another thread could change the field, or see it before this write. */
-    private boolean mayRace(FieldInstruction access) {
-        if (access.opcode() == Opcode.PUTFIELD && stallsAnywhere()) {
-            return true; // even for a final field: an object can escape from its constructor before the field is set
-        }
+    private boolean isFinalField(FieldInstruction access) {
         String ownerName = JdkCopyNames.originalName(access.owner().asSymbol());
-        return !rewriter.hierarchy().isFinalField(ownerName, access.name().stringValue());
+        return rewriter.hierarchy().isFinalField(ownerName, access.name().stringValue());
     }
 
     /**

@@ -152,7 +152,7 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ClassOrigin orig
         if (refusal.isPresent() && checksReferencesWhenCalled()) {
             return refusal;
         }
-        if (!sites.isNeededBeforeCall(owner, name, type) || hasSerializableLambda()) {
+        if (!sites.hasSiteBeforeCallOf(owner, name, type) || hasSerializableLambda()) {
             return Optional.empty();
         }
         int site = (caller + owner.descriptorString() + name).hashCode(); // released seeds depend on this number
@@ -182,34 +182,6 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ClassOrigin orig
      * instead. Returns empty if the call is supported.
      */
     Optional<Consumer<CodeBuilder>> refusal(ClassDesc owner, String name, MethodTypeDesc type) {
-        String ownerName = JdkCopyNames.originalName(owner);
-        boolean isWithinClass = ownerName.equals(caller);
-        boolean isForLogging = RedirectTable.SUPPORTED_FOR_LOGGING.has(ownerName + "#" + name);
-        boolean isSupportedLogging = isForLogging && rewriter.follows(Rule.LOGGING_IN_JVM);
-        if (isWithinClass || isSupportedLogging || !isUnsupported(owner, name, type)) {
-            return Optional.empty();
-        }
-
-        String callee = name.equals(ConstantDescs.INIT_NAME) ? owner.displayName() : owner.displayName() + "." + name;
-        String hint = isForLogging ? " (which runs in-process from --sim-version 3 on)" : "";
-        String library = origin == ClassOrigin.LIBRARY ? " through " + caller : "";
-        String description = callee + hint + library;
-        return Optional.of(code -> Hook.UNSUPPORTED.call(code.loadConstant(description)));
-    }
-
-    private boolean isUnsupported(ClassDesc owner, String name, MethodTypeDesc type) {
-        String callee = Descriptors.memberName(owner, name);
-        if (RedirectTable.UNSUPPORTED.has(callee) || passesCopyToRealJdk(owner, type)) {
-            return true;
-        }
-        boolean needsSubstitute = RedirectTable.SUBSTITUTED.has(callee);
-        return needsSubstitute && find(owner, name, type).isEmpty();
-    }
-
-    /** Whether a call of the real JDK has a copied class in its signature. The JDK has no such method. */
-    private static boolean passesCopyToRealJdk(ClassDesc owner, MethodTypeDesc type) {
-        boolean isRealJdk = owner.descriptorString().startsWith("Ljava/");
-        boolean takesAnySignature = owner.descriptorString().startsWith("Ljava/lang/invoke/"); // such as a VarHandle
-        return isRealJdk && !takesAnySignature && JdkCopyNames.mentionsCopy(type);
+        return new UnsupportedCalls(this).refusal(owner, name, type);
     }
 }

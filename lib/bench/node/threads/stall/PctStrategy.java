@@ -55,15 +55,6 @@ final class PctStrategy implements StallStrategy {
     private static final List<Long> SHORT_STALL_NANOS = List.of(1_000_000L, 2_000_000L, 3_000_000L);
 
     /**
-     * The maximum length of a long stall. A timer and a request rarely come close together, so for a race between them,
-     * one has to be held up until the other comes.
-     */
-    private static final long LONG_STALL_NANOS = 20_000_000;
-
-    /** One in this many stalls for a message lasts until the node's next timer has run. */
-    private static final int UNTIL_TIMER_ODDS = 3;
-
-    /**
      * The choices for the length of an <em>epoch</em>, a period in which all executions that begin get the same change
      * points. Shrinking rarely moves a request as far as 4 ms, so the request usually keeps its stalls.
      *
@@ -80,21 +71,18 @@ final class PctStrategy implements StallStrategy {
 
     private final ThreadedNode node;
     private final long seed;
-    private final int firstUseOdds;
-    private final long shortStallNanos;
+    private final FirstUseStalls firstUses;
+    private final StallLengths lengths;
     private final long epochNanos;
 
     // Messages and timers have separate accounts, or else the timers would use up all the time for stalls.
     private final Account messages;
     private final Account timers = new Account(TIMER_CHANGE_POINTS, MIN_TIMER_STEPS);
 
-    /** For each site that stalls at its first use, when that use was. */
-    private final Map<Integer, Long> firstUseNanos = new HashMap<>();
-
     /** The statistics and the budget for one kind of execution. Each budget can delay the node by about 20 ms. */
     private static final class Account {
         private final int changePoints;
-        private final StallBudget budget = new StallBudget(LONG_STALL_NANOS);
+        private final StallBudget budget = new StallBudget(StallLengths.LONG_STALL_NANOS);
 
         /** The estimate of k: the most weighted steps in one execution so far. */
         private double maxSteps;
@@ -112,9 +100,12 @@ final class PctStrategy implements StallStrategy {
         this.node = node;
         this.seed = random.nextLong();
         this.messages = new Account(draw(MESSAGE_CHANGE_POINTS, random), MIN_MESSAGE_STEPS);
-        this.firstUseOdds = draw(FIRST_USE_ODDS, random);
-        this.shortStallNanos = draw(SHORT_STALL_NANOS, random);
+        int firstUseOdds = draw(FIRST_USE_ODDS, random);
+        long shortStallNanos = draw(SHORT_STALL_NANOS, random);
         this.epochNanos = draw(EPOCH_NANOS, random);
+
+        this.firstUses = new FirstUseStalls(seed, firstUseOdds, shortStallNanos);
+        this.lengths = new StallLengths(node, shortStallNanos);
     }
 
     private static <T> T draw(List<T> choices, RandomGenerator random) {
@@ -125,13 +116,19 @@ final class PctStrategy implements StallStrategy {
     public long nanosBefore(Fiber fiber, int site) {
         Account account = accountOf(fiber);
         boolean isTimer = account == timers;
-        if (isTimer && timers.stallCount >= node.streams.messagesRead()) {
+        if (isTimer && timers.stallCount >= node.streams.stdin.messagesRead()) {
             return 0; // timers get one stall per message, so that an idle node soon stops stalling
         }
 
         int pass = fiber.progress().countPass(site);
         double weight = countStep(fiber, pass, account);
-        boolean stallsForFirstUse = pass == 1 && recordAndCheckFirstUse(site);
+        boolean stallsForFirstUse = false;
+        if (pass == 1 && firstUses.isSelected(site)) {
+            long nowNanos = node.now();
+            firstUses.recordUse(site, nowNanos);
+            stallsForFirstUse = firstUses.isFirstUseRecent(site, nowNanos);
+        }
+
         if (!stallsForFirstUse && !isChangePoint(fiber, site, pass, weight, account)) {
             return 0;
         }
@@ -140,7 +137,7 @@ final class PctStrategy implements StallStrategy {
         }
 
         long lengthHash = hash(site, node.now() / LENGTH_INTERVAL_NANOS);
-        long nanos = isTimer ? lengthForTimer(lengthHash) : lengthForMessage(fiber, lengthHash);
+        long nanos = isTimer ? StallLengths.forTimer(lengthHash) : lengths.forMessage(fiber, lengthHash);
         return account.budget.allows(node.now(), nanos) ? nanos : 0;
     }
 
@@ -172,44 +169,6 @@ final class PctStrategy implements StallStrategy {
         long epoch = fiber.progress().beginNanos / epochNanos;
         long uniform = SplitMix.mix(hash(site, epoch) - pass); // between 0 and Long.MAX_VALUE
         return uniform < probability * Long.MAX_VALUE;
-    }
-
-    /**
-     * Returns whether this site stalls at its first use, and that use is now or was just now. As when a JVM loads a
-     * class, the threads that come right after the first one are held up, too.
-     */
-    private boolean recordAndCheckFirstUse(int site) {
-        boolean isSelected = SplitMix.mix(seed + site) % firstUseOdds == 0;
-        if (!isSelected) {
-            return false;
-        }
-        long firstNanos = firstUseNanos.computeIfAbsent(site, _ -> node.now());
-        return node.now() - firstNanos <= shortStallNanos;
-    }
-
-    /** Returns the length of a stall in a timer's work: between half and all of a long stall. */
-    private static long lengthForTimer(long lengthHash) {
-        return LONG_STALL_NANOS - lengthHash % (LONG_STALL_NANOS / 2);
-    }
-
-    /**
-     * Returns the length of a stall in the work for a message, or 0 if a stall would be useless. Most stalls are short.
-     * Some are extended until another thread, usually that of a timer, has had its turn.
-     */
-    private long lengthForMessage(Fiber fiber, long lengthHash) {
-        // The remainder and the quotient of the hash serve as two independent random numbers.
-        boolean wantsExtension = lengthHash % UNTIL_TIMER_ODDS == 0;
-        long shortNanos = 1 + (lengthHash / UNTIL_TIMER_ODDS) % shortStallNanos;
-
-        long nanosUntilOtherThread = Math.max(0, node.scheduler.nextTurnNanos() - node.now());
-        boolean fitsInLongStall = nanosUntilOtherThread <= LONG_STALL_NANOS - shortNanos;
-        boolean canExtend = fitsInLongStall && !node.scheduler.hasStalledThread();
-
-        if (node.streams.isReader(fiber)) {
-            // No request comes in while the reader of stdin stalls, so only an extended stall lets another thread run.
-            return canExtend ? nanosUntilOtherThread + shortNanos : 0;
-        }
-        return canExtend && wantsExtension ? nanosUntilOtherThread + shortNanos : shortNanos;
     }
 
     private long hash(int site, long time) {

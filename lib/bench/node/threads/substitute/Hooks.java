@@ -36,7 +36,7 @@ public final class Hooks {
     /** Called at each place where the simulator may hold the thread up. The number identifies the place. */
     public static void mayStall(int site) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.machine.mayStall(site);
+            node.preemptor.mayStall(site);
         }
     }
 
@@ -132,21 +132,21 @@ public final class Hooks {
     /** Called when work is put into a queue, such as that of an executor. */
     public static void handOver(Object work) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.observer.handsOver(work);
+            node.tasks.handsOver(work);
         }
     }
 
     /** Called when work is put into the queue of a timer or a scheduled executor. */
     public static void schedule(Object work) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.observer.schedules(work);
+            node.tasks.schedules(work);
         }
     }
 
     /** Called when a thread has taken work from a queue. */
     public static void takeOver(Object work) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.observer.takesOver(work);
+            node.tasks.takesOver(work);
         }
     }
 
@@ -179,7 +179,7 @@ public final class Hooks {
     public static void caught(Throwable exception) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
             node.exceptions.caught(exception);
-            node.machine.countCaughtException();
+            node.preemptor.countCaughtException();
         }
     }
 }

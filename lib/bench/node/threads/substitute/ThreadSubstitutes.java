@@ -73,13 +73,13 @@ public final class ThreadSubstitutes {
 
     public static void yield() {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.machine.yieldProcessor();
+            node.preemptor.yieldProcessor();
         }
     }
 
     public static void onSpinWait() {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.machine.countPoll();
+            node.preemptor.countPoll();
         }
     }
 

@@ -1,0 +1,66 @@
+package bench.node.threads;
+
+import module java.base;
+import bench.node.threads.Fiber.WaitReason;
+import bench.rules.Rule;
+
+/**
+ * Checks that a thread may wait where it is. If not, the simulation is aborted, and the node runs as a process instead.
+ *
+ * <p>For example, a thread that sleeps in a static initializer holds the JVM's real lock for that class. The next
+ * thread that used the class would block on that lock, and never give the processor back to the {@link Scheduler}.
+ */
+final class WaitChecker {
+    /** The names of the copies of ReentrantLock and ReentrantReadWriteLock begin with this. */
+    private static final String REENTRANT_LOCKS = JdkCopyNames.copyName("java.util.concurrent.locks.Reentrant");
+
+    private final ThreadedNode node;
+
+    WaitChecker(ThreadedNode node) {
+        this.node = node;
+    }
+
+    /** Aborts the simulation if this wait could hang it, or could lead to a schedule that no JVM allows. */
+    void check(Fiber fiber, WaitReason reason) {
+        if (node.isOutsideSimulation()) {
+            throw new IllegalStateException("the bench reads a collection that a thread has locked");
+        }
+        if (fiber.initializerDepth > 0) {
+            throw node.scheduler.refuse("waits in a static initializer");
+        }
+        for (Object locked : fiber.heldSelfLockingObjects) {
+            if (!mayWaitWhileHolding(locked)) {
+                throw node.scheduler.refuse("waits while it has the monitor of a " + locked.getClass().getSimpleName());
+            }
+        }
+
+        // A parallel stream is simulated on one thread. If one element waits for another, a real JVM would go on. A
+        // wait for a lock is safe, because the holder goes on whether or not the other elements do.
+        boolean mayWaitForOtherElement = reason != WaitReason.PREEMPTION && !isWaitForLock(fiber, reason);
+        if (mayWaitForOtherElement && fiber.isInParallelStream()) {
+            throw node.scheduler.refuse("waits in a parallel stream");
+        }
+    }
+
+    /** Whether a wait is for a monitor or a reentrant lock. Older versions recognize only monitors. */
+    private boolean isWaitForLock(Fiber fiber, WaitReason reason) {
+        if (reason == WaitReason.MONITOR) {
+            return true;
+        }
+        Object blocker = fiber.thread.parkBlocker;
+        return node.follows(Rule.EXACT_FALLBACK)
+                && blocker != null
+                && blocker.getClass().getName().startsWith(REENTRANT_LOCKS);
+    }
+
+    /** Whether a thread may wait while it holds the monitor of an object that also locks itself inside the JDK. */
+    private boolean mayWaitWhileHolding(Object locked) {
+        if (node.follows(Rule.SIMULATE_JDK_MONITORS)) {
+            return locked instanceof Closeable || locked instanceof StringBuffer || locked instanceof File;
+        }
+        // In older versions, another thread can write to a locked stream. That matters only in the middle of a line.
+        boolean isStream = locked instanceof Closeable;
+        boolean isOutput = locked instanceof Flushable;
+        return isStream && (!isOutput || node.unfinishedLine().isEmpty());
+    }
+}

@@ -1,0 +1,57 @@
+package bench.node.threads.rewrite;
+
+import module java.base;
+import bench.node.threads.JdkCopyNames;
+import bench.node.threads.RedirectTable;
+import bench.rules.Rule;
+
+/**
+ * Recognizes the calls of one class that cannot be simulated in-process, such as the opening of a socket. A node that
+ * makes such a call runs as a process instead.
+ *
+ * @param redirector knows the calling class, and which calls have substitutes
+ */
+record UnsupportedCalls(ThreadRedirector redirector) {
+
+    /** Returns the instructions that end the simulation before a call, or empty if the call is supported. */
+    Optional<Consumer<CodeBuilder>> refusal(ClassDesc owner, String name, MethodTypeDesc type) {
+        String ownerName = JdkCopyNames.originalName(owner);
+        if (ownerName.equals(redirector.caller())) {
+            return Optional.empty(); // a class may always call its own methods
+        }
+        boolean isForLogging = RedirectTable.SUPPORTED_FOR_LOGGING.has(ownerName + "#" + name);
+        if (isForLogging && redirector.rewriter().follows(Rule.LOGGING_IN_JVM)) {
+            return Optional.empty();
+        }
+        if (!isUnsupported(owner, name, type)) {
+            return Optional.empty();
+        }
+
+        String description = describe(owner, name, isForLogging);
+        return Optional.of(code -> Hook.UNSUPPORTED.call(code.loadConstant(description)));
+    }
+
+    /** Describes a refused call for the user, as in {@code Socket.connect through org.example.Client}. */
+    private String describe(ClassDesc owner, String name, boolean isForLogging) {
+        String callee = name.equals(ConstantDescs.INIT_NAME) ? owner.displayName() : owner.displayName() + "." + name;
+        String hint = isForLogging ? " (which runs in-process from --sim-version 3 on)" : "";
+        String library = redirector.origin() == ClassOrigin.LIBRARY ? " through " + redirector.caller() : "";
+        return callee + hint + library;
+    }
+
+    private boolean isUnsupported(ClassDesc owner, String name, MethodTypeDesc type) {
+        String callee = Descriptors.memberName(owner, name);
+        if (RedirectTable.UNSUPPORTED.has(callee) || passesCopyToRealJdk(owner, type)) {
+            return true;
+        }
+        boolean needsSubstitute = RedirectTable.SUBSTITUTED.has(callee);
+        return needsSubstitute && redirector.find(owner, name, type).isEmpty();
+    }
+
+    /** Whether a call of the real JDK has a copied class in its signature. The JDK has no such method. */
+    private static boolean passesCopyToRealJdk(ClassDesc owner, MethodTypeDesc type) {
+        boolean isRealJdk = owner.descriptorString().startsWith("Ljava/");
+        boolean takesAnySignature = owner.descriptorString().startsWith("Ljava/lang/invoke/"); // such as a VarHandle
+        return isRealJdk && !takesAnySignature && JdkCopyNames.mentionsCopy(type);
+    }
+}
