@@ -40,13 +40,8 @@ public final class InJvmEligibility {
         List<Path> libraries = classpath.subList(1, classpath.size());
         List<String> reasons = new ArrayList<>(Purity.impureCalls(jar));
 
-        // The helper, lib/Maelstrom.java, used to have more classes. A class of the script that has the name of one of
-        // those would be mistaken for the helper's, and so be loaded once for all nodes.
-        for (String helperClass : ClassFiles.namedHelperExtras(jar)) {
-            boolean isInCurrentHelper = Script.class.getClassLoader().getResource(helperClass + ".class") != null;
-            if (!isInCurrentHelper) {
-                reasons.add(helperClass + " is also a class of an earlier helper, which nodes share");
-            }
+        for (String className : classesNamedLikeOldHelper(jar)) {
+            reasons.add(className + " is also a class of an earlier helper, which nodes share");
         }
 
         List<String> processOptions = options.requiringProcess();
@@ -61,6 +56,21 @@ public final class InJvmEligibility {
             }
         }
         return List.copyOf(reasons);
+    }
+
+    /**
+     * Returns the script's classes that have the name of a class which the helper, lib/Maelstrom.java, used to have.
+     * Such a class would be mistaken for the helper's, and so be loaded once for all nodes.
+     */
+    private static List<String> classesNamedLikeOldHelper(Path jar) {
+        List<String> names = new ArrayList<>();
+        for (String name : ClassFiles.namedHelperExtras(jar)) {
+            boolean isInCurrentHelper = Script.class.getClassLoader().getResource(name + ".class") != null;
+            if (!isInCurrentHelper) {
+                names.add(name);
+            }
+        }
+        return names;
     }
 
     /** Whether a library may do something that the simulator does not control, when this script uses it. */

@@ -27,12 +27,14 @@ public record JavaOptions(List<String> options) {
 
     private static final Pattern AGENT = Pattern.compile("-(javaagent|agentlib|agentpath):|-Xrun");
 
-    /**
-     * Matches the options that only tune the JVM, such as {@code -Xmx1g}, or that ask for its default, such as
-     * {@code -Dfile.encoding=UTF-8}. An agent, a boot class path and a stack size can change what a program does.
-     */
-    private static final Pattern HARMLESS =
-            Pattern.compile("-X(?!run|bootclasspath|ss).*|-server|-client|-da|-D(file|std\\w+)\\.encoding=(?i:UTF-?8)");
+    /** An option such as {@code -Xmx1g}, but no agent, boot class path or stack size, which can change behaviour. */
+    private static final String TUNING = "-X(?!run|bootclasspath|ss).*|-server|-client";
+
+    /** An option that asks for the JVM's default, such as {@code -Dfile.encoding=UTF-8}. */
+    private static final String DEFAULT_SETTING = "-da|-D(file|std\\w+)\\.encoding=(?i:UTF-?8)";
+
+    /** Matches the options that do not change what a program does. */
+    private static final Pattern HARMLESS = Pattern.compile(TUNING + "|" + DEFAULT_SETTING);
 
     /** Whether a string of options, such as the value of {@code JAVA_TOOL_OPTIONS}, loads a Java or native agent. */
     public static boolean hasAgent(String options) {

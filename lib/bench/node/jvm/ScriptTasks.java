@@ -71,15 +71,19 @@ final class ScriptTasks {
             return new PlannedTask(child, cause);
         }
 
-        List<Frame> setAt = stacks.isPresent() ? ScriptStacks.ofCurrentTask() : List.of();
-        if (setAt.isEmpty()) {
-            // The helper itself schedules the next run of a periodic timer, which keeps the line that first set it.
-            setAt = current.setAt();
-        } else {
-            stacks.get().setsTimer();
+        return new PlannedTask(newTimerTask(), Cause.TIMER);
+    }
+
+    /** Creates the task of a timer. In a replay, also reports that the script's current line sets a timer. */
+    private Task newTimerTask() {
+        List<Frame> scriptFrames = stacks.isPresent() ? ScriptStacks.ofCurrentTask() : List.of();
+        if (scriptFrames.isEmpty()) {
+            // Either this is no replay, or the helper itself schedules the next run of a periodic timer. That run keeps
+            // the line at which the script first set the timer.
+            return newTask(current, Cause.TIMER, current.setAt());
         }
-        Task timer = newTask(current, Cause.TIMER, setAt);
-        return new PlannedTask(timer, Cause.TIMER);
+        stacks.get().setsTimer();
+        return newTask(current, Cause.TIMER, scriptFrames);
     }
 
     /** @param setAt where the script has set the task's timer. Empty for other tasks, and outside a replay */

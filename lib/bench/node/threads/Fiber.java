@@ -238,8 +238,12 @@ public final class Fiber {
         streamsAroundParallel = OptionalInt.of(0);
     }
 
-    /** Whether the thread is evaluating a parallel stream. No hook reports a stream's end, so this checks the stack. */
-    public boolean isInParallelStream() {
+    /**
+     * Returns whether the thread is still evaluating its parallel stream, and forgets that stream if it has ended. No
+     * hook reports a stream's end, so this counts the streams on the stack: if there were 0 before the parallel stream
+     * began and there are 0 now, it has ended.
+     */
+    public boolean recheckParallelStream() {
         if (streamsAroundParallel.isEmpty()) {
             return false;
         }

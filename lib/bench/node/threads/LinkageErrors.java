@@ -32,13 +32,15 @@ final class LinkageErrors {
     /** Ends the simulation if rewriting may have caused this exception. The node then has to run as a process. */
     void refuseIfCausedByRewriting(Throwable exception, Throwable rootCause) {
         String message = String.valueOf(rootCause.getMessage());
-        if (isSuspect(rootCause, message) || hasCopyFailedToLink(exception) || hasCopyFailedToLink(rootCause)) {
+        if (pointsToRewrittenClass(rootCause, message)
+                || hasCopyFailedToLink(exception)
+                || hasCopyFailedToLink(rootCause)) {
             node.scheduler.refuseAndUnwind(describe(rootCause, message));
         }
     }
 
     /** Whether the type and the message of an error point to a rewritten class. */
-    private boolean isSuspect(Throwable error, String message) {
+    private boolean pointsToRewrittenClass(Throwable error, String message) {
         if (error instanceof VerifyError || error instanceof ClassFormatError || error instanceof IllegalAccessError) {
             return true;
         }

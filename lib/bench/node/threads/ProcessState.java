@@ -22,6 +22,8 @@ public final class ProcessState {
     /** A made-up process id, derived from the node's seed. */
     public final long pid;
 
+    public final NodeSingletons singletons = new NodeSingletons();
+
     private final Map<String, String> environmentWithoutDisk;
 
     /**
@@ -34,9 +36,6 @@ public final class ProcessState {
     private final Map<Thread.Builder, Boolean> daemonSettings = new IdentityHashMap<>();
 
     private final Map<PrintWriter, PrintWriterLock> writerLocks = new IdentityHashMap<>();
-
-    /** For each object that the JDK or a shared library has in a static field, this node's own instance. */
-    private final Map<Object, Object> ownInstances = new IdentityHashMap<>();
 
     /** Skip lists draw their levels from this generator, so that they do not consume the program's random numbers. */
     private final RandomGenerator secondarySeeds = new SplittableRandom(0);
@@ -109,36 +108,5 @@ public final class ProcessState {
     /** Replaces {@code ThreadLocalRandom.nextSecondarySeed}. */
     public int nextSecondarySeed() {
         return secondarySeeds.nextInt();
-    }
-
-    /**
-     * Returns this node's own instance of an object that a shared class has in a static field, such as the common pool.
-     * No node uses the original, so the original stays in its initial state.
-     */
-    public Object ownInstanceOf(Object shared) {
-        if (!ownInstances.containsKey(shared)) {
-            ownInstances.put(shared, newInstanceLike(shared));
-        }
-        return ownInstances.get(shared);
-    }
-
-    /** Creates an object in the same initial state as the shared one, or aborts the simulation if it cannot. */
-    private static Object newInstanceLike(Object shared) {
-        try {
-            return switch (shared) {
-                case AtomicInteger counter -> new AtomicInteger(counter.get());
-                case Executor _ -> newCommonPool(shared.getClass());
-                default -> shared.getClass().getConstructor().newInstance();
-            };
-        } catch (ReflectiveOperationException e) {
-            throw ThreadedNode.current().scheduler.refuse("uses a shared " + shared.getClass().getSimpleName());
-        }
-    }
-
-    /** Calls the private constructor that ForkJoinPool has for its common pool. Its parameter is a dummy. */
-    private static Object newCommonPool(Class<?> poolClass) throws ReflectiveOperationException {
-        Constructor<?> constructor = poolClass.getDeclaredConstructor(byte.class);
-        constructor.setAccessible(true);
-        return constructor.newInstance((byte) 0);
     }
 }

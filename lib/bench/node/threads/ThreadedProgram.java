@@ -155,7 +155,7 @@ public final class ThreadedProgram implements NodeFactory {
 
     /** Makes the shared libraries forget the classes of a node that has ended. */
     void clearLibraryCaches() {
-        libraries.clearCaches();
+        libraries.caches().clearInBackground();
     }
 
     /** Returns the name of a logging library's configuration file, if an option names one or a node has read one. */

@@ -34,10 +34,14 @@ final class WaitChecker {
             }
         }
 
-        // A parallel stream is simulated on one thread. If one element waits for another, a real JVM would go on. A
-        // wait for a lock is safe, because the holder goes on whether or not the other elements do.
-        boolean mayWaitForOtherElement = reason != WaitReason.PREEMPTION && !isWaitForLock(fiber, reason);
-        if (mayWaitForOtherElement && fiber.isInParallelStream()) {
+        // A parallel stream is simulated on one thread. If element 1 waits until element 2 counts a latch down, the
+        // simulation hangs, whereas a real JVM would go on. A preemption ends by itself. So does a wait for a lock,
+        // because the holder goes on whether or not the other elements do.
+        if (reason == WaitReason.PREEMPTION || isWaitForLock(fiber, reason)) {
+            return;
+        }
+        boolean isInParallelStream = fiber.recheckParallelStream();
+        if (isInParallelStream) {
             throw node.scheduler.refuse("waits in a parallel stream");
         }
     }

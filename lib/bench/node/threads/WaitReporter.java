@@ -23,7 +23,7 @@ final class WaitReporter {
     private final Map<Object, Hold> holds = new IdentityHashMap<>();
 
     /** For each thread whose last wait was for a lock, how that lock was held when the wait was reported. */
-    private final Map<Fiber, Hold> awaitedHolds = new HashMap<>();
+    private final Map<Fiber, Hold> reportedHolds = new HashMap<>();
 
     /** For each thread, the program's frames at its last wait. They are empty if the thread was idle. */
     private final Map<Fiber, List<Frame>> lastWaitStacks = new HashMap<>();
@@ -53,11 +53,11 @@ final class WaitReporter {
         List<Frame> stack = fiber.waitsFor(WaitReason.INPUT) ? List.of() : node.stack.programFrames(trace);
         lastWaitStacks.put(fiber, stack);
 
-        Hold hold = holdThatBlocks(fiber);
+        Hold hold = currentHoldBlocking(fiber);
         if (hold == null) {
-            awaitedHolds.remove(fiber);
+            reportedHolds.remove(fiber);
         } else {
-            awaitedHolds.put(fiber, hold);
+            reportedHolds.put(fiber, hold);
         }
 
         if (!stack.isEmpty()) {
@@ -76,7 +76,7 @@ final class WaitReporter {
     }
 
     /** Returns how the lock that a thread waits for is held now, or null if the thread waits for no held lock. */
-    private Hold holdThatBlocks(Fiber fiber) {
+    private Hold currentHoldBlocking(Fiber fiber) {
         return holds.get(fiber.thread.parkBlocker);
     }
 
@@ -96,12 +96,12 @@ final class WaitReporter {
         if (fiber.waitsFor(WaitReason.PREEMPTION)) {
             return new Wait.Stalled();
         }
-        Hold hold = holdThatBlocks(fiber);
+        Hold hold = currentHoldBlocking(fiber);
         if (hold == null) {
             return new Wait.Other();
         }
         String lockName = "(" + classOfLock(fiber).getSimpleName() + ")";
-        long holder = isChainCurrent(fiber) ? hold.holder.number : UNKNOWN_HOLDER;
+        long holder = areWaitsUpToDateFrom(fiber) ? hold.holder.number : UNKNOWN_HOLDER;
         return new Wait.Lock(lockName, holder, hold.lockedAt);
     }
 
@@ -119,16 +119,19 @@ final class WaitReporter {
 
     /**
      * Whether all reported waits are still true in the chain that begins at this thread: the thread waits for a lock,
-     * whose holder waits for another lock, and so on. If one of those locks has changed hands since the wait for it was
-     * reported, the reports could form a cycle although there is no deadlock.
+     * whose holder waits for another lock, and so on.
+     *
+     * <p>An outdated report could close a cycle although there is no deadlock. For example, thread A is reported to
+     * wait for a lock that B holds. B releases the lock, and before A runs again, B waits for a lock that A holds. The
+     * two reports say that A and B wait for each other, but A can go on.
      */
-    private boolean isChainCurrent(Fiber first) {
+    private boolean areWaitsUpToDateFrom(Fiber first) {
         Set<Fiber> visited = new HashSet<>();
         Fiber waiter = first;
-        while (awaitedHolds.containsKey(waiter) && !visited.contains(waiter)) {
+        while (reportedHolds.containsKey(waiter) && !visited.contains(waiter)) {
             visited.add(waiter);
-            Hold reported = awaitedHolds.get(waiter);
-            if (!reported.equals(holdThatBlocks(waiter))) {
+            Hold reported = reportedHolds.get(waiter);
+            if (!reported.equals(currentHoldBlocking(waiter))) {
                 return false;
             }
             waiter = reported.holder;
@@ -138,7 +141,7 @@ final class WaitReporter {
 
     private ThreadState stateOf(Fiber fiber) {
         List<Frame> stack = lastWaitStacks.get(fiber);
-        Hold hold = holdThatBlocks(fiber);
+        Hold hold = currentHoldBlocking(fiber);
         if (hold == null) {
             ThreadState.Kind kind = fiber.waitsFor(WaitReason.SLEEP) ? ThreadState.Kind.SLEEP : ThreadState.Kind.WAIT;
             return new ThreadState(kind, stack, Optional.empty(), fiber.task.origin());

@@ -10,9 +10,10 @@ import java.lang.classfile.Attributes;
  * <p>The code of a method passes through up to three transforms, in this order:
  *
  * <ol>
- *   <li>{@link LineProbes} or an {@link InitializerProbe} report what the code executes, in the replay of a failure.
+ *   <li>In the replay of a failure, a {@link LineProbeInserter} or an {@link InitializerProbeInserter} makes the code
+ *       report what it executes.
  *   <li>The {@link CallRewriter} redirects calls of the JDK, and adds hooks to file operations.
- *   <li>The {@link LoopCounter} lets the simulator stop an endless loop.
+ *   <li>The {@link LoopCounterInserter} lets the simulator stop an endless loop.
  * </ol>
  *
  * <p>Line numbers and local variables stay as they are, so stack traces and breakpoints work. The stack maps are
@@ -102,7 +103,7 @@ public final class ClassRewriter implements ClassTransform {
             transform = probes.get().andThen(transform);
         }
         if (countsLoops) {
-            transform = transform.andThen(new LoopCounter(code));
+            transform = transform.andThen(new LoopCounterInserter(code));
         }
         method.transformCode(code, transform);
     }
@@ -110,8 +111,8 @@ public final class ClassRewriter implements ClassTransform {
     /** Returns the probes for a method. There are none if the compiler generated it, or its source file is unknown. */
     private Optional<CodeTransform> probesFor(CodeAttribute code) {
         MethodModel method = code.parent().orElseThrow();
-        if (InitializerProbe.isInitializer(method)) {
-            return Optional.of(new InitializerProbe(model));
+        if (InitializerProbeInserter.isInitializer(method)) {
+            return Optional.of(new InitializerProbeInserter(model));
         }
 
         Optional<SourceFileAttribute> source = model.findAttribute(Attributes.sourceFile());
@@ -134,7 +135,7 @@ public final class ClassRewriter implements ClassTransform {
     public void atEnd(ClassBuilder builder) {
         calls.addBridges(builder);
         if (scope == Scope.FULL_WITH_PROBES) {
-            new InitializerProbe(model).addIfMissing(builder);
+            new InitializerProbeInserter(model).addIfMissing(builder);
         }
         if (scope != Scope.CALLS_ONLY && hasDefaultHashCode()) {
             int flags = ClassFile.ACC_PUBLIC | ClassFile.ACC_SYNTHETIC;

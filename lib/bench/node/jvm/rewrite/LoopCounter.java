@@ -1,16 +1,10 @@
 package bench.node.jvm.rewrite;
 
-import module java.base;
-import java.lang.classfile.attribute.StackMapFrameInfo.SimpleVerificationTypeInfo;
-import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
-
 /**
- * Instruments a method so that it counts its loop iterations, which lets the simulator stop an endless loop.
- *
- * <p>The method gets a new local variable, and {@code counter = LoopCounter.count(counter, line)} is inserted before
- * each backward jump. So an iteration touches no shared memory. The {@link Machine} is told only once per batch.
+ * The hook through which rewritten code counts its loop iterations, so that the simulator can stop an endless loop. The
+ * {@link Machine} is told only once per batch. {@link LoopCounterInserter} inserts the calls.
  */
-public final class LoopCounter implements CodeTransform {
+public final class LoopCounter {
 
     /**
      * The number of iterations per report. It must be a power of two. It is large enough to hide the cost of a report,
@@ -18,17 +12,7 @@ public final class LoopCounter implements CodeTransform {
      */
     private static final int BATCH_SIZE = 256;
 
-    private static final MethodTypeDesc COUNT_TYPE = MethodTypeDesc.ofDescriptor("(II)I");
-
-    private final CodeAttribute original;
-    private final BackwardJumps jumps = new BackwardJumps();
-
-    /** The slot of the new local variable. */
-    private int counterSlot;
-
-    LoopCounter(CodeAttribute original) {
-        this.original = original;
-    }
+    private LoopCounter() {}
 
     /**
      * Called by rewritten code before a backward jump. Returns the new count.
@@ -41,46 +25,5 @@ public final class LoopCounter implements CodeTransform {
             Machine.current().countIterations(BATCH_SIZE, line);
         }
         return count + 1;
-    }
-
-    @Override
-    public void atStart(CodeBuilder code) {
-        counterSlot = code.allocateLocal(TypeKind.INT);
-
-        // A thread that waits to enter a synchronized method is at its first instruction, so that needs a line number.
-        if (original.parent().orElseThrow().flags().has(AccessFlag.SYNCHRONIZED)) {
-            Optional<CodeElement> firstLine = original.elementStream().filter(LineNumber.class::isInstance).findFirst();
-            firstLine.ifPresent(code);
-        }
-        code.iconst_0().istore(counterSlot);
-    }
-
-    @Override
-    public void accept(CodeBuilder code, CodeElement element) {
-        jumps.visit(element);
-        if (element instanceof BranchInstruction jump && jumps.isBackward(jump)) {
-            code.iload(counterSlot);
-            code.loadConstant(jumps.targetLine(jump));
-            code.invokestatic(Redirects.describe(LoopCounter.class), "count", COUNT_TYPE);
-            code.istore(counterSlot);
-        }
-
-        if (element instanceof StackMapTableAttribute table) {
-            code.with(StackMapTableAttribute.of(table.entries().stream().map(this::withCounter).toList()));
-        } else {
-            code.with(element);
-        }
-    }
-
-    /** Returns a stack map frame that also lists the counter. Unused slots before the counter are padded with TOP. */
-    private StackMapFrameInfo withCounter(StackMapFrameInfo frame) {
-        List<VerificationTypeInfo> locals = new ArrayList<>(frame.locals());
-        int longs = Collections.frequency(locals, SimpleVerificationTypeInfo.LONG);
-        int doubles = Collections.frequency(locals, SimpleVerificationTypeInfo.DOUBLE);
-        int usedSlots = locals.size() + longs + doubles; // A long or a double is one entry, but takes two slots.
-
-        locals.addAll(Collections.nCopies(counterSlot - usedSlots, SimpleVerificationTypeInfo.TOP));
-        locals.add(SimpleVerificationTypeInfo.INTEGER);
-        return StackMapFrameInfo.of(frame.target(), locals, frame.stack());
     }
 }

@@ -4,7 +4,7 @@ import module java.base;
 import java.util.logging.ConsoleHandler;
 
 /**
- * The table of the JDK calls that rewritten code must not make, and of the instructions that replace them.
+ * Recognizes the JDK calls that rewritten code must not make, and returns the instructions that replace them.
  *
  * <p>A call is redirected in one of four ways:
  *
@@ -18,20 +18,8 @@ import java.util.logging.ConsoleHandler;
 final class Redirects {
 
     private static final ClassDesc TIME_SUBSTITUTES = describe(TimeSubstitutes.class);
-    private static final ClassDesc RANDOM_SUBSTITUTES = describe(RandomSubstitutes.class);
     private static final ClassDesc CLOCK = describe(Clock.class);
     private static final List<ClassDesc> ONLY_ZONE = List.of(describe(ZoneId.class));
-
-    /** The classes whose methods are searched for {@link Replaces}. */
-    private static final List<Class<?>> SUBSTITUTE_CLASSES =
-            List.of(
-                    TimeSubstitutes.class,
-                    RandomSubstitutes.class,
-                    CollectionSubstitutes.class,
-                    CollectionSubstitutes.Maps.class,
-                    PropertySubstitutes.class,
-                    LoggingSubstitutes.class,
-                    SyncSubstitutes.class);
 
     /** Maps a class of the JDK to the subclass that rewritten code instantiates and extends in its place. */
     private static final Map<ClassDesc, ClassDesc> SUBCLASSES =
@@ -40,29 +28,7 @@ final class Redirects {
                     describe(ConsoleHandler.class), describe(LoggingSubstitutes.NodeConsoleHandler.class),
                     describe(GregorianCalendar.class), describe(TimeSubstitutes.NodeCalendar.class));
 
-    /** A set or a map from fewer arguments has only one possible order, and needs no substitute. */
-    private static final int MIN_VARARGS = 2;
-
-    /** The longest overload of {@code Map.of} takes ten keys and ten values. */
-    private static final int MAX_VARARGS = 20;
-
-    /** For each redirected call, a function that emits the instructions that replace it. */
-    private static final Map<Call, Consumer<CodeBuilder>> REPLACEMENTS = new HashMap<>();
-
-    private record Call(ClassDesc owner, String name, List<ClassDesc> parameters) {}
-
-    static {
-        for (Class<?> substitutes : SUBSTITUTE_CLASSES) {
-            for (Method method : substitutes.getDeclaredMethods()) {
-                if (method.isAnnotationPresent(Replaces.class)) {
-                    addSubstitute(method);
-                }
-            }
-        }
-        addConstructorArgument(Random.class, RANDOM_SUBSTITUTES, "seed");
-        addConstructorArgument(SplittableRandom.class, RANDOM_SUBSTITUTES, "seed");
-        addConstructorArgument(Date.class, TIME_SUBSTITUTES, "currentTimeMillis");
-    }
+    private static final SubstituteTable SUBSTITUTES = SubstituteTable.build();
 
     private Redirects() {}
 
@@ -75,7 +41,7 @@ final class Redirects {
         if (isNowWithoutClock(owner, name, parameters)) {
             return Optional.of(code -> emitNowWithClock(code, owner, type));
         }
-        return Optional.ofNullable(REPLACEMENTS.get(new Call(owner, name, parameters)));
+        return SUBSTITUTES.find(owner, name, parameters);
     }
 
     /** Returns the class that rewritten code instantiates or extends in place of this one; usually the same class. */
@@ -98,64 +64,5 @@ final class Redirects {
         String clockFactory = type.parameterCount() == 0 ? "systemDefaultZone" : "system";
         code.invokestatic(TIME_SUBSTITUTES, clockFactory, type.changeReturnType(CLOCK));
         code.invokestatic(owner, "now", MethodTypeDesc.of(type.returnType(), CLOCK));
-    }
-
-    /** Redirects all calls that a method with {@link Replaces} stands for. */
-    private static void addSubstitute(Method substitute) {
-        Class<?> holder = substitute.getDeclaringClass();
-        String name = substitute.getName();
-        List<ClassDesc> parameters = Stream.of(substitute.getParameterTypes()).map(Redirects::describe).toList();
-        MethodTypeDesc type = MethodTypeDesc.of(describe(substitute.getReturnType()), parameters);
-        Consumer<CodeBuilder> call = code -> code.invokestatic(describe(holder), name, type, holder.isInterface());
-
-        for (Class<?> replaced : substitute.getAnnotation(Replaces.class).value()) {
-            ClassDesc owner = describe(replaced);
-            REPLACEMENTS.put(new Call(owner, name, parameters), call);
-
-            boolean mayTakeReceiver = !parameters.isEmpty() && parameters.getFirst().equals(owner);
-            if (mayTakeReceiver) {
-                REPLACEMENTS.put(new Call(owner, name, parameters.subList(1, parameters.size())), call);
-            }
-            if (substitute.isVarArgs()) {
-                addFixedArityOverloads(owner, name, call);
-            }
-        }
-    }
-
-    /** Redirects overloads such as {@code Set.of(a, b, c)} to a substitute that takes {@code Object...}. */
-    private static void addFixedArityOverloads(ClassDesc owner, String name, Consumer<CodeBuilder> call) {
-        for (int count = MIN_VARARGS; count <= MAX_VARARGS; count++) {
-            List<ClassDesc> parameters = Collections.nCopies(count, ConstantDescs.CD_Object);
-            REPLACEMENTS.put(new Call(owner, name, parameters), packIntoArray(count).andThen(call));
-        }
-    }
-
-    /** Returns a function that emits the instructions which move this many values from the stack into a new array. */
-    private static Consumer<CodeBuilder> packIntoArray(int count) {
-        return code -> {
-            code.loadConstant(count).anewarray(ConstantDescs.CD_Object);
-            for (int index = count - 1; index >= 0; index--) {
-                // The top of the stack is: value, array. Each comment shows it after the instruction.
-                code.dup_x1(); // array, value, array
-                code.swap(); // array, array, value
-                code.loadConstant(index); // array, array, value, index
-                code.swap(); // array, array, index, value
-                code.aastore(); // array
-            }
-        };
-    }
-
-    /**
-     * Gives a constructor without arguments a {@code long} from a static method. For example, this turns
-     * {@code new Random()} into {@code new Random(seed())}, and likewise {@code super()} in a subclass.
-     */
-    private static void addConstructorArgument(Class<?> type, ClassDesc holder, String supplier) {
-        ClassDesc owner = describe(type);
-        Consumer<CodeBuilder> replacement =
-                code -> {
-                    code.invokestatic(holder, supplier, MethodTypeDesc.of(ConstantDescs.CD_long));
-                    code.invokespecial(owner, ConstantDescs.INIT_NAME, MethodTypeDesc.ofDescriptor("(J)V"));
-                };
-        REPLACEMENTS.put(new Call(owner, ConstantDescs.INIT_NAME, List.of()), replacement);
     }
 }

@@ -68,7 +68,7 @@ final class EntryAndExitHooks {
         } else if (RedirectTable.TAKES_OVER.has(methodName) && method.methodTypeSymbol().returnType().isPrimitive()) {
             Hook.TAKE_OVER.call(code.aload(THIS_SLOT)); // the method returns no task, so its receiver is the task
         } else if (RedirectTable.KEEPS_EXCEPTION.has(methodName)) {
-            Hook.KEEP_EXCEPTION.call(code.aload(code.parameterSlot(0))); // the method may be static
+            Hook.KEPT_IN_FUTURE.call(code.aload(code.parameterSlot(0))); // the method may be static
         } else if (RedirectTable.SETS_OWNER.has(methodName)) {
             Hook.SET_OWNER.call(code.aload(THIS_SLOT).aload(FIRST_ARGUMENT_SLOT));
         }

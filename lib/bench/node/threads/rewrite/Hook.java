@@ -11,9 +11,9 @@ enum Hook {
     BEGIN_INITIALIZER("beginInitializer", void.class, boolean.class),
     END_INITIALIZER("endInitializer", void.class, boolean.class),
     UNSUPPORTED("unsupported", void.class, String.class),
-    REFLECTS_CONSTRUCTOR("reflects", void.class, Executable.class),
-    REFLECTS_METHOD("reflects", void.class, Method.class, Object.class),
-    REFLECTS_HANDLE("reflects", void.class, MethodHandle.class),
+    CHECK_REFLECTIVE_TARGET("checkReflectiveTarget", void.class, Executable.class),
+    CHECK_METHOD_INVOKE("checkMethodInvoke", void.class, Method.class, Object.class),
+    CHECK_METHOD_HANDLE("checkMethodHandle", void.class, MethodHandle.class),
     POLLED_PRIMITIVE("polled", void.class, int.class),
     POLLED_OBJECT("polled", void.class, Object.class),
     CREATED_CACHE("createdCache", void.class, Object.class),
@@ -23,7 +23,7 @@ enum Hook {
     TAKE_OVER("takeOver", void.class, Object.class),
     SET_OWNER("setOwner", void.class, Object.class, Thread.class),
     CONSTRUCTED("constructed", void.class, Object.class),
-    KEEP_EXCEPTION("keep", void.class, Throwable.class),
+    KEPT_IN_FUTURE("keptInFuture", void.class, Throwable.class),
     CAUGHT("caught", void.class, Throwable.class);
 
     private static final ClassDesc HOOKS = Descriptors.describe(Hooks.class);

@@ -118,10 +118,10 @@ final class HookInserter implements CodeTransform {
     private static void reportReflectiveCall(CodeBuilder code, String callee) {
         if (callee.equals("java.lang.reflect.Method#invoke")) {
             // method, receiver, arguments -> method, receiver, arguments, method, receiver
-            Hook.REFLECTS_METHOD.call(code.dup_x2().pop().dup2_x1());
+            Hook.CHECK_METHOD_INVOKE.call(code.dup_x2().pop().dup2_x1());
         } else if (callee.equals("java.lang.reflect.Constructor#newInstance")) {
             // constructor, arguments -> constructor, arguments, constructor
-            Hook.REFLECTS_CONSTRUCTOR.call(code.dup2().pop());
+            Hook.CHECK_REFLECTIVE_TARGET.call(code.dup2().pop());
         }
     }
 
@@ -129,7 +129,7 @@ final class HookInserter implements CodeTransform {
     private void reportResult(CodeBuilder code, String callee, ClassDesc resultType) {
         boolean isLookup = callee.startsWith("java.lang.invoke.MethodHandles$Lookup#");
         if (isLookup && resultType.equals(ConstantDescs.CD_MethodHandle)) {
-            Hook.REFLECTS_HANDLE.call(code.dup());
+            Hook.CHECK_METHOD_HANDLE.call(code.dup());
         } else if (origin.isProgram() && isPoll(callee)) {
             Hook polled = resultType.isPrimitive() ? Hook.POLLED_PRIMITIVE : Hook.POLLED_OBJECT;
             polled.call(code.dup());

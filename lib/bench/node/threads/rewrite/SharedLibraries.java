@@ -22,9 +22,7 @@ public final class SharedLibraries extends StaticStateLoader {
 
     private final List<Jar> jars;
     private final RewrittenClasses classes;
-
-    /** One action for each static cache in the libraries, which empties that cache. */
-    private final Queue<Runnable> cacheClearers = new ConcurrentLinkedQueue<>();
+    private final StaticCaches caches = new StaticCaches();
 
     /** Identifies one version of a jar file. */
     private record Jar(Path file, long modifiedMillis) {}
@@ -36,7 +34,10 @@ public final class SharedLibraries extends StaticStateLoader {
         this.classes = new RewrittenClasses(urls, (name, bytes, _) -> new SharedLibraryRewriter(name).rewrite(bytes));
     }
 
-    /** Returns a loader for the JSON libraries on a class path: the latest loader if the jars are the same. */
+    /**
+     * Returns a loader for the JSON libraries on a class path: the latest loader if the jars are the same. The method
+     * is synchronized to guard {@link #latest}.
+     */
     public static synchronized SharedLibraries of(List<Path> classpath) {
         List<Jar> jars =
                 classpath.stream()
@@ -60,44 +61,9 @@ public final class SharedLibraries extends StaticStateLoader {
         }
     }
 
-    /**
-     * Registers a new cache for {@link #clearCaches} if a static initializer of the libraries is creating it. Any other
-     * cache belongs to one node, and is garbage-collected with that node.
-     */
-    public void registerIfStatic(Object cache) {
-        boolean isStatic = StackWalker.getInstance().walk(frames -> frames.anyMatch(SharedLibraries::isInitializer));
-        if (!isStatic) {
-            return;
-        }
-        for (Method method : cache.getClass().getMethods()) {
-            if (method.getName().equals("clear") || method.getName().equals("flush")) {
-                cacheClearers.add(() -> invoke(method, cache));
-            }
-        }
-    }
-
-    /** Whether a frame is the static initializer of a shared class. */
-    private static boolean isInitializer(StackWalker.StackFrame frame) {
-        return RedirectTable.SHARED.has(frame.getClassName())
-                && frame.getMethodName().equals(ConstantDescs.CLASS_INIT_NAME);
-    }
-
-    private static void invoke(Method method, Object receiver) {
-        try {
-            method.invoke(receiver);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    /**
-     * Starts to clear the static caches in the background. The caller must not wait for that: clearing takes locks, and
-     * a node that has overflowed its stack may have left one of them locked forever.
-     */
-    public void clearCaches() {
-        if (!cacheClearers.isEmpty()) {
-            Thread.startVirtualThread(() -> cacheClearers.forEach(Runnable::run));
-        }
+    /** Returns the caches in the static fields of these libraries. */
+    public StaticCaches caches() {
+        return caches;
     }
 
     @Override

@@ -73,13 +73,15 @@ public final class Hooks {
     /** Called when the constructor of a cache in a shared JSON library ends. */
     public static void createdCache(Object cache) {
         if (cache.getClass().getClassLoader() instanceof SharedLibraries libraries) {
-            libraries.registerIfStatic(cache);
+            libraries.caches().registerIfStatic(cache);
         }
     }
 
     /** Returns the node's own instance in place of a singleton that all nodes would share, such as the common pool. */
     public static Object perNode(Object shared) {
-        return ThreadedNode.active() instanceof ThreadedNode node ? node.process.ownInstanceOf(shared) : shared;
+        return ThreadedNode.active() instanceof ThreadedNode node
+                ? node.process.singletons.ownInstanceOf(shared)
+                : shared;
     }
 
     // ---- What needs a real process ----
@@ -95,19 +97,19 @@ public final class Hooks {
         }
     }
 
-    /** Called before {@code Constructor.newInstance}. */
-    public static void reflects(Executable target) {
+    /** Aborts the simulation if this member cannot be simulated. Called before {@code Constructor.newInstance}. */
+    public static void checkReflectiveTarget(Executable target) {
         String name = target instanceof Method ? target.getName() : ConstantDescs.INIT_NAME;
         refuseIfNeedsRewriting(target.getDeclaringClass().getName(), name);
     }
 
     /** Called before {@code Method.invoke}. */
-    public static void reflects(Method target, Object receiver) {
-        reflects(InheritedMethods.reachedBy(target, receiver));
+    public static void checkMethodInvoke(Method target, Object receiver) {
+        checkReflectiveTarget(InheritedMethods.reachedBy(target, receiver));
     }
 
     /** Called when a method handle has been looked up. A later call of the handle would not show its target. */
-    public static void reflects(MethodHandle handle) {
+    public static void checkMethodHandle(MethodHandle handle) {
         Optional<MethodHandleDesc> description = handle.describeConstable();
         if (description.isPresent() && description.get() instanceof DirectMethodHandleDesc target) {
             String className = target.owner().packageName() + "." + target.owner().displayName();
@@ -169,7 +171,7 @@ public final class Hooks {
     }
 
     /** Called when a future stores the exception that has ended its task. */
-    public static void keep(Throwable exception) {
+    public static void keptInFuture(Throwable exception) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
             node.exceptions.keptInFuture(exception);
         }

@@ -20,7 +20,8 @@ public final class ParallelStreams {
     public static void evaluates(BaseStream<?, ?> stream) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
             Fiber fiber = node.scheduler.running();
-            if (!fiber.isInParallelStream() && stream.isParallel()) { // only the outermost one is tracked
+            boolean isInParallelStream = fiber.recheckParallelStream();
+            if (!isInParallelStream && stream.isParallel()) { // only the outermost one is tracked
                 fiber.beginParallelStream();
             }
         }
