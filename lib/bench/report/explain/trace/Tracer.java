@@ -40,7 +40,7 @@ public final class Tracer {
     public Tracer(Run run, Finding finding) {
         List<Op> invocations = ProofEvents.invocationsOf(run, finding);
         this.nodes = run.nodes();
-        this.timeline = new Timeline(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding));
+        this.timeline = Timeline.read(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding));
         this.proof = new ProofEvents(timeline, finding, invocations);
         this.slice = proof.passes() ? Slice.ofPass(timeline) : Slice.ofFailure(timeline, proof);
         this.route = WriteRoute.find(run, proof, slice);
@@ -52,7 +52,7 @@ public final class Tracer {
      */
     public static long staleShortfall(Run run, Finding finding) {
         List<Op> invocations = ProofEvents.invocationsOf(run, finding);
-        Timeline timeline = new Timeline(run, new HashSet<>(invocations), OptionalLong.empty());
+        Timeline timeline = Timeline.read(run, new HashSet<>(invocations), OptionalLong.empty());
         return invocations.stream().mapToLong(timeline::shortfallOf).sum();
     }
 
@@ -67,7 +67,7 @@ public final class Tracer {
     public Trace trace(Replay replay, Optional<Crash> crash) {
         TurnEntries turnEntries = new TurnEntries(timeline, replay);
         Choice choice = new Choice(timeline, proof, slice, route, turnEntries);
-        Ranking ranking = new Ranking(choice, Folding.of(choice));
+        Ranking ranking = Ranking.of(choice, Folding.of(choice));
         List<Fold> folds = ranking.foldsToStore();
         Extent extent = extentOf(folds);
 

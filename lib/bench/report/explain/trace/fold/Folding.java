@@ -73,13 +73,13 @@ public final class Folding {
 
     /** Folds the run again, and this time sums up the events that show nothing new. */
     private List<Fold> foldWithPeriodicSteps() {
-        PeriodicEvents periodic =
-                new PeriodicEvents(choice.entries(), choice.turnEntries, this::needsOwnStep, stuckSincePosition());
+        Set<Entry> periodic =
+                PeriodicEvents.find(choice.entries(), choice.turnEntries, this::needsOwnStep, stuckSincePosition());
         Map<Entry, Role> remainingRoles = new HashMap<>(choice.roles());
-        periodic.events.forEach(remainingRoles::remove);
+        periodic.forEach(remainingRoles::remove);
 
         List<Fold> folds = foldEqualEvents(remainingRoles);
-        folds.addAll(periodic.foldBeside(folds));
+        folds.addAll(PeriodicSummaries.of(periodic, folds, choice.turnEntries));
         return folds;
     }
 

@@ -7,34 +7,26 @@ import bench.report.explain.trace.Trace.Rank;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.choose.Choice;
 import bench.report.explain.trace.timeline.Entry;
-import bench.report.explain.trace.timeline.Shape;
 
 /**
  * Ranks the steps of a trace by importance, so that the least important can be left out. A lower {@link Rank} is more
  * important.
  *
- * <p>A step starts with the rank of its role: failure, proof (the checker's evidence), cause or context. What is rare
- * tells most, so a step then loses one rank for each similar step that is nearer to the proof. Of twenty dropped
- * messages, for example, the one next to the failure is important, and the others are less and less so.
+ * <p>Each step gets a base rank from {@link BaseRanker}. The steps that the trace cannot do without, such as the faults
+ * of a scenario, are then promoted.
  */
 public final class Ranking {
 
     /** More steps than anybody reads. The limit bounds the work of the replay, and the size of the stored trace. */
     private static final int MAX_STEPS = 200;
 
-    /** Of a longer proof, the first steps rank below the causes of the last ones. */
-    private static final int MAX_PROOF_STEPS = 12;
-
-    /** Enough ranks to put the setup behind all other steps. */
-    private static final int SETUP_PENALTY = 200;
-
     private final Choice choice;
 
-    /** The positions of the proof's events in the journal. */
-    private final NavigableSet<Long> proofPositions = new TreeSet<>();
+    /** How many steps are stored at most. */
+    private final int maxStoredSteps;
 
     /** The ranks before essential steps are promoted. The keys are sorted by role, then by distance to the proof. */
-    private final SequencedMap<Fold, Integer> baseRanks = new LinkedHashMap<>();
+    private final SequencedMap<Fold, Integer> baseRanks;
 
     /**
      * For each source line, the most important step that has executed it. Empty unless the failure is a missed write,
@@ -42,26 +34,21 @@ public final class Ranking {
      */
     private final Set<Fold> coveringSteps;
 
-    public Ranking(Choice choice, List<Fold> folds) {
+    private Ranking(Choice choice, SequencedMap<Fold, Integer> baseRanks, Set<Fold> coveringSteps, int maxStoredSteps) {
         this.choice = choice;
-        choice.slice.entriesWith(Role.PROOF).forEach(entry -> proofPositions.add(entry.position()));
-        assignBaseRanks(folds);
-        this.coveringSteps = choice.route.isPresent() ? findCoveringSteps() : Set.of();
+        this.baseRanks = baseRanks;
+        this.coveringSteps = coveringSteps;
+        this.maxStoredSteps = maxStoredSteps;
     }
 
-    private void assignBaseRanks(List<Fold> folds) {
-        Comparator<Fold> nearestFirst = Comparator.comparing(Fold::role).thenComparingLong(this::distanceToProof);
-        Map<Shape, Integer> countsByShape = new HashMap<>();
-        for (Fold fold : folds.stream().sorted(nearestFirst).toList()) {
-            int rank = rankByRole(fold);
-            if (!fold.role().isProof()) {
-                Shape shape = fold.first().shape();
-                int nearerSimilarSteps = countsByShape.getOrDefault(shape, 0);
-                countsByShape.put(shape, nearerSimilarSteps + 1);
-                rank += nearerSimilarSteps;
-            }
-            baseRanks.put(fold, adjustForMissedWrite(fold, rank));
-        }
+    /** Ranks these steps. */
+    public static Ranking of(Choice choice, List<Fold> folds) {
+        NavigableSet<Long> proofPositions = new TreeSet<>();
+        choice.slice.entriesWith(Role.PROOF).forEach(entry -> proofPositions.add(entry.position()));
+
+        SequencedMap<Fold, Integer> baseRanks = new BaseRanker(choice, proofPositions).rank(folds);
+        Set<Fold> coveringSteps = choice.route.isPresent() ? findCoveringSteps(baseRanks) : Set.of();
+        return new Ranking(choice, baseRanks, coveringSteps, MAX_STEPS + proofPositions.size());
     }
 
     /** Returns the final rank of a step. A step that the trace needs gets {@link Rank#ESSENTIAL} or better. */
@@ -75,7 +62,7 @@ public final class Ranking {
         Comparator<Fold> mostImportantFirst = Comparator.comparingInt(fold -> fold.role().isProof() ? 0 : rankOf(fold));
         return candidates().stream()
                 .sorted(mostImportantFirst)
-                .limit(MAX_STEPS + proofPositions.size())
+                .limit(maxStoredSteps)
                 .sorted(Comparator.comparing(Fold::first, Entry.IN_ORDER))
                 .toList();
     }
@@ -93,44 +80,8 @@ public final class Ranking {
         return fold.kind() == Trace.Kind.LOG && !fold.first().isError() && !fold.role().isProof();
     }
 
-    private int rankByRole(Fold fold) {
-        Entry first = fold.first();
-        int rank = Rank.of(fold.role());
-        if (fold.role().isProof()) {
-            int proofEventsFromHere = proofPositions.tailSet(first.position()).size();
-            return rank + Math.max(0, proofEventsFromHere - MAX_PROOF_STEPS) * Rank.PER_ROLE;
-        }
-
-        if (fold.role() == Role.CAUSE && first.isDisturbance()) {
-            rank = Rank.ESSENTIAL;
-        }
-        if (!fold.effects().isEmpty()) {
-            rank--; // a step that changes a node is slightly more important
-        }
-        return first.isSetup() ? rank + SETUP_PENALTY : rank;
-    }
-
-    /**
-     * If the failure is a missed write, promotes the steps that store, lose or carry the write, and demotes those that
-     * do not lie between the write and the failure.
-     */
-    private int adjustForMissedWrite(Fold fold, int rank) {
-        if (choice.route.isEmpty()) {
-            return rank;
-        }
-        if (fold.containsAny(choice.trail.orElseThrow().entries())) {
-            return Math.min(rank, Rank.TRAIL);
-        }
-        if (fold.containsAny(choice.decisive)) {
-            return Math.min(rank, Rank.of(Role.PROOF));
-        }
-
-        boolean isRelated = fold.role().isProof() || fold.first().isFault() || choice.route.get().spans(fold.first());
-        return isRelated ? rank : rank + Rank.PER_ROLE;
-    }
-
     /** Returns the steps that have executed a line which no step of a better rank has. The setup does not count. */
-    private Set<Fold> findCoveringSteps() {
+    private static Set<Fold> findCoveringSteps(SequencedMap<Fold, Integer> baseRanks) {
         List<Fold> bestFirst = baseRanks.keySet().stream().sorted(Comparator.comparing(baseRanks::get)).toList();
         Set<Fold> steps = new HashSet<>();
         Set<Frame> coveredLines = new HashSet<>();
@@ -142,24 +93,5 @@ public final class Ranking {
             }
         }
         return steps;
-    }
-
-    /** Returns how many events of the journal lie between a step and the proof; 0 for a fault that lasts into it. */
-    private long distanceToProof(Fold fold) {
-        if (fold.first() instanceof Entry.Fault fault && spansEventOfProof(fault)) {
-            return 0;
-        }
-        long position = fold.first().position();
-        return Stream.of(proofPositions.floor(position), proofPositions.ceiling(position))
-                .filter(Objects::nonNull)
-                .mapToLong(nearest -> Math.abs(nearest - position))
-                .min()
-                .orElse(0);
-    }
-
-    /** Whether an event of the proof lies between the start and the end of a fault. False if the fault never ends. */
-    private boolean spansEventOfProof(Entry.Fault fault) {
-        return fault.end().isPresent()
-                && !proofPositions.subSet(fault.position(), fault.end().get().position()).isEmpty();
     }
 }

@@ -13,35 +13,43 @@ import bench.run.log.LogReader;
  */
 final class LogEntries {
 
+    /** An empty line, or an indented one, as in a stack trace. */
+    private static final String EMPTY_OR_INDENTED = "$|\\s";
+
+    /** The simulator's note that a node is blocked. */
+    private static final String BLOCKED_NOTE = "\\[blocked]";
+
+    /** The helper's note on an error reply, unless error 10 or 12 goes to another node: {@code [error-reply n1 10]}. */
+    private static final String ERROR_REPLY_NOTE = "\\[error-reply (?!n\\d+ 1[02]])";
+
+    private static final String STACK_TRACE_HEADING = "Exception in thread .*:$";
+
+    /** What Maelstrom's libraries log after init: {@code 2024/01/31 12:00:00 Node n1 initialized}. */
+    private static final String LIBRARY_INIT = "[\\d/:. ]*Node \\S+ initialized$";
+
+    /** What Maelstrom's libraries log for each message: {@code Received {"src":"c1", ...}}. */
+    private static final String LIBRARY_MESSAGE =
+            "[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *" // the label
+                    + "\\{(?:$|.*(?:type|body|\\b[cn]\\d))"; // a brace that ends the line, or opens a message
+
     /** Matches the start of a line that is never worth showing. */
     private static final Pattern NOISE =
             Pattern.compile(
-                    // An empty line, or an indented one, as in a stack trace.
-                    "(?i)$|\\s"
-                            // The simulator's note that a node is blocked.
-                            + "|\\[blocked]"
-                            // The helper's note on an error reply, unless error 10 or 12 goes to another node.
-                            + "|\\[error-reply (?!n\\d+ 1[02]])"
-                            // The heading of a stack trace.
-                            + "|Exception in thread .*:$"
-                            // Maelstrom's libraries log init, and each message as in "Received {...}".
-                            + "|[\\d/:. ]*Node \\S+ initialized$"
-                            + "|[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *"
-                            + "\\{(?:$|.*(?:type|body|\\b[cn]\\d))");
+                    String.join(
+                            "|",
+                            EMPTY_OR_INDENTED,
+                            BLOCKED_NOTE,
+                            ERROR_REPLY_NOTE,
+                            STACK_TRACE_HEADING,
+                            LIBRARY_INIT,
+                            LIBRARY_MESSAGE),
+                    Pattern.CASE_INSENSITIVE);
 
     /** Matches a line that ends with an opening bracket or a comma, as the first line of a pretty-printed object. */
     private static final Pattern OPENS_OBJECT = Pattern.compile("(?s).*[{\\[(,]");
 
     /** Matches the start of such an object's further lines: indentation or a closing bracket. */
     private static final Pattern CONTINUES_OBJECT = Pattern.compile("[\\s}\\])]");
-
-    /** Matches a text that shows the value of a variable, such as {@code term=3} or {@code log = [1]}. */
-    private static final Pattern SHOWS_VARIABLE = Pattern.compile("(?s).*=\\s*[\\d\\[].*");
-
-    private static final Pattern WORD = Pattern.compile("[\\p{L}\\d]+");
-
-    /** The words that various languages print with a message, besides the words of its body. */
-    private static final String ENVELOPE_WORDS = "id src dest body from to Object Array None nil null map ";
 
     /** A line is compared with this many messages of its node before the line, and as many after it. */
     private static final int NEAR_MESSAGES = 8;
@@ -59,13 +67,6 @@ final class LogEntries {
      * @param messagesBefore how many messages the node had sent and received by then
      */
     private record Line(Entry.Log entry, StringBuilder text, int messagesBefore) {}
-
-    /**
-     * What is known of a line that prints a message.
-     *
-     * @param label the words before the message, such as {@code out}
-     */
-    private record Echo(String label, String messageType) {}
 
     private static final class NodeLog {
         /** The messages that the node has sent and received, in order. */
@@ -129,8 +130,8 @@ final class LogEntries {
         return first.nanos() == entry.nanos() && first.owner.equals(entry.owner);
     }
 
-    /** Returns an entry for each group of lines. Call this once, after the whole journal has been read. */
-    List<Entry.Log> entries() {
+    /** Drops the echoes, and returns an entry for each remaining group. Call this once, at the end of the journal. */
+    List<Entry.Log> finish() {
         removeEchoes();
         return groups.stream().filter(group -> !group.isEmpty()).map(LogEntries::join).toList();
     }
@@ -143,13 +144,13 @@ final class LogEntries {
         Map<Line, Echo> echoes = new IdentityHashMap<>();
         for (List<Line> group : groups) {
             for (Line line : group) {
-                asEcho(line).ifPresent(echo -> echoes.put(line, echo));
+                Echo.recognize(line.text.toString(), messagesNear(line)).ifPresent(echo -> echoes.put(line, echo));
             }
         }
 
         Map<String, Long> typesPerLabel =
                 echoes.values().stream().distinct().collect(Collectors.groupingBy(Echo::label, Collectors.counting()));
-        Predicate<Echo> addsNothing = echo -> echo.label.isBlank() || typesPerLabel.get(echo.label) > 1;
+        Predicate<Echo> addsNothing = echo -> echo.label().isBlank() || typesPerLabel.get(echo.label()) > 1;
         for (List<Line> group : groups) {
             group.removeIf(line -> echoes.containsKey(line) && addsNothing.test(echoes.get(line)));
         }
@@ -175,53 +176,10 @@ final class LogEntries {
         return lines.stream().map(line -> line.text.toString()).toList();
     }
 
-    /**
-     * Recognizes a line that consists of a label and a message. Empty for any other line, and also if the label reports
-     * an error or the value of a variable.
-     */
-    private Optional<Echo> asEcho(Line line) {
-        String text = line.text.toString();
-        for (MessageEntry message : messagesNear(line)) {
-            int start = indexOfMessage(text, message);
-            if (start >= 0 && hasOnlyWordsOf(message, text.substring(start))) {
-                String label = text.substring(0, start);
-                if (Entry.Log.soundsLikeError(label) || SHOWS_VARIABLE.matcher(label).matches()) {
-                    return Optional.empty();
-                }
-                String wordsOfLabel = label.replaceAll("\\P{L}+", " ");
-                return Optional.of(new Echo(wordsOfLabel, message.type()));
-            }
-        }
-        return Optional.empty();
-    }
-
     private List<MessageEntry> messagesNear(Line line) {
         List<MessageEntry> messages = logOf(line.entry.src).messages;
         int from = Math.max(0, line.messagesBefore - NEAR_MESSAGES);
         int to = Math.min(messages.size(), line.messagesBefore + NEAR_MESSAGES);
         return messages.subList(from, to);
-    }
-
-    /** Returns the index of the message's type in a text, or of an earlier opening brace; -1 if the type is missing. */
-    private static int indexOfMessage(String text, MessageEntry message) {
-        int typeIndex = message.type().isEmpty() ? -1 : text.indexOf(message.type());
-        int braceIndex = text.indexOf('{');
-        return braceIndex < 0 ? typeIndex : Math.min(typeIndex, braceIndex);
-    }
-
-    /** Whether each word of a text is also a word of the message's body or envelope. */
-    private static boolean hasOnlyWordsOf(MessageEntry message, String text) {
-        String envelope = ENVELOPE_WORDS + message.id() + " " + message.src + " " + message.dest + " ";
-
-        // A search for substrings is much cheaper than splitting the body, and rejects nearly all other texts.
-        if (!wordsOf(text).allMatch(word -> envelope.contains(word) || message.bodyText.contains(word))) {
-            return false;
-        }
-        Set<String> wordsOfMessage = wordsOf(envelope + message.bodyText).collect(Collectors.toSet());
-        return wordsOf(text).allMatch(wordsOfMessage::contains);
-    }
-
-    private static Stream<String> wordsOf(String text) {
-        return WORD.matcher(text).results().map(MatchResult::group);
     }
 }

@@ -43,7 +43,7 @@ public final class MessageEntry extends Entry {
 
     private final Optional<MessageEntry> cause;
 
-    // Timeline fills in these four fields.
+    // TimelineReader fills in these four fields.
     Fate fate = new InFlight();
     boolean isLate;
     Optional<MessageEntry> reply = Optional.empty();
@@ -52,10 +52,10 @@ public final class MessageEntry extends Entry {
     // OpenCalls fills in this field.
     boolean hasDoubtfulOwner;
 
-    // StoreModel fills in these three fields, for requests to a key-value store.
-    Optional<MessageEntry> lastWrite = Optional.empty();
-    String storeRemark = "";
-    boolean destroysUnseenValue;
+    // These three fields are for requests to a key-value store: see noteStoreOutcome.
+    private Optional<MessageEntry> lastWrite = Optional.empty();
+    private String storeRemark = "";
+    private boolean destroysUnseenValue;
 
     /**
      * A single value in the body of a message.
@@ -125,6 +125,15 @@ public final class MessageEntry extends Entry {
             return false;
         }
         return message.isClientRequest() || !Message.isClient(send.claimedSrc());
+    }
+
+    /** Records what this request has met in a key-value store. */
+    void noteStoreOutcome(StoreModel.Outcome outcome) {
+        lastWrite = outcome.lastWrite();
+        if (outcome.remark().isPresent()) {
+            storeRemark = outcome.remark().get().text();
+            destroysUnseenValue = outcome.remark().get().destroysUnseenValue();
+        }
     }
 
     /** Returns the messages among these entries. */

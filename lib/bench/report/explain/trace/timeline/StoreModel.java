@@ -8,9 +8,9 @@ import tools.jackson.databind.node.MissingNode;
 /**
  * Tracks the newest value of each key in Maelstrom's key-value services, from the requests that they answer.
  *
- * <p>This reveals two things that no message shows, and both are noted in the request's {@link MessageEntry}: that a
- * read was stale, and that a write replaced a value which its sender had not seen. For example, if n0 reads 1, n1
- * writes 2, and n0 then writes 3, the last request gets the remark {@code overwrites 2}.
+ * <p>This reveals two things that no message shows: that a read was stale, and that a write replaced a value which its
+ * sender had not seen. For example, if n0 reads 1, n1 writes 2, and n0 then writes 3, the last request gets the remark
+ * {@code overwrites 2}.
  */
 final class StoreModel {
 
@@ -34,11 +34,35 @@ final class StoreModel {
      * A value of a key.
      *
      * @param write     the request that wrote the value; empty if the key was never written
-     * @param isCertain whether the key is known to have taken this value. That is not so if seq-kv may have applied the
-     *                  write to an old state, which had the same value already
+     * @param isCertain whether the key is known to have this value: see {@link StoreModel#isCertainToTakeEffect}
      */
     private record Version(JsonNode value, Optional<MessageEntry> write, boolean isCertain) {
         static final Version NONE = new Version(MissingNode.getInstance(), Optional.empty(), false);
+    }
+
+    /**
+     * What the model knows about one request.
+     *
+     * @param lastWrite the last earlier request that wrote the same key
+     * @param remark    present if the request was a stale read, or replaced a value that its sender had not seen
+     */
+    record Outcome(Optional<MessageEntry> lastWrite, Optional<Remark> remark) {}
+
+    /**
+     * What the sender of a request did not know about the store.
+     *
+     * @param text                such as {@code stale: the newest is 7} or {@code overwrites 5}
+     * @param destroysUnseenValue whether the request replaced the unseen value with a different one
+     */
+    record Remark(String text, boolean destroysUnseenValue) {
+
+        static Remark ofStaleRead(JsonNode newest) {
+            return new Remark("stale: the newest is " + MessageEntry.brief(newest), /* destroysUnseenValue= */ false);
+        }
+
+        static Remark ofOverwrite(JsonNode unseen, JsonNode written) {
+            return new Remark("overwrites " + MessageEntry.brief(unseen), !unseen.equals(written));
+        }
     }
 
     /** Returns by how much, summed over all keys, the numbers that an operation read were below the newest ones. */
@@ -47,59 +71,87 @@ final class StoreModel {
     }
 
     /** Applies a request to the model. Call this at the moment when the service sends the reply. */
-    void apply(MessageEntry request, JsonNode reply) {
+    Outcome apply(MessageEntry request, JsonNode reply) {
         JsonNode body = request.body();
         Key key = new Key(request.dest, body.path("key"));
         Reader reader = new Reader(key, request.src, request.owner);
-        Version newest = newestVersions.getOrDefault(key, Version.NONE);
-        request.lastWrite = newest.write;
+        Optional<MessageEntry> lastWrite = newestVersionOf(key).write;
 
         if (request.type().equals("read")) {
-            applyRead(request, reply.path("value"), reader, newest);
-        } else if (body.has("key") && !isError(reply)) {
-            applyWriteOrCas(request, body, reader, newest);
+            return new Outcome(lastWrite, applyRead(reader, reply.path("value")));
         }
+        if (!body.has("key") || isError(reply)) {
+            return new Outcome(lastWrite, Optional.empty()); // the request has changed no key
+        }
+        if (request.type().equals("write")) {
+            return new Outcome(lastWrite, applyWrite(request, reader, body.path("value")));
+        }
+        applyCompareAndSet(request, reader, body.path("from"), body.path("to"));
+        return new Outcome(lastWrite, Optional.empty()); // the sender has named the value that it replaces
     }
 
     private static boolean isError(JsonNode reply) {
         return reply.path("type").asString("").equals("error");
     }
 
-    private void applyRead(MessageEntry request, JsonNode valueRead, Reader reader, Version newest) {
+    /** Notes what a reader has seen. Returns a remark if the read was stale. */
+    private Optional<Remark> applyRead(Reader reader, JsonNode valueRead) {
+        Version newest = newestVersionOf(reader.key);
         boolean isStale = newest.isCertain && !valueRead.equals(newest.value);
         seenVersions.put(reader, isStale ? Version.NONE : newest);
-        if (isStale) {
-            request.storeRemark = "stale: the newest is " + MessageEntry.brief(newest.value);
-        }
 
-        Optional<Op> operation = request.owner.operation();
+        Optional<Op> operation = reader.owner.operation();
         if (operation.isPresent()) {
             long shortfall = isStale ? newest.value.asLong(0) - valueRead.asLong(0) : 0;
             shortfalls.computeIfAbsent(operation.get(), _ -> new HashMap<>()).put(reader.key, shortfall);
         }
+        return isStale ? Optional.of(Remark.ofStaleRead(newest.value)) : Optional.empty();
     }
 
-    private void applyWriteOrCas(MessageEntry request, JsonNode body, Reader reader, Version newest) {
-        boolean isCas = !request.type().equals("write");
-        JsonNode value = body.path(isCas ? "to" : "value");
-        if (isCas && newest.write.isPresent() && value.equals(body.path("from"))) {
+    /** Stores a value. Returns a remark if that is known to replace a value which the writer has missed. */
+    private Optional<Remark> applyWrite(MessageEntry request, Reader writer, JsonNode value) {
+        Version replaced = newestVersionOf(writer.key);
+        Version written = new Version(value, Optional.of(request), isCertainToTakeEffect(writer.key, value));
+        boolean overwritesUnseenValue = written.isCertain && replaced.isCertain && hasMissed(writer, replaced);
+
+        store(writer, written);
+        return overwritesUnseenValue ? Optional.of(Remark.ofOverwrite(replaced.value, value)) : Optional.empty();
+    }
+
+    /**
+     * Whether a key is sure to have this value after a write of it.
+     *
+     * <p>Only seq-kv leaves doubt, because it may apply a request to an old state if the request changes nothing there.
+     * Suppose that a key was 1 and is now 2. A further write of 1 may meet the old state, and then the key stays 2.
+     */
+    private boolean isCertainToTakeEffect(Key key, JsonNode value) {
+        if (!key.service.equals("seq-kv")) {
+            return true;
+        }
+        if (!writtenValues.contains(Map.entry(key, value))) {
+            return true; // no old state has this value
+        }
+        // If the key has the value already, it does not matter which state the write meets.
+        Version newest = newestVersionOf(key);
+        return newest.isCertain && newest.value.equals(value);
+    }
+
+    private void applyCompareAndSet(MessageEntry request, Reader writer, JsonNode from, JsonNode to) {
+        boolean keyExists = newestVersionOf(writer.key).write.isPresent();
+        if (keyExists && to.equals(from)) {
             return; // a compare-and-set from x to x changes nothing, whichever state it has met
         }
+        store(writer, new Version(to, Optional.of(request), /* isCertain= */ true));
+    }
 
-        boolean isNewValue = writtenValues.add(Map.entry(reader.key, value));
-        boolean mayHitOldState = !isCas && !isNewValue && request.dest.equals("seq-kv");
-        boolean keepsNewestValue = newest.isCertain && newest.value.equals(value);
-        boolean isCertain = !mayHitOldState || keepsNewestValue;
+    private void store(Reader writer, Version written) {
+        writtenValues.add(Map.entry(writer.key, written.value));
+        newestVersions.put(writer.key, written);
+        seenVersions.replace(writer, written); // a node that has never read the key does not become a reader
+    }
 
-        boolean replacesKnownValue = !isCas && isCertain && newest.isCertain;
-        if (replacesKnownValue && hasMissed(reader, newest)) {
-            request.storeRemark = "overwrites " + MessageEntry.brief(newest.value);
-            request.destroysUnseenValue = !newest.value.equals(value);
-        }
-
-        Version written = new Version(value, Optional.of(request), isCertain);
-        newestVersions.put(reader.key, written);
-        seenVersions.replace(reader, written); // a node that has never read the key does not become a reader
+    private Version newestVersionOf(Key key) {
+        return newestVersions.getOrDefault(key, Version.NONE);
     }
 
     /** Whether a reader has read its key, but has not seen the newest version. */

@@ -39,7 +39,7 @@ public final class TurnEntries {
     public TurnEntries(Timeline timeline, Replay replay) {
         this.timeline = timeline;
         List<Turn> recordedTurns = replay.turns().stream().filter(turn -> !timeline.isCutOff(turn.nanos())).toList();
-        this.places = new TurnPlaces(timeline, recordedTurns);
+        this.places = TurnPlaces.find(timeline, recordedTurns);
 
         // What a node does in a row, at one moment and for one reason, counts as a single turn.
         List<Turn> turns = Turn.joined(Turn.withoutQueueing(recordedTurns), Turn::attribution);
