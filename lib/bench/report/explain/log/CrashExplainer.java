@@ -5,34 +5,23 @@ import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.finding.Finding;
-import bench.finding.Frame;
 import bench.finding.NodeError;
 import bench.history.Thrown;
 import bench.net.Exit;
-import bench.net.Header;
 import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Crash;
-import bench.run.log.LogReader;
 import bench.run.log.LoggedNodeErrors;
 import bench.run.log.SourceLocation;
 
 /**
  * Explains why a node has aborted a run, for example by crashing or by not answering {@code init}. The evidence is the
  * exception in the node's log, and the last message that the node received.
- *
- * <p>The bench puts a time before each line of a log, as in {@code 0.007 s  Error: boom}.
  */
 public final class CrashExplainer {
-
-    /** Matches a logged error that is no exception, such as {@code Error: boom} when Rust's main returns an error. */
-    private static final Pattern ERROR_LINE = Pattern.compile("\\S+ s {2}(?<error>(?i:error|fatal): .*)");
-
-    /** Matches the bench's time before a line, and that of Go's logger, such as {@code 2024/01/31 12:00:00}. */
-    private static final Pattern TIMESTAMPS = Pattern.compile("^\\S+ s {2}(?:[\\d/]{10} [\\d:.]+ )?");
 
     /** The beginning of the hint that names the line at which the node failed. */
     private static final String LINE_HINT_PREFIX = "Begin with line ";
@@ -42,18 +31,11 @@ public final class CrashExplainer {
 
     private final NodeFailure failure;
 
-    /** The last exception that the node has printed. */
-    private final Optional<LoggedNodeErrors.Printed> lastException;
+    private final CrashEvidence evidence;
 
-    private final LastEvents events;
-
-    private CrashExplainer(NodeFailure failure, Run run) {
+    private CrashExplainer(NodeFailure failure, CrashEvidence evidence) {
         this.failure = failure;
-        this.lastException = run.log.lastException(failure.node());
-
-        long exitNanos = failure.exit().map(Exit::nanos).orElse(Long.MAX_VALUE);
-        long exceptionNanos = lastException.map(LoggedNodeErrors.Printed::nanos).orElse(Long.MAX_VALUE);
-        this.events = run.replay(new LastEvents(failure.node(), Math.min(exitNanos, exceptionNanos)));
+        this.evidence = evidence;
     }
 
     /**
@@ -65,7 +47,7 @@ public final class CrashExplainer {
         if (failure.isAboutTraffic()) {
             return RunawayExplainer.explain(failure, run);
         }
-        return new CrashExplainer(failure, run).explain(log);
+        return new CrashExplainer(failure, CrashEvidence.gather(failure, run)).explain(log);
     }
 
     /** Adds the code at which a node has crashed. The code replaces the hint that only names its line. */
@@ -86,45 +68,18 @@ public final class CrashExplainer {
     public static Optional<Crash> crashOf(Finding finding, Run run) {
         if (finding.detail() instanceof NodeFailure failure) {
             boolean mayHaveThrown = hasExited(failure) || failure.kind() == NodeFailure.Kind.PROTOCOL;
-            return mayHaveThrown ? new CrashExplainer(failure, run).crash() : Optional.empty();
+            return mayHaveThrown ? CrashEvidence.gather(failure, run).crash() : Optional.empty();
         }
         boolean isLogged = finding.kind() == Finding.Kind.EXCEPTION || finding.kind() == Finding.Kind.MISUSE;
         if (!isLogged || finding.nanos().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(loggedAt(finding.nodes().getFirst(), finding.nanos().getAsLong()));
-    }
-
-    /** Returns the moment of the exception if that explains the failure, and otherwise that of the exit, if any. */
-    private Optional<Crash> crash() {
-        Optional<Crash> logged = lastException.map(printed -> loggedAt(failure.node(), printed.nanos()));
-        if (failure.exit().isEmpty()) {
-            boolean hasThrown =
-                    exceptionInsteadOfAnswer().isPresent() || errorType() == NodeError.Type.THREW_BEFORE_ANSWER;
-            return hasThrown ? logged : Optional.empty();
-        }
-        boolean isExplainedByLog = logged.isPresent() && failure.exit().get().cause().isEmpty();
-        return isExplainedByLog ? logged : Optional.of(exitedAt(failure.node(), exitNanos()));
-    }
-
-    private static Crash loggedAt(String node, long nanos) {
-        return new Crash(node, nanos, true);
-    }
-
-    private static Crash exitedAt(String node, long nanos) {
-        return new Crash(node, nanos, false);
-    }
-
-    /**
-     * Returns when the node exited. The failure and the journal each have a time for that. In a real-time run, both are
-     * only upper bounds, so the earlier one counts.
-     */
-    private long exitNanos() {
-        return Math.min(failure.exit().orElseThrow().nanos(), events.crashNanos().orElse(Long.MAX_VALUE));
+        return Optional.of(CrashEvidence.loggedAt(finding.nodes().getFirst(), finding.nanos().getAsLong()));
     }
 
     /** Says what has happened, which message came last, and which other nodes have crashed. */
     private Explanation explain(List<String> log) {
+        LastEvents events = evidence.events();
         boolean hasCrashed = events.crashNanos().isPresent() && hasExited(failure);
         Optional<LastEvents.Received> last = events.lastReceived();
 
@@ -134,7 +89,7 @@ public final class CrashExplainer {
             text.add("%s crashed, too.".formatted(Nouns.list(events.otherCrashedNodes(), MAX_NAMED_NODES)));
         }
 
-        Finding finding = failure.toFinding().withStack(stack());
+        Finding finding = failure.toFinding().withStack(evidence.stack());
         List<Long> messages = last.isPresent() ? List.of(last.get().message().id()) : List.of();
         return new Explanation(finding, text.getFirst(), text, hints(log)).withLog(log).withMessages(messages);
     }
@@ -145,18 +100,18 @@ public final class CrashExplainer {
         if (hasCrashed && cause.isPresent()) {
             return List.of("%s crashed: %s".formatted(failure.node(), cause.get()), describeExit());
         }
-        Optional<Thrown> exception = exceptionInsteadOfAnswer();
+        Optional<Thrown> exception = evidence.exceptionInsteadOfAnswer();
         if (exception.isPresent()) {
             return describeMissingAnswer(exception.get());
         }
         String title = failure.node() + " " + failure.reason();
-        if (errorType() == NodeError.Type.THREW_BEFORE_ANSWER) {
+        if (evidence.errorType() == NodeError.Type.THREW_BEFORE_ANSWER) {
             return List.of(title); // the reason already quotes the exception
         }
 
         boolean isUnexplainedExit = failure.exit().isPresent() && failure.exit().get().isUnexplained();
         if (isUnexplainedExit) {
-            title += lastLine(log).map(line -> " after it logged: " + line).orElse("");
+            title += LoggedReason.lastLine(log).map(line -> " after it logged: " + line).orElse("");
         }
         return cause.isPresent() ? List.of(title, "It had logged: " + cause.get()) : List.of(title);
     }
@@ -165,38 +120,15 @@ public final class CrashExplainer {
     private Optional<String> findCause(List<String> log) {
         return failure.exit()
                 .flatMap(Exit::cause)
-                .or(() -> lastException.map(printed -> Phrases.plain(printed.text().strip())))
-                .or(() -> lastError(log));
-    }
-
-    private static Optional<String> lastError(List<String> log) {
-        for (String line : log.reversed()) {
-            Matcher matcher = ERROR_LINE.matcher(line);
-            if (matcher.matches()) {
-                return Optional.of(Phrases.plain(matcher.group("error")));
-            }
-        }
-        return Optional.empty();
-    }
-
-    /**
-     * Returns the last line of the log, unless it is empty, indented, or only the copy of a message. It may be the
-     * reason for an exit: what Go's {@code log.Fatal} or a shell prints before it exits looks like any other line.
-     */
-    private static Optional<String> lastLine(List<String> log) {
-        if (log.isEmpty()) {
-            return Optional.empty();
-        }
-        String line = TIMESTAMPS.matcher(log.getLast()).replaceFirst("");
-        boolean mayBeReason = line.matches("\\S.*") && !LogReader.COPIED_MESSAGE.matcher(line).lookingAt();
-        return mayBeReason ? Optional.of(Phrases.plain(line)) : Optional.empty();
+                .or(() -> evidence.lastException().map(printed -> Phrases.plain(printed.text().strip())))
+                .or(() -> LoggedReason.lastError(log));
     }
 
     /** Says how and when the node exited. Another thread can keep a process alive long after its exception. */
     private String describeExit() {
         String how = failure.exit().orElseThrow().how();
-        String crashTime = Times.seconds(crash().orElseThrow().nanos());
-        String exitTime = Times.seconds(exitNanos());
+        String crashTime = Times.seconds(evidence.crash().orElseThrow().nanos());
+        String exitTime = Times.seconds(evidence.exitNanos());
         if (crashTime.equals(exitTime)) {
             return "It %s at %s.".formatted(how, exitTime);
         }
@@ -206,8 +138,9 @@ public final class CrashExplainer {
     private List<String> describeMissingAnswer(Thrown exception) {
         String title =
                 "%s threw an exception, and did not answer %s: %s"
-                        .formatted(failure.node(), unansweredType(), Phrases.plain(exception.text()));
-        boolean mayHaveRecovered = exception.fate() == Thrown.Fate.PRINTED && errorType() == NodeError.Type.NO_ANSWER;
+                        .formatted(failure.node(), evidence.unansweredType(), Phrases.plain(exception.text()));
+        boolean mayHaveRecovered =
+                exception.fate() == Thrown.Fate.PRINTED && evidence.errorType() == NodeError.Type.NO_ANSWER;
         if (mayHaveRecovered) {
             return List.of(title, "If it has recovered from that, its answer may still be in an output buffer.");
         }
@@ -233,46 +166,5 @@ public final class CrashExplainer {
             hints.add(format.formatted(location.get().line(), location.get().file()));
         }
         return hints;
-    }
-
-    /** Returns the frames of the exception that has ended the node or kept it from answering, if there is one. */
-    private List<Frame> stack() {
-        List<Object> values = failure.mistake().values();
-        if (!values.isEmpty() && values.getFirst() instanceof Thrown.Origin(List<Frame> stack)) {
-            return stack;
-        }
-        Optional<Thrown> cause = hasExited(failure) ? lastThrown() : exceptionInsteadOfAnswer();
-        return cause.map(Thrown::stack).orElse(List.of());
-    }
-
-    /**
-     * Returns the exception that explains why the node did not answer a request such as {@code init}. The node must
-     * have printed it after that request, or it must have ended a thread before any message arrived.
-     */
-    private Optional<Thrown> exceptionInsteadOfAnswer() {
-        boolean isAnswerMissing =
-                errorType() == NodeError.Type.NO_ANSWER || errorType() == NodeError.Type.NO_ANSWER_AFTER_REQUEST;
-        if (!isAnswerMissing || lastException.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<LastEvents.Received> last = events.lastReceived();
-        if (last.isEmpty()) {
-            return lastThrown().filter(exception -> exception.fate() == Thrown.Fate.ENDED_THREAD);
-        }
-        boolean followsRequest = Header.of(last.get().message().body()).type().equals(unansweredType());
-        return followsRequest ? lastThrown() : Optional.empty();
-    }
-
-    private Optional<Thrown> lastThrown() {
-        return lastException.map(printed -> printed.exception().get());
-    }
-
-    private NodeError.Type errorType() {
-        return failure.mistake().type();
-    }
-
-    /** Returns the type of the request that the node did not answer. Call this only for such a failure. */
-    private Object unansweredType() {
-        return failure.mistake().values().getFirst();
     }
 }

@@ -19,37 +19,49 @@ final class Audit {
     private static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** The chosen requests and their replies, in order. */
-    final List<MessageEntry> messages = new ArrayList<>();
+    final List<MessageEntry> messages;
 
     /** If one request stands for many that the bench has repeated, its label, such as {@code try 2 of 60}. */
-    final Map<Entry, String> tryLabels = new HashMap<>();
+    final Map<Entry, String> tryLabels;
 
     private final Timeline timeline;
 
-    /** Creates an empty selection, which leaves nothing out of a trace. */
-    Audit(Timeline timeline) {
+    private Audit(Timeline timeline, Collection<MessageEntry> chosenRequests, Map<Entry, String> tryLabels) {
         this.timeline = timeline;
+        this.messages = withReplies(chosenRequests);
+        this.tryLabels = tryLabels;
+    }
+
+    /** Returns an empty selection, which leaves nothing out of a trace. */
+    static Audit none(Timeline timeline) {
+        return new Audit(timeline, List.of(), Map.of());
     }
 
     /**
      * Chooses the last successful read of each of these keys on each node. A finding without keys is about a cluster
      * that is stuck, and gets one typical try of the request that the bench has repeated.
      */
-    void chooseRequestsFor(List<Object> keys) {
+    static Audit chooseFor(Timeline timeline, List<Object> keys) {
         List<MessageEntry> requests =
                 MessageEntry.among(timeline.entries)
-                        .filter(message -> isSentDuringAudit(message) && message.isClientRequest())
+                        .filter(message -> isSentDuringAudit(message, timeline) && message.isClientRequest())
                         .toList();
-
-        Set<MessageEntry> chosen = new HashSet<>(lastReadsOf(keys, requests));
-        if (keys.isEmpty() && !requests.isEmpty()) {
-            chosen.add(chooseTypicalTry(requests));
+        if (!keys.isEmpty() || requests.isEmpty()) {
+            return new Audit(timeline, new HashSet<>(lastReadsOf(keys, requests)), Map.of());
         }
 
-        chosen.stream()
+        String client = requests.getLast().src;
+        List<MessageEntry> tries = requests.stream().filter(request -> request.src.equals(client)).toList();
+        MessageEntry typical = typicalTryAmong(tries);
+        String label = "try %d of %d".formatted(tries.indexOf(typical) + 1, tries.size());
+        return new Audit(timeline, List.of(typical), Map.of(typical, label));
+    }
+
+    private static List<MessageEntry> withReplies(Collection<MessageEntry> requests) {
+        return requests.stream()
                 .flatMap(request -> Stream.concat(Stream.of(request), request.reply().stream()))
                 .sorted(Entry.IN_ORDER)
-                .forEach(messages::add);
+                .toList();
     }
 
     private static Collection<MessageEntry> lastReadsOf(List<Object> keys, List<MessageEntry> requests) {
@@ -73,22 +85,17 @@ final class Audit {
     }
 
     /**
-     * Returns and labels an early try that has got the same answer as the last one. The minutes after that try would
-     * only add steps to the trace, because each further try may leave something behind.
+     * Returns an early try that has got the same answer as the last one. The minutes after that try would only add
+     * steps to the trace, because each further try may leave something behind.
      */
-    private MessageEntry chooseTypicalTry(List<MessageEntry> requests) {
-        MessageEntry last = requests.getLast();
-        List<MessageEntry> tries = requests.stream().filter(request -> request.src.equals(last.src)).toList();
+    private static MessageEntry typicalTryAmong(List<MessageEntry> tries) {
+        MessageEntry last = tries.getLast();
         long settledNanos = tries.getFirst().nanos() + SETTLING_NANOS;
-        MessageEntry typical =
-                tries.stream()
-                        .filter(request -> request.nanos() >= settledNanos && request.dest.equals(last.dest))
-                        .filter(request -> answerTo(request).equals(answerTo(last)))
-                        .findFirst()
-                        .orElse(last);
-
-        tryLabels.put(typical, "try %d of %d".formatted(tries.indexOf(typical) + 1, tries.size()));
-        return typical;
+        return tries.stream()
+                .filter(request -> request.nanos() >= settledNanos && request.dest.equals(last.dest))
+                .filter(request -> answerTo(request).equals(answerTo(last)))
+                .findFirst()
+                .orElse(last);
     }
 
     /** Returns the error code and the text of the reply, without the values that differ from try to try. */
@@ -102,10 +109,10 @@ final class Audit {
             return false;
         }
         Optional<MessageEntry> request = timeline.originOf(entry);
-        return request.isPresent() && isSentDuringAudit(request.get()) && !messages.contains(request.get());
+        return request.isPresent() && isSentDuringAudit(request.get(), timeline) && !messages.contains(request.get());
     }
 
-    private boolean isSentDuringAudit(MessageEntry message) {
+    private static boolean isSentDuringAudit(MessageEntry message, Timeline timeline) {
         return message.begin.position() > timeline.auditPosition();
     }
 

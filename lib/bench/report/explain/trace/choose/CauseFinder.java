@@ -18,13 +18,12 @@ import bench.report.explain.trace.timeline.Timeline;
  * <li>from a request to a key-value store to the earlier writes of the same key.
  * </ul>
  *
- * <p>Each kind of link starts from what the earlier kinds have added. So call {@link #addOperations},
- * {@link #addMessages} and {@link #addStoreCalls} in this order.
+ * <p>{@link StoreCauses} follows the last kind.
  */
 public final class CauseFinder {
 
     /** A run with at most this many operations has been shrunk, or nearly so, and each of them may matter. */
-    private static final int FEW_OPERATIONS = 10;
+    static final int FEW_OPERATIONS = 10;
 
     /** Enough causes to get from a reply through a leader and its quorum back to the request. */
     static final int MAX_CAUSES = 6;
@@ -36,11 +35,21 @@ public final class CauseFinder {
     /** All messages up to the end of the slice, in order. */
     private final List<MessageEntry> messages;
 
-    CauseFinder(Timeline timeline, ProofEvents proof, Slice slice) {
+    private CauseFinder(Timeline timeline, ProofEvents proof, Slice slice) {
         this.timeline = timeline;
         this.proof = proof;
         this.slice = slice;
         this.messages = MessageEntry.among(slice.entries).toList();
+    }
+
+    /** Adds the causes of a proof to a slice that already has the proof's own events. */
+    static void addCausesTo(Slice slice, Timeline timeline, ProofEvents proof) {
+        CauseFinder finder = new CauseFinder(timeline, proof, slice);
+
+        // Each kind of link starts from what the earlier kinds have added.
+        finder.addOperations();
+        finder.addMessages();
+        new StoreCauses(timeline, slice, finder.messages).addFor(proof);
     }
 
     /** Returns an event, the message that caused it, the cause of that message, and so on, up to a limit. */
@@ -63,7 +72,7 @@ public final class CauseFinder {
     }
 
     /** Adds the events of the proof's last operations, and those of all other operations if the run has few. */
-    void addOperations() {
+    private void addOperations() {
         proof.operations.reversed().stream().limit(FEW_OPERATIONS).forEach(this::addOperation);
 
         List<Op> beforeFinalReads = proof.entriesByOperation.keySet().stream().filter(op -> !op.isFinal()).toList();
@@ -87,13 +96,14 @@ public final class CauseFinder {
         return proof.entriesByOperation.get(operation).stream().filter(this::isTrouble).count();
     }
 
+    /** Whether an event is a disturbance, an error, or a request that overlaps with an open call of its node. */
     private boolean isTrouble(Entry entry) {
         return entry.isDisturbance() || entry.isError() || timeline.calls().callInterruptedBy(entry).isPresent();
     }
 
     /** Adds the messages that led to the events of the proof, and those that show what the nodes knew there. */
-    void addMessages() {
-        proof.named.forEach(this::addWithCauses);
+    private void addMessages() {
+        proof.named.forEach(event -> addWithCauses(slice, timeline, event));
         if (!proof.namesMessages()) {
             addLastInputs(proof.lastNode(), proof.lastEvent().position());
         }
@@ -104,7 +114,7 @@ public final class CauseFinder {
     }
 
     /** Adds an event with its chain of causes, its reply, and the exchange with the client that it serves. */
-    private void addWithCauses(Entry event) {
+    static void addWithCauses(Slice slice, Timeline timeline, Entry event) {
         chainOf(event).forEach(entry -> slice.add(entry, Role.CAUSE));
         slice.addIfPresent(event.reply(), Role.CAUSE);
 
@@ -150,72 +160,5 @@ public final class CauseFinder {
 
     private static boolean isFromServerTo(String node, MessageEntry message) {
         return message.dest.equals(node) && !message.involvesClient();
-    }
-
-    /**
-     * Adds the calls to key-value stores that nodes made for the proof's requests. For all chosen calls, also adds the
-     * earlier writes of their keys, and the clients' requests that came in while a write was in flight.
-     */
-    void addStoreCalls() {
-        List<MessageEntry> lastRequests =
-                MessageEntry.among(proof.named.reversed())
-                        .filter(Entry::isClientRequest)
-                        .limit(FEW_OPERATIONS)
-                        .toList();
-        for (MessageEntry request : lastRequests) {
-            for (MessageEntry call : StoreCalls.madeFor(request, messages)) {
-                slice.addEssential(call);
-                call.reply().ifPresent(slice::addEssential);
-            }
-        }
-
-        addEarlierWrites();
-        addInterruptingRequests();
-    }
-
-    /** For each chosen request to a store, adds the last earlier write of its key, and the key's last conflict. */
-    private void addEarlierWrites() {
-        List<MessageEntry> chosen = messages.stream().filter(message -> slice.has(message, Role.CAUSE)).toList();
-        Set<Entry> visited = new HashSet<>();
-        for (MessageEntry call : chosen) {
-            slice.addIfPresent(call.lastWrite(), Role.CAUSE);
-            addLastConflict(call, visited);
-        }
-    }
-
-    /**
-     * Walks back from a call through the writes of its key, up to the first request that destroyed a value or followed
-     * an error, such as a failed compare-and-set. Adds that request and the write before it.
-     *
-     * @param visited the requests that earlier walks have passed. This walk stops at them, and adds its own
-     */
-    private void addLastConflict(MessageEntry call, Set<Entry> visited) {
-        MessageEntry current = call;
-        while (current.lastWrite().isPresent() && !visited.contains(current)) {
-            visited.add(current);
-            MessageEntry previousWrite = current.lastWrite().get();
-            if (current.destroysUnseenValue() || chainOf(current).stream().anyMatch(Entry::isError)) {
-                addWithCauses(current);
-                addWithCauses(previousWrite);
-                return;
-            }
-            current = previousWrite;
-        }
-    }
-
-    /** Adds the last few requests that clients sent to a node while it waited for a chosen write to a store. */
-    private void addInterruptingRequests() {
-        List<MessageEntry> requests = messages.stream().filter(this::interruptsChosenWrite).toList();
-        requests.reversed().stream().limit(MAX_CAUSES).forEach(request -> slice.add(request, Role.CAUSE));
-    }
-
-    private boolean interruptsChosenWrite(MessageEntry request) {
-        Optional<MessageEntry> interrupted = timeline.calls().callInterruptedBy(request);
-        if (interrupted.isEmpty()) {
-            return false;
-        }
-        MessageEntry call = interrupted.get();
-        boolean writesToStore = call.isToService() && !call.type().equals("read");
-        return writesToStore && slice.has(call, Role.CAUSE) && !request.hasNoPayload();
     }
 }

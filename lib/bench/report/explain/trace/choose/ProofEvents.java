@@ -77,11 +77,8 @@ public final class ProofEvents {
         Set<Entry> namedEvents = violatingTurn.isPresent() ? findStartOf(violatingTurn.get()) : findNamedEvents();
         this.named = timeline.entries.stream().filter(namedEvents::contains).toList();
 
-        this.audit = new Audit(timeline);
-        if (showsAtEnd) {
-            audit.chooseRequestsFor(values);
-            tryLabels.putAll(audit.tryLabels);
-        }
+        this.audit = showsAtEnd ? Audit.chooseFor(timeline, values) : Audit.none(timeline);
+        tryLabels.putAll(audit.tryLabels);
         QuietRun.firstTry(operations).ifPresent(this::skipTriesAfter);
     }
 

@@ -3,8 +3,6 @@ package bench.report.explain.trace.choose;
 import module java.base;
 import bench.base.text.Printable;
 import bench.check.Phrases;
-import bench.history.Event;
-import bench.history.Op;
 import bench.net.Message;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.timeline.Entry;
@@ -27,21 +25,6 @@ import bench.report.explain.trace.timeline.Timeline;
  */
 public final class Slice {
 
-    /** A run with more events is never small. A small run is kept whole, and replayed with all of its turns. */
-    private static final int MAX_SMALL_EVENTS = 20_000;
-
-    /** A run with more operations is only small if they form few series. */
-    private static final int MAX_SMALL_OPERATIONS = 24;
-
-    /**
-     * The most series in a small run with many operations. A series is consecutive operations of one type. Four allow
-     * for writes before and during a fault, each followed by reads.
-     */
-    private static final int MAX_SMALL_SERIES = 4;
-
-    /** A scenario with more faults than this has not been shrunk, so few of them matter. */
-    private static final int MAX_NEEDED_FAULTS = 40;
-
     /** All events that come early enough to matter, in order. Only those with a role are chosen. */
     public final List<Entry> entries;
 
@@ -63,7 +46,7 @@ public final class Slice {
     private Slice(List<Entry> entries, long endPosition) {
         this.entries = entries;
         this.endPosition = endPosition;
-        this.isComplete = !entries.isEmpty() && isSmall(entries);
+        this.isComplete = !entries.isEmpty() && RunSize.isSmall(entries);
     }
 
     /** Returns the slice that leads to a failure. It is empty if the timeline has no event of the proof. */
@@ -73,13 +56,13 @@ public final class Slice {
         }
 
         long end = proof.endPosition();
-        List<Entry> scenarioFaults = scenarioFaults(timeline);
+        List<Entry> scenarioFaults = ScenarioFaults.of(timeline);
         Predicate<Entry> mayMatter = entry -> entry.begin.position() <= end && !proof.isLeftOut(entry);
         List<Entry> entries = timeline.entries.stream().filter(mayMatter.or(scenarioFaults::contains)).toList();
 
         Slice slice = new Slice(entries, end);
         slice.addProof(proof);
-        slice.addCauses(new CauseFinder(timeline, proof, slice));
+        CauseFinder.addCausesTo(slice, timeline, proof);
         slice.addFaults(scenarioFaults);
         slice.addRestIfComplete(_ -> Role.CONTEXT);
         return slice;
@@ -93,7 +76,7 @@ public final class Slice {
         List<Entry> entries = timeline.entries.stream().filter(entry -> !isMerelyInFlight(entry)).toList();
         Slice slice = new Slice(entries, Long.MAX_VALUE);
         slice.addRestIfComplete(Slice::roleInPass);
-        slice.essential.addAll(scenarioFaults(timeline));
+        slice.essential.addAll(ScenarioFaults.of(timeline));
         return slice;
     }
 
@@ -117,12 +100,6 @@ public final class Slice {
         List<Entry> eventsAtProofNodes = proof.showsAtEnd ? entries : proof.named;
         eventsAtProofNodes.forEach(entry -> proofNodes.add(entry.dest));
         proofNodes.removeIf(Message::isClient);
-    }
-
-    private void addCauses(CauseFinder causes) {
-        causes.addOperations();
-        causes.addMessages();
-        causes.addStoreCalls();
     }
 
     /** Adds the faults that had not ended by the first cause, all restarts with what they lost, and logged errors. */
@@ -180,55 +157,6 @@ public final class Slice {
             case MessageEntry message -> message.request.filter(Entry::isInit).isEmpty() || message.isError();
             default -> true;
         };
-    }
-
-    /**
-     * Whether a run looks as if it has been shrunk. Usually it then has few operations. If the failure needs many, for
-     * example to fill a batch, they form long series of one type.
-     */
-    private static boolean isSmall(List<Entry> entries) {
-        if (entries.size() > MAX_SMALL_EVENTS) {
-            return false;
-        }
-        List<String> operationTypes =
-                entries.stream()
-                        .flatMap(entry -> entry.owner.operation().stream())
-                        .filter(op -> !op.isFinal())
-                        .distinct()
-                        .map(Op::f)
-                        .toList();
-        return operationTypes.size() <= MAX_SMALL_OPERATIONS || countSeries(operationTypes) <= MAX_SMALL_SERIES;
-    }
-
-    /** Counts the series of equal neighbours in a non-empty list. For example, {@code [a, a, b, a]} has three. */
-    private static int countSeries(List<String> types) {
-        int count = 1;
-        for (int i = 1; i < types.size(); i++) {
-            if (!types.get(i).equals(types.get(i - 1))) {
-                count++;
-            }
-        }
-        return count;
-    }
-
-    /** Returns the faults of a shrunk or hand-written scenario, including its message faults. Other runs have none. */
-    private static List<Entry> scenarioFaults(Timeline timeline) {
-        List<Entry> injected = timeline.entries.stream().filter(Entry::isInjected).toList();
-        if (!timeline.isScenario || injected.size() > MAX_NEEDED_FAULTS) {
-            return List.of();
-        }
-        return injected.stream().filter(entry -> !isPointlessDelay(entry, injected)).toList();
-    }
-
-    /** Whether a message was held back in vain: the partition that drops it had begun before the message was sent. */
-    private static boolean isPointlessDelay(Entry entry, List<Entry> injected) {
-        if (!(entry instanceof MessageEntry message && message.isLostTo(Event.Loss.CUT))) {
-            return false;
-        }
-        return injected.stream()
-                .filter(Entry::isFault)
-                .mapToLong(Entry::position)
-                .noneMatch(faultStart -> message.begin.position() < faultStart && faultStart < message.position());
     }
 
     /** Returns the events with this role or a stronger one, in no particular order. */
