@@ -8,8 +8,8 @@ import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
-import bench.report.explain.log.TrafficCounter.Forward;
-import bench.report.explain.log.TrafficCounter.RepeatedReply;
+import bench.report.explain.log.ForwardCounter.Forward;
+import bench.report.explain.log.ReplyCounter.RepeatedReply;
 
 /**
  * Explains a run that was stopped because the nodes sent too many messages. It says what the busiest node sent most,
@@ -21,14 +21,15 @@ final class RunawayExplainer {
     private final Run run;
     private final TrafficCounter traffic;
 
-    private RunawayExplainer(NodeFailure failure, Run run) {
+    private RunawayExplainer(NodeFailure failure, Run run, TrafficCounter traffic) {
         this.failure = failure;
         this.run = run;
-        this.traffic = run.replay(new TrafficCounter(failure, run.graph));
+        this.traffic = traffic;
     }
 
     static Explanation explain(NodeFailure failure, Run run) {
-        return new RunawayExplainer(failure, run).explain();
+        TrafficCounter traffic = run.replay(new TrafficCounter(failure, run.graph));
+        return new RunawayExplainer(failure, run, traffic).explain();
     }
 
     private Explanation explain() {
@@ -40,7 +41,7 @@ final class RunawayExplainer {
         type.map(this::describeShare).ifPresent(text::add);
         Optional<Long> exampleId = type.flatMap(traffic::exampleOf).map(Event.Send::id);
 
-        Optional<Forward> circulating = traffic.circulatingBody();
+        Optional<Forward> circulating = traffic.forwards().circulatingBody();
         Optional<RepeatedReply> usualReply = type.flatMap(traffic::usualReplyTo);
         if (circulating.isPresent()) {
             text.add(describeCirculation(circulating.get()));
@@ -65,13 +66,13 @@ final class RunawayExplainer {
     private String describeCirculation(Forward forward) {
         String node = failure.node();
         String peer = forward.dest();
-        int count = traffic.countOf(forward);
+        int count = traffic.forwards().countOf(forward);
         String body = Printable.brief(forward.body());
 
         if (peer.equals(node)) {
             return format("%s forwarded the same request to itself %,d times: %s", node, count, body);
         }
-        if (traffic.forwardsOnlyToSender()) {
+        if (traffic.forwards().goOnlyToSender()) {
             return format("The same body went back and forth between %s and %s %,d times: %s", node, peer, count, body);
         }
         return format("%s received the same body and passed it on to %s %,d times: %s", node, peer, count, body);
@@ -98,7 +99,7 @@ final class RunawayExplainer {
         if (traffic.feedsItself()) {
             return "A node receives what it sends to itself. Check how it compares the destination with its own id.";
         }
-        if (traffic.circulatingBody().isPresent()) {
+        if (traffic.forwards().circulatingBody().isPresent()) {
             return "Forward only new values and requests: if the node has seen one before, do not send it on. "
                     + "If one node is to handle it, all must agree on which.";
         }

@@ -5,11 +5,10 @@ import bench.base.text.Printable;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.history.format.Json;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.Service;
 import bench.node.NodeFailure;
+import bench.report.explain.log.ReplyCounter.RepeatedReply;
 import bench.report.graph.LinkedMessage;
 import bench.report.graph.MessageGraph;
 
@@ -25,25 +24,16 @@ final class TrafficCounter implements Journal {
      * Which message of a series serves as its example. The 20th is late enough to be typical. It is also early enough
      * for the replay that finds its source line, which covers only the beginning of a run.
      */
-    private static final int EXAMPLE_NUMBER = 20;
+    static final int EXAMPLE_NUMBER = 20;
 
-    /** A correct node may forward a body again after a retry, but not more often than this to the same peer. */
-    private static final int MAX_FORWARDS = 10;
-
-    /** A body that the node has passed on unchanged, because it had received it. */
-    record Forward(String dest, String body) {}
-
-    /** An example of equal replies that the node has got, and how many of them there were. */
-    record RepeatedReply(Event.Send example, int count) {}
+    /** A correct node may repeat itself after a retry, but not more often than this. */
+    static final int MAX_HARMLESS_REPEATS = 10;
 
     /**
      * Why messages of a type were sent. Timers and the handlers of different messages often send the same type from
      * different source lines, so the example must come from the most frequent origin.
      */
     private record Origin(String type, boolean isTimer, Optional<String> causeType) {}
-
-    /** Identifies equal replies to one type of the node's requests. */
-    private record Answer(String requestType, int bodyHash) {}
 
     private final NodeFailure failure;
     private final MessageGraph graph;
@@ -53,15 +43,12 @@ final class TrafficCounter implements Journal {
 
     // The messages that the node has sent, apart from ordinary replies.
     private final Map<String, Integer> countsByType = new TreeMap<>();
-    private final Map<Forward, Integer> countsByForward = new LinkedHashMap<>();
     private final Map<Origin, Integer> countsByOrigin = new LinkedHashMap<>();
     private final Map<Origin, Event.Send> examplesByOrigin = new HashMap<>();
 
-    // The replies that were sent to the node.
-    private final Map<Answer, Integer> countsByAnswer = new LinkedHashMap<>();
-    private final Map<Answer, Event.Send> examplesByAnswer = new HashMap<>();
+    private final ForwardCounter forwards = new ForwardCounter();
+    private final ReplyCounter replies = new ReplyCounter();
 
-    private boolean forwardsOnlyToSender = true;
     private int sentCount;
     private int selfLoopCount;
     private int repliesToRepliesCount;
@@ -94,19 +81,10 @@ final class TrafficCounter implements Journal {
         incomingHashes.put(send.id(), bodyHash);
 
         OptionalLong request = graph.get(send.id()).request();
-        if (request.isEmpty()) {
-            return;
+        if (request.isPresent()) {
+            String requestType = Printable.brief(graph.get(request.getAsLong()).type());
+            replies.count(send, bodyHash, requestType);
         }
-        Answer answer = new Answer(Printable.brief(graph.get(request.getAsLong()).type()), bodyHash);
-        int count = countsByAnswer.merge(answer, 1, Integer::sum);
-        if (count == EXAMPLE_NUMBER && !isBareAcknowledgement(send)) {
-            examplesByAnswer.put(answer, send);
-        }
-    }
-
-    /** Whether a reply has only the fields of the header, such as its type and its ids. */
-    private static boolean isBareAcknowledgement(Event.Send reply) {
-        return Header.NAMES.containsAll(Json.tree(reply.body()).propertyNames());
     }
 
     private void countOutgoing(Event.Send send) {
@@ -127,7 +105,7 @@ final class TrafficCounter implements Journal {
             }
             repliesToRepliesCount++;
         } else if (cause.isPresent()) {
-            countIfForward(send, cause.get());
+            forwards.countIfUnchanged(send, cause.get(), incomingHashes.get(cause.get().id()));
         }
 
         boolean isCausedByItself = cause.isPresent() && cause.get().src().equals(send.src());
@@ -148,15 +126,6 @@ final class TrafficCounter implements Journal {
         int count = countsByOrigin.merge(origin, 1, Integer::sum);
         if (count <= EXAMPLE_NUMBER) {
             examplesByOrigin.put(origin, send);
-        }
-    }
-
-    private void countIfForward(Event.Send send, LinkedMessage cause) {
-        String body = Message.withoutIds(send.body());
-        int receivedHash = incomingHashes.get(cause.id());
-        if (receivedHash == body.hashCode()) {
-            forwardsOnlyToSender &= cause.src().equals(send.dest());
-            countsByForward.merge(new Forward(send.dest(), body), 1, Integer::sum);
         }
     }
 
@@ -189,26 +158,12 @@ final class TrafficCounter implements Journal {
 
     /** Returns the reply that more than half of the requests of this type got, unless it is a bare acknowledgement. */
     Optional<RepeatedReply> usualReplyTo(String type) {
-        return countsByAnswer.keySet().stream()
-                .filter(examplesByAnswer::containsKey)
-                .filter(answer -> answer.requestType.equals(type))
-                .filter(answer -> countsByAnswer.get(answer) > countOf(type) / 2)
-                .findFirst()
-                .map(answer -> new RepeatedReply(examplesByAnswer.get(answer), countsByAnswer.get(answer)));
+        return replies.usualReplyTo(type, countOf(type));
     }
 
-    /** Returns the body that the node has passed on most often, if that was more often than retries can explain. */
-    Optional<Forward> circulatingBody() {
-        return mostFrequent(countsByForward).filter(forward -> countOf(forward) > MAX_FORWARDS);
-    }
-
-    int countOf(Forward forward) {
-        return countsByForward.get(forward);
-    }
-
-    /** Whether the node has passed each forwarded body back to where it came from. */
-    boolean forwardsOnlyToSender() {
-        return forwardsOnlyToSender;
+    /** Returns the counts of the bodies that the node has passed on unchanged. */
+    ForwardCounter forwards() {
+        return forwards;
     }
 
     /** Returns how many requests the node has sent to itself because of a message from itself. */
@@ -221,7 +176,7 @@ final class TrafficCounter implements Journal {
      * itself, does not count, because most of its messages have other causes.
      */
     boolean feedsItself() {
-        return selfLoopCount > Math.max(MAX_FORWARDS, otherCauseCount);
+        return selfLoopCount > Math.max(MAX_HARMLESS_REPEATS, otherCauseCount);
     }
 
     /** Whether more than half of the node's messages are replies to replies. */
@@ -229,7 +184,7 @@ final class TrafficCounter implements Journal {
         return repliesToRepliesCount > sentCount / 2;
     }
 
-    private static <T> Optional<T> mostFrequent(Map<T, Integer> counts) {
+    static <T> Optional<T> mostFrequent(Map<T, Integer> counts) {
         return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
     }
 }

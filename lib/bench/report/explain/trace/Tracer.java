@@ -66,7 +66,7 @@ public final class Tracer {
      */
     public Trace trace(Replay replay, Optional<Crash> crash) {
         TurnEntries turnEntries = new TurnEntries(timeline, replay);
-        Choice choice = new Choice(timeline, proof, slice, route, turnEntries);
+        Choice choice = Choice.of(timeline, proof, slice, route, turnEntries);
         Ranking ranking = Ranking.of(choice, Folding.of(choice));
         List<Fold> folds = ranking.foldsToStore();
         Extent extent = extentOf(folds);

@@ -2,16 +2,12 @@ package bench.report.explain.trace.choose;
 
 import module java.base;
 import bench.check.Violation;
-import bench.engine.replay.Turn;
 import bench.history.Op;
-import bench.node.stack.Wait;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
-import bench.report.explain.trace.timeline.Owner;
 import bench.report.explain.trace.timeline.Timeline;
 import bench.report.explain.trace.timeline.TurnEntries;
-import bench.report.explain.trace.timeline.WaitGraph;
 
 /**
  * The final choice of the events that a trace may show, each with its role: failure, proof, cause or context.
@@ -42,7 +38,7 @@ public final class Choice {
     private final List<Entry> entries;
     private final Map<Entry, Role> roles;
 
-    public Choice(
+    private Choice(
             Timeline timeline, ProofEvents proof, Slice slice, Optional<WriteRoute> route, TurnEntries turnEntries) {
         this.timeline = timeline;
         this.proof = proof;
@@ -53,13 +49,16 @@ public final class Choice {
         this.entries = new ArrayList<>(slice.entries);
         this.roles = new HashMap<>(slice.roles);
         slice.entriesWith(Role.FAILURE).forEach(entry -> entry.owner.operation().ifPresent(failingOperations::add));
+    }
 
-        route.ifPresent(this::addMissedWrite);
-        turnEntries.active.forEach(this::addReplayed);
-
-        entries.removeIf(this::comesTooLate);
-        entries.sort(Entry.IN_ORDER);
-        proof.violatingTurn.ifPresent(this::endWith);
+    /** Completes a slice with the route of a missed write, if there is one, and with what a replay has recorded. */
+    public static Choice of(
+            Timeline timeline, ProofEvents proof, Slice slice, Optional<WriteRoute> route, TurnEntries turnEntries) {
+        Choice choice = new Choice(timeline, proof, slice, route, turnEntries);
+        route.ifPresent(choice::addMissedWrite);
+        choice.addReplayedEntries();
+        choice.sortAndTrimEnd();
+        return choice;
     }
 
     /** Returns the entries in order. An entry without a role gets no step, but may count as a repetition of another. */
@@ -77,7 +76,7 @@ public final class Choice {
                         .filter(writeRoute::spans)
                         .sorted(Entry.IN_ORDER)
                         .toList();
-        return new WriteTrail(writeRoute.write, fromWriteToFailure, turnEntries);
+        return WriteTracker.follow(writeRoute.write, fromWriteToFailure, turnEntries);
     }
 
     private void addMissedWrite(WriteRoute writeRoute) {
@@ -89,60 +88,23 @@ public final class Choice {
         decisive.forEach(entry -> roles.merge(entry, Role.CAUSE, stronger));
     }
 
-    /** Adds a turn, a wait or a stall of the replay. Only a small run has room for those that are mere context. */
-    private void addReplayed(Entry.Replayed entry) {
-        Role role = decisive.contains(entry) ? Role.CAUSE : roleOf(entry);
-        boolean matters = role != Role.CONTEXT || slice.isComplete;
-        if (matters && entry.position() <= slice.endPosition && !proof.isLeftOut(entry)) {
-            roles.put(entry, role);
-            entries.add(entry);
+    /** Adds the turns, waits and stalls of the replay. Only a small run has room for those that are mere context. */
+    private void addReplayedEntries() {
+        ReplayRoles replayRoles = new ReplayRoles(timeline, proof, slice, turnEntries, failingOperations);
+        for (Entry.Replayed entry : turnEntries.active) {
+            Role role = decisive.contains(entry) ? Role.CAUSE : replayRoles.roleOf(entry);
+            boolean matters = role != Role.CONTEXT || slice.isComplete;
+            if (matters && entry.position() <= slice.endPosition && !proof.isLeftOut(entry)) {
+                roles.put(entry, role);
+                entries.add(entry);
+            }
         }
     }
 
-    private Role roleOf(Entry.Replayed entry) {
-        return switch (entry.activity) {
-            case Entry.Runs(Turn turn) when hasSentChosenMessage(turn) -> Role.CAUSE;
-            case Entry.Waits(WaitGraph.Chain chain) when chain.isCycle() && blocksFailedRequest(chain) -> Role.PROOF;
-            case Entry.Waits(WaitGraph.Chain chain) when blocksNodeOfProof(entry.src, chain) -> Role.CAUSE;
-            default -> isNamedByFinding(entry.owner) ? Role.CAUSE : Role.CONTEXT;
-        };
-    }
-
-    private boolean hasSentChosenMessage(Turn turn) {
-        return turn.sent().stream().flatMap(id -> timeline.message(id).stream()).anyMatch(slice.roles::containsKey);
-    }
-
-    /** Whether a wait is a sleep that blocks a whole node, and the proof is about that node. */
-    private boolean blocksNodeOfProof(String node, WaitGraph.Chain chain) {
-        return chain.first().waitsFor().target() instanceof Wait.BlockingSleep && slice.proofNodes.contains(node);
-    }
-
-    /** Whether the handler of a failed request is a part of this deadlock, or waits for one of its locks. */
-    private boolean blocksFailedRequest(WaitGraph.Chain deadlock) {
-        if (deadlock.links().stream().anyMatch(link -> hasFailed(timeline.ownerOf(link.task().origin())))) {
-            return true;
-        }
-        return deadlock.hasOnlyLocks()
-                && turnEntries.active.stream().anyMatch(entry -> isFailedRequestWaitingFor(deadlock, entry));
-    }
-
-    private boolean isFailedRequestWaitingFor(WaitGraph.Chain deadlock, Entry.Replayed entry) {
-        return entry.activity instanceof Entry.Waits(WaitGraph.Chain chain)
-                && hasFailed(entry.owner)
-                && chain.links().contains(deadlock.first());
-    }
-
-    /** Whether the finding is about this request, and the request got an error or no reply. */
-    private boolean hasFailed(Owner request) {
-        if (!isNamedByFinding(request)) {
-            return false;
-        }
-        Optional<MessageEntry> reply = timeline.message(request.request()).flatMap(Entry::reply);
-        return reply.isEmpty() || reply.get().isError();
-    }
-
-    private boolean isNamedByFinding(Owner request) {
-        return request.isOneOf(proof.invocations) || request.isOneOf(failingOperations);
+    private void sortAndTrimEnd() {
+        entries.removeIf(this::comesTooLate);
+        entries.sort(Entry.IN_ORDER);
+        proof.violatingTurn.ifPresent(this::endWith);
     }
 
     /**

@@ -74,8 +74,7 @@ public final class ProofEvents {
 
         this.entriesByOperation = groupByOperation(timeline.entries);
         this.operations = invocations.stream().filter(entriesByOperation::containsKey).toList();
-        Set<Entry> namedEvents = violatingTurn.isPresent() ? findStartOf(violatingTurn.get()) : findNamedEvents();
-        this.named = timeline.entries.stream().filter(namedEvents::contains).toList();
+        this.named = findNamed();
 
         this.audit = showsAtEnd ? Audit.chooseFor(timeline, values) : Audit.none(timeline);
         tryLabels.putAll(audit.tryLabels);
@@ -130,59 +129,21 @@ public final class ProofEvents {
         return groups;
     }
 
-    private Set<Entry> findNamedEvents() {
+    /** Returns the events that the finding points to, in order. */
+    private List<Entry> findNamed() {
+        NamedEventFinder finder = new NamedEventFinder(timeline, finding);
         Set<Entry> events = new HashSet<>();
-        operations.forEach(operation -> events.addAll(exchangeOf(operation)));
-        List<MessageEntry> messages = finding.messages().stream().flatMap(id -> timeline.message(id).stream()).toList();
-        events.addAll(messages);
-
-        if (invocations.isEmpty()) {
-            // The errors with which nodes have answered init or the workload's setup.
-            messages.stream()
-                    .filter(Entry::isSetup)
-                    .flatMap(message -> message.reply().stream())
-                    .filter(Entry::isError)
-                    .forEach(events::add);
-            findIncident().ifPresent(events::add);
-        }
-        return events;
-    }
-
-    /**
-     * Returns the event that stands for a turn: the message that woke the node, or else the first message that the node
-     * sent in the turn, or else the last one that it sent before. The set is empty if there is none of these.
-     */
-    private Set<Entry> findStartOf(Violation.NodeTurn turn) {
-        for (Entry entry : timeline.entries) {
-            if (entry.isPartOf(turn)) {
-                return Set.of(entry);
+        if (violatingTurn.isPresent()) {
+            events.addAll(finder.startOf(violatingTurn.get()));
+        } else {
+            operations.forEach(operation -> events.addAll(exchangeOf(operation)));
+            events.addAll(finder.messages());
+            if (invocations.isEmpty()) {
+                events.addAll(finder.setupErrors());
+                finder.incident().ifPresent(events::add);
             }
         }
-        for (Entry entry : timeline.entries.reversed()) {
-            if (entry instanceof MessageEntry && entry.src.equals(turn.node()) && entry.nanos() <= turn.nanos()) {
-                return Set.of(entry);
-            }
-        }
-        return Set.of();
-    }
-
-    /** Returns the crash of the finding's first node, or what that node did at the time of the finding. */
-    private Optional<Entry> findIncident() {
-        // Several events can have the same time. Prefer any other event to a message, and then prefer errors.
-        Comparator<Entry> messagesLast = Comparator.comparing(MessageEntry.class::isInstance);
-        Comparator<Entry> errorsFirst = Comparator.comparing(entry -> !entry.isError());
-        return timeline.entries.stream().filter(this::mayBeIncident).min(messagesLast.thenComparing(errorsFirst));
-    }
-
-    private boolean mayBeIncident(Entry entry) {
-        if (finding.nodes().isEmpty() || !entry.src.equals(finding.nodes().getFirst())) {
-            return false;
-        }
-        if (finding.kind() == Finding.Kind.BREAKDOWN) {
-            // Only a node that crashes or goes deaf has a reason for its change.
-            return entry instanceof Entry.NodeChange change && change.event.why() != null;
-        }
-        return finding.nanos().equals(OptionalLong.of(entry.begin.nanos()));
+        return timeline.entries.stream().filter(events::contains).toList();
     }
 
     /**
@@ -217,30 +178,9 @@ public final class ProofEvents {
         return entry.owner.isOneOf(skippedTries) || audit.leavesOut(entry);
     }
 
-    /**
-     * Returns the request of an operation, followed by its reply, or by the operation's end if no reply came in time.
-     * If the timeline has no messages of the operation, returns its invocation and its completion.
-     */
+    /** Returns the request of an operation and its outcome: see {@link Exchange}. */
     List<Entry> exchangeOf(Op operation) {
-        List<Entry> entries = entriesByOperation.get(operation);
-        List<Entry> startAndEnd = entries.stream().filter(Entry.Operation.class::isInstance).toList();
-        List<MessageEntry> requests = MessageEntry.among(entries).filter(Entry::isClientRequest).toList();
-        if (requests.isEmpty()) {
-            return startAndEnd;
-        }
-
-        Entry.Operation end = (Entry.Operation) startAndEnd.getLast();
-        MessageEntry request = end.op.isOk() ? requestNamedLike(operation, requests) : requests.getLast();
-        boolean isAnswered = request.reply().isPresent() && !end.isTimeout();
-        return List.of(request, isAnswered ? request.reply().get() : end);
-    }
-
-    /** An operation may send several requests. Returns the first whose type is the operation's name, or the last. */
-    private static MessageEntry requestNamedLike(Op operation, List<MessageEntry> requests) {
-        return requests.stream()
-                .filter(request -> request.type().equals(operation.f()))
-                .findFirst()
-                .orElse(requests.getLast());
+        return Exchange.eventsOf(operation, entriesByOperation.get(operation));
     }
 
     /** Returns the last event of the proof. The proof must have {@link #named} events. */

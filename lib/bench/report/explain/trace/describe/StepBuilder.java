@@ -45,8 +45,8 @@ public final class StepBuilder {
         this.clients = new ClientNames(nodes, timeline, choice.proof.invocations, shownEvents);
         this.lines = new StepLines(replay, choice.turnEntries);
         this.text = new StepText(nodes, valuesOfFinding, timeline, clients);
-        this.flows =
-                new FlowBuilder(folds, nodes, timeline, choice.turnEntries, clients, lines, choice.proof.tryLabels);
+        StepRemarks remarks = new StepRemarks(timeline, choice.turnEntries, lines, choice.proof.tryLabels);
+        this.flows = new FlowBuilder(folds, nodes, clients, remarks);
     }
 
     /** Returns the name that the steps give to the client of each operation, by the index of its invocation. */

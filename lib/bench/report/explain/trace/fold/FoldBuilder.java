@@ -14,15 +14,7 @@ import bench.report.explain.trace.timeline.TurnEntries;
  * Groups equal events into folds, each of which becomes one step of a trace. Two kinds of event join an earlier fold: a
  * repetition, such as a retry, and a multicast, which is the same message sent to several receivers at one time.
  *
- * <p>A fold is shown where its first event happened, so joining moves an event up. But no event may appear above its
- * cause. A fold therefore takes repetitions only while it is <i>open</i>:
- *
- * <ul>
- * <li>A fault that is new closes all folds.
- * <li>Any other new event closes the folds of the node that it reaches, whose next message may be a reaction to it.
- * <li>An event that has happened before, but finds no open fold, closes only that node's folds of new events. It spares
- *     other folds of repetitions, or else the retries of two nodes would never fold.
- * </ul>
+ * <p>A repetition can only join one of the {@link OpenFolds}, so that no event appears above its cause.
  */
 final class FoldBuilder {
     private final Map<Entry, Role> roles;
@@ -39,8 +31,7 @@ final class FoldBuilder {
     /** The keys of the chosen events so far. An event with any other key is new. */
     private final Set<Key> seenKeys = new HashSet<>();
 
-    /** By sender, the folds that repetitions may still join. */
-    private final Map<String, Map<Key, Fold>> openFolds = new HashMap<>();
+    private final OpenFolds openFolds = new OpenFolds();
 
     /** The folds that the same message to a further receiver may join. */
     private final Map<Multicast, Fold> multicasts = new HashMap<>();
@@ -49,7 +40,12 @@ final class FoldBuilder {
     private final Set<Entry> foldedReplies = new HashSet<>();
 
     /** Equal for an event and its repetitions. */
-    private record Key(String src, String dest, Gist gist) {}
+    record Key(String src, String dest, Gist gist) {
+
+        boolean changesFields() {
+            return !gist.changedFields.isEmpty();
+        }
+    }
 
     /** Equal for the messages of one multicast. */
     private record Multicast(String src, Gist gist, long sentNanos) {}
@@ -62,7 +58,7 @@ final class FoldBuilder {
      * @param operation     the client's operation that the event is known to serve
      * @param changedFields the fields of nodes that the event and its reply change
      */
-    private record Gist(
+    record Gist(
             Shape shape,
             String content,
             String reply,
@@ -95,7 +91,7 @@ final class FoldBuilder {
             return;
         }
         boolean isChosen = roles.containsKey(entry);
-        boolean mayRepeatChosenEvent = !entry.involvesClient() && openFolds.containsKey(entry.src);
+        boolean mayRepeatChosenEvent = !entry.involvesClient() && openFolds.hasSender(entry.src);
         if (!isChosen && !mayRepeatChosenEvent) {
             return;
         }
@@ -110,9 +106,9 @@ final class FoldBuilder {
 
         boolean isNew = seenKeys.add(key);
         if (isNew) {
-            closeFoldsForNewEvent(entry);
+            openFolds.closeForNewEvent(entry);
         } else if (earlierFold.isEmpty()) {
-            closeFoldsForRepetition(entry);
+            openFolds.closeForRepetition(entry);
         }
 
         Fold.Form form = isNew ? Fold.Form.NEW : Fold.Form.REPETITION;
@@ -126,21 +122,26 @@ final class FoldBuilder {
             return Optional.empty();
         }
 
-        boolean changesFields = !key.gist.changedFields.isEmpty();
-        if (entry instanceof MessageEntry && !changesFields) {
-            Fold multicast = multicasts.get(multicastOf(entry, key));
-            if (multicast != null && canMoveUpTo(multicast, entry)) {
-                return Optional.of(multicast);
-            }
-        }
+        return findMulticastToJoin(entry, key).or(() -> findRepetitionToJoin(entry, key));
+    }
 
-        Fold earlier = openFolds.getOrDefault(entry.src, Map.of()).get(key);
-        if (earlier == null || entry.isFault()) {
+    /** Returns the fold of the same message to another receiver. A message that changes a field does not join one. */
+    private Optional<Fold> findMulticastToJoin(Entry entry, Key key) {
+        if (!(entry instanceof MessageEntry) || key.changesFields()) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(multicasts.get(multicastOf(entry, key))).filter(fold -> canMoveUpTo(fold, entry));
+    }
+
+    /** Returns the open fold of an equal event. Each fault gets a step of its own. */
+    private Optional<Fold> findRepetitionToJoin(Entry entry, Key key) {
+        Optional<Fold> earlier = openFolds.find(key);
+        if (earlier.isEmpty() || entry.isFault()) {
             return Optional.empty();
         }
         // A message that changes a field for the second time gets a step of its own, to show that it does.
-        boolean isSecondChange = changesFields && earlier.form != Fold.Form.REPETITION;
-        return isSecondChange ? Optional.empty() : Optional.of(earlier);
+        boolean isSecondChange = key.changesFields() && earlier.get().form != Fold.Form.REPETITION;
+        return isSecondChange ? Optional.empty() : earlier;
     }
 
     /**
@@ -151,26 +152,6 @@ final class FoldBuilder {
         Set<Entry> skippedInputs = activity.inputsBetween(message.dest, multicast.first(), message);
         return message.isInit()
                 || skippedInputs.stream().filter(chosen::contains).allMatch(turnEntries::changesNothing);
-    }
-
-    private void closeFoldsForNewEvent(Entry entry) {
-        if (entry.isFault()) {
-            openFolds.clear();
-        } else {
-            openFolds.remove(nodeReachedBy(entry));
-        }
-    }
-
-    private void closeFoldsForRepetition(Entry entry) {
-        Map<Key, Fold> foldsOfNode = openFolds.get(nodeReachedBy(entry));
-        if (foldsOfNode != null) {
-            foldsOfNode.values().removeIf(fold -> fold.form == Fold.Form.NEW);
-        }
-    }
-
-    /** Returns the node that learns of an event, or an empty string for a message that has not arrived. */
-    private static String nodeReachedBy(Entry entry) {
-        return entry instanceof MessageEntry message && !message.hasArrived() ? "" : entry.dest;
     }
 
     private Fold beginFold(Entry entry, Key key, Fold.Form form, boolean includesReplies) {
@@ -187,7 +168,7 @@ final class FoldBuilder {
         Role roleOfReply = reply.map(this::roleOf).orElse(Role.CONTEXT);
         fold.role = Collections.min(List.of(fold.role, roleOf(entry), roleOfReply)); // the strongest role is the least
 
-        openFolds.computeIfAbsent(entry.src, _ -> new HashMap<>()).put(key, fold);
+        openFolds.open(key, fold);
         reply.ifPresent(foldedReplies::add);
     }
 

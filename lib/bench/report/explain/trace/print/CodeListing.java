@@ -5,7 +5,6 @@ import bench.finding.Frame;
 import bench.node.go.LineOutline;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace;
-import bench.report.explain.trace.Trace.Code;
 import bench.report.explain.trace.Trace.Coverage;
 import bench.report.explain.trace.Trace.Kind;
 import bench.report.explain.trace.Trace.Step;
@@ -25,19 +24,8 @@ final class CodeListing {
     /** If the steps have executed at most this many lines, the program may never have set up the handler they need. */
     private static final int FEW_LINES = 4;
 
-    /** A label with more step numbers would push the code to the right, so it names only the first and the last. */
-    private static final int MAX_STEPS_IN_LABEL = 3;
-
     /** How many neighbours on either side of an executed line are shown. */
     private static final int CONTEXT_LINES = 1;
-
-    private static final Pattern NAME = Pattern.compile("\\w+");
-
-    /**
-     * Matches the variable of an assignment, such as {@code x} in {@code x = 1} or {@code x := 1}, but not in
-     * {@code x == 1} or {@code x => 1}. {@code this.node = node} does not count, because it only hands a value on.
-     */
-    private static final Pattern ASSIGNED_NAME = Pattern.compile("\\b(?<name>\\w+)(?= *:?=(?![=>]| *\\k<name>;?$))");
 
     private final Trace trace;
     private final List<Step> printedSteps;
@@ -48,9 +36,7 @@ final class CodeListing {
     /** Whether the replay has recorded only the lines that send messages, and not all that were executed. */
     private final boolean hasOnlySends;
 
-    /** All lines whose text is known. */
-    private final Map<Frame, Code> knownCode = new HashMap<>();
-
+    private final KnownCode knownCode;
     private final CodeExcerpts excerpts;
     private final List<Frame> mainLines;
 
@@ -60,14 +46,10 @@ final class CodeListing {
         this.printedSteps = List.copyOf(printedSteps);
         this.markedLines = findingExcerpts.stream().map(SourceExcerpt::frame).toList();
         this.hasOnlySends = trace.coverage() == Coverage.SENDS;
+        this.knownCode = KnownCode.of(trace, findingExcerpts);
 
-        trace.listing().forEach(line -> knownCode.put(new Frame(line.file(), line.line()), line));
-        findingExcerpts.forEach(this::addCodeOf);
-        for (Step step : trace.steps()) { // the traces of earlier releases have excerpts, but no listing
-            step.execution().source().ifPresent(this::addCodeOf);
-        }
-
-        this.excerpts = new CodeExcerpts(knownCode.values(), labels(), columns);
+        Map<Frame, String> labels = LineLabels.of(trace.steps(), this.printedSteps, markedLines);
+        this.excerpts = new CodeExcerpts(knownCode.lines(), labels, columns);
         this.mainLines = findMainLines();
     }
 
@@ -86,27 +68,6 @@ final class CodeListing {
         String hiddenSteps = printedSteps.size() < trace.steps().size() ? ", also some left out" : "";
         String unrecordedLines = hasOnlySends ? "; other lines may have run, too" : "";
         return "steps on the left" + hiddenSteps + unrecordedLines;
-    }
-
-    /**
-     * Adds the lines of an excerpt to the known code. An excerpt has lost the indentation that its lines share. That is
-     * restored by comparison with any of the lines that is known already.
-     */
-    private void addCodeOf(SourceExcerpt excerpt) {
-        Map<Frame, String> texts = new LinkedHashMap<>();
-        int lostIndent = 0;
-        for (int i = 0; i < excerpt.code().size(); i++) {
-            Frame line = new Frame(excerpt.file(), excerpt.firstLine() + i);
-            String text = excerpt.code().get(i);
-            texts.put(line, text);
-            if (knownCode.containsKey(line)) {
-                int fullIndent = CodeExcerpts.indentOf(knownCode.get(line).text());
-                lostIndent = Math.max(lostIndent, fullIndent - CodeExcerpts.indentOf(text));
-            }
-        }
-
-        String indent = " ".repeat(lostIndent);
-        texts.forEach((line, text) -> knownCode.putIfAbsent(line, new Code(line.file(), line.line(), indent + text)));
     }
 
     private List<Frame> findMainLines() {
@@ -148,10 +109,8 @@ final class CodeListing {
             return setupLines;
         }
 
-        Set<String> usedNames = namesIn(mainLines);
-        return setupLines.stream()
-                .filter(line -> matchesIn(line, ASSIGNED_NAME).anyMatch(usedNames::contains))
-                .toList();
+        Set<String> usedNames = knownCode.namesIn(mainLines);
+        return setupLines.stream().filter(line -> knownCode.assignsAny(line, usedNames)).toList();
     }
 
     /** Whether so little code has run that the bug may be a handler which the setup never registered. */
@@ -173,7 +132,7 @@ final class CodeListing {
         List<Frame> lines = new ArrayList<>(mainLines);
         if (!hasOnlySends) {
             // A replay cannot read the fields of a Go program, so any handler of the setup may have set one.
-            List<Frame> setupHandlerLines = linesOf(setupSteps()).filter(this::isOutsideGoMain).toList();
+            List<Frame> setupHandlerLines = linesOf(setupSteps()).filter(knownCode::isOutsideGoMain).toList();
             lines.addAll(setupLines);
             lines.addAll(excerpts.withNeighbours(setupHandlerLines, CONTEXT_LINES));
         }
@@ -185,8 +144,7 @@ final class CodeListing {
             }
         }
 
-        Set<String> usedNames = namesIn(lines);
-        knownCode.keySet().stream().filter(line -> definesAny(line, usedNames)).forEach(lines::add);
+        lines.addAll(knownCode.goDefinitionsOf(knownCode.namesIn(lines)));
         return lines;
     }
 
@@ -195,24 +153,12 @@ final class CodeListing {
      * may have run, so returns the whole function, except for a line of {@code main} that no step names.
      */
     private List<LineOutline.Span> spansAround(Frame line, boolean isNamedByAStep) {
-        Optional<LineOutline> outline = outlineOf(line);
+        Optional<LineOutline> outline = knownCode.outlineOf(line);
         if (outline.isEmpty()) {
             return List.of();
         }
         boolean needsFunction = hasOnlySends && (isNamedByAStep || !outline.get().inMain());
         return needsFunction ? List.of(outline.get().function()) : outline.get().statement();
-    }
-
-    private boolean isOutsideGoMain(Frame line) {
-        return outlineOf(line).filter(outline -> !outline.inMain()).isPresent();
-    }
-
-    private boolean definesAny(Frame line, Set<String> names) {
-        return outlineOf(line).filter(outline -> !Collections.disjoint(names, outline.defines())).isPresent();
-    }
-
-    private Optional<LineOutline> outlineOf(Frame line) {
-        return Optional.ofNullable(knownCode.get(line)).flatMap(Code::outline);
     }
 
     private List<Step> setupSteps() {
@@ -225,50 +171,5 @@ final class CodeListing {
 
     private static Stream<Frame> linesOf(List<Step> steps) {
         return steps.stream().flatMap(Step::allLines);
-    }
-
-    private Set<String> namesIn(List<Frame> lines) {
-        return lines.stream()
-                .filter(knownCode::containsKey)
-                .flatMap(line -> matchesIn(line, NAME))
-                .collect(Collectors.toSet());
-    }
-
-    private Stream<String> matchesIn(Frame line, Pattern pattern) {
-        return pattern.matcher(knownCode.get(line).text()).results().map(MatchResult::group);
-    }
-
-    /**
-     * Returns the label of each line: the numbers of the printed steps that have executed it. A line that only hidden
-     * steps have executed names those, or it would look as if it had not run.
-     */
-    private Map<Frame, String> labels() {
-        Map<Frame, String> labels = labelsFrom(trace.steps());
-        labels.putAll(labelsFrom(printedSteps));
-        for (Frame line : Set.copyOf(markedLines)) {
-            labels.put(line, labels.containsKey(line) ? "> " + labels.get(line) : ">");
-        }
-        return labels;
-    }
-
-    private Map<Frame, String> labelsFrom(List<Step> steps) {
-        Map<Frame, SortedSet<Integer>> stepNumbersByLine = new HashMap<>();
-        for (Step step : steps) {
-            int number = trace.steps().indexOf(step) + 1;
-            for (Frame line : step.allLines().toList()) {
-                stepNumbersByLine.computeIfAbsent(line, _ -> new TreeSet<>()).add(number);
-            }
-        }
-
-        Map<Frame, String> labels = new HashMap<>();
-        stepNumbersByLine.forEach((line, numbers) -> labels.put(line, labelFor(numbers)));
-        return labels;
-    }
-
-    private static String labelFor(SortedSet<Integer> stepNumbers) {
-        if (stepNumbers.size() > MAX_STEPS_IN_LABEL) {
-            return stepNumbers.first() + ",…," + stepNumbers.last();
-        }
-        return stepNumbers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }
