@@ -9,7 +9,7 @@ import bench.run.log.SourceLocation;
  *
  * <p>The last lines are not enough. Most languages print the reason first, and then a stack trace that can be far
  * longer than a screen. So frames of libraries are left out, and the chosen lines begin at the reason.
- * {@link StackTraces} knows the formats of the languages.
+ * {@link StackTraceFormats} knows the formats of the languages.
  */
 public final class LastWords {
 
@@ -39,7 +39,7 @@ public final class LastWords {
      * up. Then they begin at the reason.
      */
     public static List<String> of(String log) {
-        List<String> lines = StackTraces.withoutUnhelpfulFrames(log);
+        List<String> lines = StackTraceFormats.withoutUnhelpfulFrames(log);
         int first = firstLineToShow(lines);
         return lines.subList(first, Math.min(first + MAX_LINES, lines.size()));
     }
@@ -48,11 +48,11 @@ public final class LastWords {
     private static int firstLineToShow(List<String> lines) {
         int tailStart = Math.max(0, lines.size() - MAX_LINES);
         for (int i = 0; i < tailStart; i++) {
-            if (StackTraces.isPanic(lines.get(i))) {
+            if (StackTraceFormats.isPanic(lines.get(i))) {
                 return i;
             }
         }
-        return Math.min(tailStart, StackTraces.lineAboveTrace(lines).orElse(tailStart));
+        return Math.min(tailStart, StackTraceFormats.lineAboveTrace(lines).orElse(tailStart));
     }
 
     /**
@@ -61,7 +61,7 @@ public final class LastWords {
      */
     public static List<Frame> stack(String log) {
         List<String> lines = log.lines().toList();
-        List<String> lastTrace = lines.subList(StackTraces.startOfLastTrace(lines), lines.size());
+        List<String> lastTrace = lines.subList(StackTraceFormats.startOfLastTrace(lines), lines.size());
         return Stream.concat(framesIn(lastTrace).stream(), framesIn(of(log)).stream()).toList();
     }
 

@@ -71,7 +71,7 @@ public final class CostSampler {
         }
 
         SourceFiles files = replayer.files();
-        CostSampler sampler = new CostSampler(new MessageIndex(plan::events, run.graph, stacks, files), files);
+        CostSampler sampler = new CostSampler(MessageIndex.read(plan::events, run.graph, stacks, files), files);
         sampler.addSendingLines();
 
         // Only in-process Java reports which task each turn belongs to.
@@ -108,38 +108,9 @@ public final class CostSampler {
     }
 
     private void addUsefulness(Sent received, Turn handling) {
-        // A reply that runs no code came after its rpc had timed out. Errors are left out, because even a timely error
-        // may end the waiting handler without running another line.
-        if (received.isReply() && !received.type().equals("error")) {
-            boolean wasIgnored = handling.lines().isEmpty() && handling.sent().isEmpty();
-            sample.isTimedOut().put(received.id(), wasIgnored);
-        }
-
-        boolean isAcknowledgement = received.isReply() && received.isBare();
-        if (handling.change() != Turn.Change.UNKNOWN && !isAcknowledgement) {
-            boolean isUseless = handling.change() == Turn.Change.NONE && sendsNothingNew(handling, received);
-            sample.isUseless().put(received.id(), isUseless);
-        }
-    }
-
-    /** Whether all messages that a node sent while it handled a message only acknowledge or forward that message. */
-    private boolean sendsNothingNew(Turn handling, Sent received) {
-        return handling.sent().stream()
-                .flatMap(id -> messages.message(id).stream())
-                .allMatch(sent -> isAcknowledgementOrForward(sent, received));
-    }
-
-    /**
-     * Whether a sent message is a reply to a node without any data, or another message of the received type that gets
-     * no data back, as in a flood. Any other message may answer a question or ask one, and so may be useful.
-     */
-    private boolean isAcknowledgementOrForward(Sent sent, Sent received) {
-        if (sent.isReply()) {
-            return sent.isBare() && sent.isToNode();
-        }
-        Optional<Sent> reply = messages.replyTo(sent);
-        boolean getsDataBack = reply.isPresent() && !reply.get().isBare();
-        return sent.type().equals(received.type()) && !getsDataBack;
+        MessageUse use = new MessageUse(received, handling, messages);
+        use.isTimedOut().ifPresent(isTimedOut -> sample.isTimedOut().put(received.id(), isTimedOut));
+        use.isUseless().ifPresent(isUseless -> sample.isUseless().put(received.id(), isUseless));
     }
 
     /** Notes for each message its waker: the timer or the waiting call whose end let the message be sent. */

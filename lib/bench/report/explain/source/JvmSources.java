@@ -1,7 +1,6 @@
 package bench.report.explain.source;
 
 import module java.base;
-import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 
 /**
@@ -20,26 +19,6 @@ final class JvmSources {
     private static final Pattern PACKAGE =
             Pattern.compile("(?m)^\\s*package\\s+(?<name>[\\p{javaJavaIdentifierPart}.]+)");
 
-    /** Matches a line that cannot be part of a method: a blank line, a line comment, an import or a package. */
-    private static final Pattern LINE_WITHOUT_CODE = Pattern.compile("\\s*(//.*|(import|package) .*)?");
-
-    /** A folder that contains one of these is a project or a module. */
-    private static final List<String> PROJECT_MARKERS =
-            List.of(
-                    "src",
-                    ".git",
-                    "pom.xml",
-                    "build.gradle",
-                    "build.gradle.kts",
-                    "settings.gradle",
-                    "settings.gradle.kts");
-
-    /** Enough parent folders to get from {@code nodes/app/build/install/app/lib/app.jar} to its project. */
-    private static final int MAX_LEVELS_UP = 8;
-
-    /** The listing of a folder stops at about this many files. The home folder, for example, would take too long. */
-    private static final int MAX_FILES = 20_000;
-
     /** How much of a file is read: 4 MiB, which is far more than a source file has. */
     private static final int MAX_FILE_BYTES = 1 << 22;
 
@@ -49,9 +28,6 @@ final class JvmSources {
 
     /** The folders that have been listed so far, each with the files below it. */
     private final Map<Path, List<Path>> filesByFolder = new HashMap<>();
-
-    /** A class file, and the jar or folder on the classpath that contains it. */
-    private record CompiledClass(Path classpathEntry, ClassModel model) {}
 
     /**
      * Creates a finder for the sources of one program.
@@ -88,12 +64,12 @@ final class JvmSources {
 
     /** Searches the folders around the program, nearest first, and stops at the first that has a fitting file. */
     private Optional<Path> searchFolders(Path wanted) {
-        Optional<CompiledClass> compiled = findClass(wanted);
+        Optional<CompiledClass> compiled = CompiledClass.find(wanted, classpath);
         boolean mayLackPackage = wanted.getParent() == null && compiled.isEmpty();
 
         for (Path folder : foldersToSearch(compiled)) {
             List<Path> candidates =
-                    filesByFolder.computeIfAbsent(folder, JvmSources::listFiles).stream()
+                    filesByFolder.computeIfAbsent(folder, ProjectFolders::listFiles).stream()
                             .filter(file -> file.endsWith(wanted.getFileName()))
                             .filter(file -> fits(file, wanted, mayLackPackage))
                             .toList();
@@ -108,14 +84,14 @@ final class JvmSources {
     /** Returns the folders around the wanted class, around the program's classes, and around the search places. */
     private SequencedSet<Path> foldersToSearch(Optional<CompiledClass> compiled) {
         List<Path> places = new ArrayList<>();
-        compiled.ifPresent(found -> places.add(found.classpathEntry));
+        compiled.ifPresent(found -> places.add(found.classpathEntry()));
         if (!classpath.isEmpty()) {
             places.add(classpath.getFirst()); // the program's own classes come before its libraries
         }
         places.addAll(searchPlaces);
 
         SequencedSet<Path> folders = new LinkedHashSet<>();
-        places.forEach(place -> folders.addAll(foldersAround(place)));
+        places.forEach(place -> folders.addAll(ProjectFolders.around(place)));
         return folders;
     }
 
@@ -127,11 +103,11 @@ final class JvmSources {
      */
     private boolean fits(Path file, Path wanted, boolean mayLackPackage) {
         Path name = qualifiedName(file);
-        Optional<CompiledClass> compiled = findClass(name);
+        Optional<CompiledClass> compiled = CompiledClass.find(name, classpath);
         if (compiled.isEmpty()) {
             return name.equals(wanted);
         }
-        return (name.equals(wanted) || mayLackPackage) && hasCodeOnAllLinesOf(compiled.get().model, file);
+        return (name.equals(wanted) || mayLackPackage) && compiled.get().matchesSource(readText(file));
     }
 
     /** Returns the first of these files if all of them have the same text, and otherwise empty. */
@@ -140,94 +116,12 @@ final class JvmSources {
         return differentTexts == 1 ? Optional.of(files.getFirst()) : Optional.empty();
     }
 
-    /**
-     * Returns the given folder, or the folder of the given file, followed by the modules and projects above it in the
-     * same repository, nearest first.
-     */
-    private static List<Path> foldersAround(Path place) {
-        Path folder = Files.isDirectory(place) ? place : place.getParent();
-        List<Path> folders = new ArrayList<>();
-        folders.add(folder);
-
-        for (int level = 0; level < MAX_LEVELS_UP && folder != null && folder.getParent() != null; level++) {
-            if (isProject(folder)) {
-                folders.add(folder);
-            }
-            if (Files.exists(folder.resolve(".git"))) {
-                break; // the root of the repository
-            }
-            folder = folder.getParent();
-        }
-        return folders;
-    }
-
-    private static boolean isProject(Path folder) {
-        return PROJECT_MARKERS.stream().map(folder::resolve).anyMatch(Files::exists);
-    }
-
-    /** Lists what is below a folder, breadth first. Does not enter hidden folders, or the store with the runs. */
-    private static List<Path> listFiles(Path folder) {
-        List<Path> files = new ArrayList<>(FileTree.children(folder).sorted().toList());
-        for (int i = 0; i < files.size() && files.size() < MAX_FILES; i++) {
-            Path file = files.get(i);
-            if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) && !isHiddenOrStore(file)) {
-                FileTree.children(file).sorted().forEach(files::add);
-            }
-        }
-        return files;
-    }
-
-    /** Whether a folder is hidden, or holds stored runs. A symbolic link named {@code latest} marks the latter. */
-    private static boolean isHiddenOrStore(Path folder) {
-        return folder.getFileName().toString().startsWith(".") || Files.isSymbolicLink(folder.resolve("latest"));
-    }
-
     /** Returns the package that a file declares, followed by the file's name, as in {@code org/example/Main.java}. */
     private static Path qualifiedName(Path file) {
         String withoutComments = COMMENT.matcher(readText(file)).replaceAll(" ");
         Matcher declaration = PACKAGE.matcher(withoutComments);
         String packageName = declaration.find() ? declaration.group("name") : "";
         return Path.of(packageName.replace('.', '/')).resolve(file.getFileName());
-    }
-
-    /**
-     * Returns the class on the classpath that is named after a Java file. It finds none for other languages, on
-     * purpose: their compilers also record the lines of inlined code, so their line numbers prove nothing.
-     */
-    private Optional<CompiledClass> findClass(Path source) {
-        String className = source.toString().replaceFirst("\\.java$", "") + ".class";
-        for (Path entry : classpath) {
-            try (var jar = Files.isDirectory(entry) ? null : FileSystems.newFileSystem(entry)) {
-                Path classFile = jar == null ? entry.resolve(className) : jar.getPath(className);
-                if (Files.exists(classFile)) {
-                    return Optional.of(new CompiledClass(entry, ClassFile.of().parse(classFile)));
-                }
-            } catch (IOException | IllegalArgumentException | ProviderNotFoundException e) {
-                // A build may be replacing this entry. Without a class, the name and the package still have to match.
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** Whether a file has code on each line that the methods of a class refer to, as the class's real source has. */
-    private static boolean hasCodeOnAllLinesOf(ClassModel compiled, Path file) {
-        List<String> lines = readText(file).lines().toList();
-        return compiled.methods().stream()
-                .filter(method -> !isSyntheticOrConstructor(method))
-                .flatMap(method -> method.code().stream())
-                .flatMap(CodeModel::elementStream)
-                .filter(LineNumber.class::isInstance)
-                .map(element -> ((LineNumber) element).line())
-                .filter(number -> number > 1) // compilers put the code that they generate on line 1
-                .allMatch(number -> hasCode(lines, number));
-    }
-
-    private static boolean isSyntheticOrConstructor(MethodModel method) {
-        return method.flags().has(AccessFlag.SYNTHETIC) || method.methodName().equalsString(ConstantDescs.INIT_NAME);
-    }
-
-    private static boolean hasCode(List<String> lines, int number) {
-        return number <= lines.size() && !LINE_WITHOUT_CODE.matcher(lines.get(number - 1)).matches();
     }
 
     private static String readText(Path file) {

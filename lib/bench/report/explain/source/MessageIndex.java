@@ -17,13 +17,8 @@ import bench.report.graph.MessageGraph;
 /**
  * The messages of a replayed run, each with the lines of the user's program that sent it. It joins the journal of the
  * run with the stacks that the replay has recorded.
- *
- * <p>It also counts which types of message pass through each line. That tells the interesting line, such as the one in
- * the handler for {@code read}, from a line in a {@code send} function that all messages share.
  */
 final class MessageIndex implements Journal {
-
-    private static final String INIT_OK = "init_ok";
 
     /** Maelstrom's error code for a timeout. */
     private static final String TIMEOUT_CODE = "0";
@@ -37,11 +32,7 @@ final class MessageIndex implements Journal {
 
     private final Set<Long> receivedIds = new HashSet<>();
 
-    /** For each line, the types of the messages whose stack contains it. */
-    private final Map<Line, Set<String>> typesByLine = new HashMap<>();
-
-    /** For each call, the types of the messages whose stack contains it. */
-    private final Map<Call, Set<String>> typesByCall = new HashMap<>();
+    private final SharedLines sharedLines = new SharedLines();
 
     /** When each node was last killed. */
     private final Map<String, Long> killedNanos = new HashMap<>();
@@ -80,33 +71,19 @@ final class MessageIndex implements Journal {
         boolean isToNode() {
             return !Message.isClient(dest) && !Service.NAMES.contains(dest);
         }
-
-        /** Returns the calls in the stack, innermost first. */
-        private List<Call> calls() {
-            List<Call> calls = new ArrayList<>();
-            Optional<Line> callee = Optional.empty();
-            for (Line line : stack) {
-                calls.add(new Call(line, callee));
-                callee = Optional.of(line);
-            }
-            return calls;
-        }
     }
 
-    /**
-     * A line of a stack, with the line that it called. One line can hold several calls, such as an rpc and the reply in
-     * its callback, and the callee tells them apart.
-     *
-     * @param callee empty for the innermost line
-     */
-    private record Call(Line line, Optional<Line> callee) {}
-
-    /** Reads the journal that {@code events} replays, and takes the stacks of its messages out of {@code stacks}. */
-    MessageIndex(Consumer<Journal> events, MessageGraph graph, RecordedStacks stacks, SourceFiles files) {
+    private MessageIndex(MessageGraph graph, RecordedStacks stacks, SourceFiles files) {
         this.graph = graph;
         this.stacks = stacks;
         this.files = files;
-        events.accept(this);
+    }
+
+    /** Reads the journal that {@code events} replays, and takes the stacks of its messages out of {@code stacks}. */
+    static MessageIndex read(Consumer<Journal> events, MessageGraph graph, RecordedStacks stacks, SourceFiles files) {
+        MessageIndex index = new MessageIndex(graph, stacks, files);
+        events.accept(index);
+        return index;
     }
 
     @Override
@@ -135,14 +112,7 @@ final class MessageIndex implements Journal {
 
         Sent sent = new Sent(send.id(), nanos, send.src(), send.dest(), type, isTimeout, isBare, stack, timer, isReply);
         messages.put(sent.id, sent);
-
-        if (type.equals("error")) {
-            return; // any handler may answer with an error, and that does not make its lines shared
-        }
-        for (Call call : sent.calls()) {
-            typesByLine.computeIfAbsent(call.line, _ -> new HashSet<>()).add(type);
-            typesByCall.computeIfAbsent(call, _ -> new HashSet<>()).add(type);
-        }
+        sharedLines.add(sent);
     }
 
     /** Returns all messages, in the order in which they were sent. */
@@ -179,51 +149,14 @@ final class MessageIndex implements Journal {
     Map<String, Line> refusedOutput() {
         Map<String, Line> lines = new LinkedHashMap<>();
         refusedOutputStacks.forEach((node, stack) -> {
-            Optional<Line> innermost = stack.stream().filter(line -> !sendsReplies(line)).findFirst();
+            Optional<Line> innermost = stack.stream().filter(line -> !sharedLines.sendsReplies(line)).findFirst();
             innermost.ifPresent(line -> lines.put(node, line));
         });
         return lines;
     }
 
-    private boolean sendsReplies(Line line) {
-        return typesAt(line).stream().anyMatch(type -> type.endsWith("_ok"));
-    }
-
-    /**
-     * Returns the lines of a message's stack that are specific to its type, innermost first: the line through which the
-     * fewest types of message pass, and those of its callers that send no other type. This leaves out a shared {@code
-     * send} or {@code reply} function, and the main loop.
-     *
-     * <p>A reply has no such lines if {@code init_ok} passes through even its most specific line.
-     */
+    /** Returns the lines of a message's stack that are specific to its type: see {@link SharedLines}. */
     List<Line> specificFrames(Sent message) {
-        Optional<Call> mostSpecific =
-                message.calls().stream().min(Comparator.comparingInt(call -> countTypes(call, message)));
-        if (mostSpecific.isEmpty()) {
-            return List.of();
-        }
-        Line sender = mostSpecific.get().line;
-        if (message.isReply && typesAt(sender).contains(INIT_OK)) {
-            return List.of();
-        }
-
-        return message.stack.stream()
-                .dropWhile(line -> !line.equals(sender))
-                .distinct()
-                .filter(line -> line.equals(sender) || typesAt(line).size() <= 1)
-                .toList();
-    }
-
-    /** Returns how many types of message share a call in the stack of this message. */
-    private int countTypes(Call call, Sent message) {
-        if (message.isReply) {
-            return typesAt(call.line).size();
-        }
-        // A request may share its line with the reply in its callback, so the callee counts, too.
-        return typesByCall.getOrDefault(call, Set.of()).size();
-    }
-
-    private Set<String> typesAt(Line line) {
-        return typesByLine.getOrDefault(line, Set.of());
+        return sharedLines.specificFrames(message);
     }
 }

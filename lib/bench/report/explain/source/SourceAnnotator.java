@@ -49,7 +49,7 @@ public final class SourceAnnotator {
             SourceFiles files,
             Function<Replay, Trace> tracer) {
         this.files = files;
-        this.messages = new MessageIndex(events, graph, stacks, files);
+        this.messages = MessageIndex.read(events, graph, stacks, files);
         this.stacks = stacks;
         this.replay = new OwnLines(stacks, messages, files);
         this.stuckThreads = new StuckThreads(messages, files, replay.turns());

@@ -51,7 +51,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
             located = locateNodeFailure(leading, run.failure().get(), events);
         } else if (!leading.trace().steps().isEmpty() || kind == Kind.DEAF_NODE) {
             Annotation withDeadlock = annotator -> DeadlockExplainer.annotateWithDeadlock(annotator, leading);
-            located = replay(events).ofTrace(leading, withDeadlock);
+            located = newReplay(events).ofTrace(leading, withDeadlock);
         } else {
             return findings;
         }
@@ -71,7 +71,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         if (traced.trace().steps().isEmpty()) {
             return new Annotated(traced, Explanations.NONE);
         }
-        Located located = replay(events).ofTrace(traced);
+        Located located = newReplay(events).ofTrace(traced);
         Explanations notes = located.isOutOfBudget() ? located.notes() : Explanations.NONE;
         return new Annotated(located.explanations().getFirst(), notes);
     }
@@ -80,16 +80,16 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
     private Located locateNodeFailure(Explanation explanation, NodeFailure failure, Consumer<Journal> events) {
         Located unchanged = Located.withoutNote(List.of(explanation));
         if (CrashExplainer.hasExited(failure)) {
-            return failure.exit().isPresent() ? replay(events).ofTrace(explanation) : unchanged;
+            return failure.exit().isPresent() ? newReplay(events).ofTrace(explanation) : unchanged;
         }
         if (failure.kind().isRunaway() || failure.kind() == NodeFailure.Kind.OVERLOAD) {
             Annotation withOneSender = annotator -> List.of(withOnlyFirstSender(annotator.annotate(explanation)));
-            return replay(events).ofFailedNode(explanation, failure, withOneSender);
+            return newReplay(events).ofFailedNode(explanation, failure, withOneSender);
         }
         if (needsReplayOfFailedNode(failure)) {
-            return replay(events).ofFailedNode(explanation, failure);
+            return newReplay(events).ofFailedNode(explanation, failure);
         }
-        return failure.kind() == NodeFailure.Kind.PROTOCOL ? replay(events).ofTrace(explanation) : unchanged;
+        return failure.kind() == NodeFailure.Kind.PROTOCOL ? newReplay(events).ofTrace(explanation) : unchanged;
     }
 
     /** Keeps only the first excerpt that is about a message, for the explanation of a flood. */
@@ -112,7 +112,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         return !isHelperScript && explainer.run.wentDeaf(failure.node());
     }
 
-    private AnnotatingReplay replay(Consumer<Journal> events) {
+    private AnnotatingReplay newReplay(Consumer<Journal> events) {
         return new AnnotatingReplay(engine, request, explainer, events);
     }
 }

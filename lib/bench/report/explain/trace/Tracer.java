@@ -65,7 +65,7 @@ public final class Tracer {
      * @param crash present if the failure that the trace is to explain is a crash
      */
     public Trace trace(Replay replay, Optional<Crash> crash) {
-        TurnEntries turnEntries = new TurnEntries(timeline, replay);
+        TurnEntries turnEntries = TurnEntries.of(timeline, replay);
         Choice choice = Choice.of(timeline, proof, slice, route, turnEntries);
         Ranking ranking = Ranking.of(choice, Folding.of(choice));
         List<Fold> folds = ranking.foldsToStore();

@@ -103,19 +103,27 @@ final class OperationCauses {
         return answersUnchosenRequest && message.hasNoPayload();
     }
 
-    /** Adds a carrier if the operation's node sent it during the operation, or if it is the first one on its link. */
+    /** Notes that a carrier has used its link, and adds the carrier to the slice if it is worth showing. */
     private void addCarrier(MessageEntry message) {
         boolean isFromOperationsNode = informedBy.get(message.src) == request;
-        boolean isSentDuringOperation = isFromOperationsNode && message.begin.position() < end.position();
         boolean isFirstOnLink = usedLinks.add(message.link());
-
-        // If the finding names the messages that matter, only direct messages to a node of the proof are of interest.
-        boolean isDirect = isFromOperationsNode && slice.proofNodes.contains(message.dest);
-        boolean mayMatter = !proof.namesMessages() || isDirect;
-
-        if (isSentDuringOperation || (isFirstOnLink && mayMatter)) {
+        if (isWorthShowing(message, isFromOperationsNode, isFirstOnLink)) {
             slice.add(message, isFromOperationsNode ? roleOf(message) : Role.CONTEXT);
         }
+    }
+
+    private boolean isWorthShowing(MessageEntry carrier, boolean isFromOperationsNode, boolean isFirstOnLink) {
+        if (isFromOperationsNode && carrier.begin.position() < end.position()) {
+            return true; // the node sent it while it worked on the operation
+        }
+        if (!isFirstOnLink) {
+            return false; // an earlier message on this link had the same chance to carry the operation
+        }
+        if (!proof.namesMessages()) {
+            return true; // any message may be the one that matters
+        }
+        // The finding names the messages that matter, so only a direct message to a node of the proof adds anything.
+        return isFromOperationsNode && slice.proofNodes.contains(carrier.dest);
     }
 
     /** Marks the receiver of a carrier as informed. For a node of the proof, adds the whole route from the request. */

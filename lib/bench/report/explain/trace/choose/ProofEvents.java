@@ -178,9 +178,9 @@ public final class ProofEvents {
         return entry.owner.isOneOf(skippedTries) || audit.leavesOut(entry);
     }
 
-    /** Returns the request of an operation and its outcome: see {@link Exchange}. */
+    /** Returns the request of an operation and its outcome: see {@link OperationExchange}. */
     List<Entry> exchangeOf(Op operation) {
-        return Exchange.eventsOf(operation, entriesByOperation.get(operation));
+        return OperationExchange.eventsOf(operation, entriesByOperation.get(operation));
     }
 
     /** Returns the last event of the proof. The proof must have {@link #named} events. */

@@ -45,25 +45,34 @@ public final class WriteRoute {
         if (!canBeOverwritten && !hasRestart) {
             return Optional.empty();
         }
-        return MissedWrite.find(run, proof.invocations).map(write -> new WriteRoute(write, slice));
+        return MissedWrite.find(run, proof.invocations).map(write -> follow(write, slice));
     }
 
-    private WriteRoute(MissedWrite write, Slice slice) {
+    private WriteRoute(MissedWrite write, long failurePosition) {
         this.write = write;
-        this.failurePosition = findFailurePosition(slice);
+        this.failurePosition = failurePosition;
+    }
 
+    private static WriteRoute follow(MissedWrite write, Slice slice) {
+        WriteRoute route = new WriteRoute(write, findFailurePosition(slice));
         List<MessageEntry> sinceWrite =
-                MessageEntry.among(slice.entries).filter(message -> message.nanos() >= writeNanos()).toList();
-        for (MessageEntry message : sinceWrite) {
+                MessageEntry.among(slice.entries).filter(message -> message.nanos() >= route.writeNanos()).toList();
+        List<MessageEntry> betweenServers = sinceWrite.stream().filter(message -> !message.involvesClient()).toList();
+
+        route.addCausesOfReplies(sinceWrite, slice);
+        route.addCarriers(betweenServers);
+        route.addSampleOf(betweenServers);
+        return route;
+    }
+
+    /** Adds the write's request and reply and the failing message, each with the messages that led to it. */
+    private void addCausesOfReplies(List<MessageEntry> messages, Slice slice) {
+        for (MessageEntry message : messages) {
             boolean isExchangeWithWriter = message.involvesClient() && servesWrite(message);
             if (slice.has(message, Role.FAILURE) || isExchangeWithWriter) {
                 CauseFinder.chainOf(message).stream().limit(MAX_CAUSES).filter(this::spans).forEach(decisive::add);
             }
         }
-
-        List<MessageEntry> betweenServers = sinceWrite.stream().filter(message -> !message.involvesClient()).toList();
-        addCarriers(betweenServers);
-        addSampleOf(betweenServers);
     }
 
     /** Returns the position of the failing event, or of the proof's last successful message if that is later. */
@@ -118,7 +127,8 @@ public final class WriteRoute {
 
     /**
      * Whether an event follows the failure, and so does not matter. The exception is a message about the write that was
-     * still in flight at the failure, because its delay may be the cause.
+     * still in flight at the failure, because its delay may be the cause. For example, n0 sends the write to n1, a
+     * client reads the old value from n1, and only then does the write arrive.
      */
     public boolean comesTooLate(Entry entry) {
         if (entry.position() <= failurePosition) {

@@ -30,22 +30,34 @@ final class ClientNames {
 
     private int nextLetterIndex;
 
+    private ClientNames(List<String> nodes, Timeline timeline) {
+        this.nodes = nodes;
+        this.timeline = timeline;
+    }
+
     /**
      * Names the clients of a proof, and of the events that a trace shows.
      *
      * @param proof the invocations of the proof's operations
      * @param shown the first event of each step, in order
      */
-    ClientNames(List<String> nodes, Timeline timeline, List<Op> proof, List<Entry> shown) {
-        this.nodes = nodes;
-        this.timeline = timeline;
+    static ClientNames assign(List<String> nodes, Timeline timeline, List<Op> proof, List<Entry> shown) {
+        ClientNames clients = new ClientNames(nodes, timeline);
+        clients.numberTransactions(proof);
+        clients.assignLetters(proof, shown);
+        return clients;
+    }
 
+    private void numberTransactions(List<Op> proof) {
         for (Op operation : proof) {
             if (operation.f().equals("txn")) {
                 names.put(operation, distinctFromNodes("T" + (names.size() + 1)));
             }
         }
+    }
 
+    /** Gives a letter to each shown operation that has no name yet. */
+    private void assignLetters(List<Op> proof, List<Entry> shown) {
         // If the bench has repeated a request, the proof ends with the last try, which is named like the first try.
         Optional<Op> firstTry = QuietRun.firstTry(proof);
         for (Op operation : operationsOfClients(shown)) {
@@ -92,6 +104,20 @@ final class ClientNames {
     /** Returns the name of the client whose operation an event serves. */
     Optional<String> clientServedBy(Entry entry) {
         return entry.owner.operation().map(names::get);
+    }
+
+    /**
+     * Returns a prefix such as {@code A:}, which names the client for which a server acts. It is empty if the client
+     * takes part in the event itself, is not known for certain, or no longer waits.
+     */
+    String prefixFor(Entry entry) {
+        Optional<MessageEntry> replyToClient = timeline.originOf(entry).flatMap(Entry::reply);
+        boolean isAnswered = replyToClient.isPresent() && replyToClient.get().begin.position() < entry.begin.position();
+        boolean isClientInDoubt = entry instanceof MessageEntry message && message.hasDoubtfulOwner();
+        if (entry.involvesClient() || isClientInDoubt || isAnswered) {
+            return "";
+        }
+        return clientServedBy(entry).map(name -> name + ": ").orElse("");
     }
 
     /**

@@ -42,7 +42,7 @@ public final class StepBuilder {
 
         this.nodeCount = nodes.size();
         this.trail = choice.trail;
-        this.clients = new ClientNames(nodes, timeline, choice.proof.invocations, shownEvents);
+        this.clients = ClientNames.assign(nodes, timeline, choice.proof.invocations, shownEvents);
         this.lines = new StepLines(replay, choice.turnEntries);
         this.text = new StepText(nodes, valuesOfFinding, timeline, clients);
         StepRemarks remarks = new StepRemarks(timeline, choice.turnEntries, lines, choice.proof.tryLabels);

@@ -3,14 +3,8 @@ package bench.report.explain.trace.describe;
 import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
-import bench.base.text.Times;
 import bench.check.Phrases;
-import bench.engine.replay.Turn;
-import bench.history.Cause;
 import bench.history.Op;
-import bench.node.stack.Stall;
-import bench.node.stack.Task;
-import bench.node.stack.Wait;
 import bench.report.explain.trace.fold.Fold;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
@@ -25,19 +19,17 @@ import bench.report.explain.trace.timeline.WaitGraph;
  */
 final class StepText {
 
-    private static final double NANOS_PER_MILLI = 1e6;
-
     private final List<String> nodes;
-    private final Timeline timeline;
     private final ClientNames clients;
     private final MessageText messages;
+    private final TaskText tasks;
 
     /** @param valuesOfFinding the values that a shortened message must still show, such as a lost element */
     StepText(List<String> nodes, List<Object> valuesOfFinding, Timeline timeline, ClientNames clients) {
         this.nodes = nodes;
-        this.timeline = timeline;
         this.clients = clients;
         this.messages = new MessageText(valuesOfFinding, timeline);
+        this.tasks = new TaskText(timeline, clients);
     }
 
     /** Returns what happens in a step, without the reply. */
@@ -55,14 +47,14 @@ final class StepText {
 
     /** Returns a whole sentence that says what a task waits for, and what that waits for in turn. */
     String describeWaitAsSentence(WaitGraph.Chain chain) {
-        return Printable.text(waitText(chain).asSentence());
+        return Printable.text(tasks.waitText(chain).asSentence());
     }
 
     private String describeFirstEvent(Fold step) {
         return switch (step.first()) {
             case MessageEntry init when init.isInit() -> init.type();
-            case MessageEntry message -> clientPrefix(message) + messages.describe(message);
-            case Entry.Replayed replayed -> describeActivity(step, replayed);
+            case MessageEntry message -> clients.prefixFor(message) + messages.describe(message);
+            case Entry.Replayed replayed -> tasks.describe(step, replayed);
             case Entry.Log log -> LogText.describe(log);
             case Entry.Fault fault -> FaultText.describe(fault, nodes);
             case Entry.NodeChange change -> FaultText.describe(change);
@@ -107,91 +99,5 @@ final class StepText {
             return MessageText.describeRanges(first, last);
         }
         return "";
-    }
-
-    /** Describes what a replay has recorded inside a node. */
-    private String describeActivity(Fold step, Entry.Replayed entry) {
-        return switch (entry.activity) {
-            case Entry.Runs(Turn turn) when turn.followsStall() && step.entries().size() == 1 ->
-                    whose(entry) + " thread " + describeTurn(turn);
-            case Entry.Runs(Turn turn) -> commonClientPrefix(step) + describeTurn(turn);
-            case Entry.Waits(WaitGraph.Chain chain) -> clientPrefix(entry) + waitText(chain).forStep();
-            case Entry.Stalls(Stall stall) -> describeStall(entry, stall);
-        };
-    }
-
-    /** Describes a turn, which is what a task does from waking until it waits, by what has woken the task. */
-    private String describeTurn(Turn turn) {
-        if (turn.timeout().isPresent()) {
-            return "timeout: " + turn.timeout().get().text();
-        }
-        // A turn without effects only has a step if it is an idle timer.
-        return describeTrigger(turn.trigger()) + (turn.effects().isEmpty() ? ", and sends nothing" : "");
-    }
-
-    private String describeTrigger(Turn.Trigger trigger) {
-        if (trigger.endedWait().isPresent()) {
-            Wait wait = trigger.endedWait().get();
-            return wait.isStall() ? "goes on" : "goes on after waiting in " + wait.call();
-        }
-
-        Optional<MessageEntry> cause = timeline.message(trigger.cause());
-        boolean hasWaitedInInbox = cause.isPresent() && !trigger.isDelivery();
-        if (hasWaitedInInbox) {
-            MessageEntry message = cause.get();
-            return "handles the %s that came at %s"
-                    .formatted(Printable.brief(message.type()), Times.exact(message.nanos()));
-        }
-        return trigger.cause() == Cause.TIMER ? "a timer fires" : "goes on";
-    }
-
-    private String describeStall(Entry entry, Stall stall) {
-        String noun = stall.stack().getFirst().file().endsWith(".go") ? "goroutine" : "thread";
-        double millis = (stall.endNanos() - stall.beginNanos()) / NANOS_PER_MILLI;
-        return String.format(Locale.ROOT, "%s %s is stalled for %.2f ms", whose(entry), noun, millis);
-    }
-
-    private WaitText waitText(WaitGraph.Chain chain) {
-        return new WaitText(chain, this::nameOf);
-    }
-
-    /** Names a task after what started it, as in {@code A's handler} or {@code the handler of gossip}. */
-    private String nameOf(Task task) {
-        Optional<MessageEntry> origin = timeline.message(task.origin());
-        if (origin.isEmpty()) {
-            return task.origin() == Cause.TIMER ? "a timer" : "another handler";
-        }
-
-        MessageEntry message = origin.get();
-        Optional<String> client = clients.clientServedBy(message);
-        if (message.isClientRequest() && client.isPresent()) {
-            return client.get() + "'s handler";
-        }
-        return "the handler of " + Printable.brief(message.type());
-    }
-
-    /** Returns {@code A's} for an event that serves the client A, and otherwise the article {@code a}. */
-    private String whose(Entry entry) {
-        return clients.clientServedBy(entry).map(name -> name + "'s").orElse("a");
-    }
-
-    /**
-     * Returns the prefix that names the client for which a server acts. It is empty if the client takes part in the
-     * event itself, is not known for certain, or no longer waits.
-     */
-    private String clientPrefix(Entry entry) {
-        Optional<MessageEntry> replyToClient = timeline.originOf(entry).flatMap(Entry::reply);
-        boolean isAnswered = replyToClient.isPresent() && replyToClient.get().begin.position() < entry.begin.position();
-        boolean isClientInDoubt = entry instanceof MessageEntry message && message.hasDoubtfulOwner();
-        if (entry.involvesClient() || isClientInDoubt || isAnswered) {
-            return "";
-        }
-        return clients.clientServedBy(entry).map(name -> name + ": ").orElse("");
-    }
-
-    /** Returns the {@link #clientPrefix} if all events of a step serve the same request. */
-    private String commonClientPrefix(Fold step) {
-        boolean haveOneOwner = step.entries().stream().allMatch(entry -> entry.owner.equals(step.first().owner));
-        return haveOneOwner ? clientPrefix(step.first()) : "";
     }
 }

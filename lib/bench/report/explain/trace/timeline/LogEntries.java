@@ -141,16 +141,19 @@ final class LogEntries {
      * because such a label, for example "ignored", says more than the message does.
      */
     private void removeEchoes() {
-        Map<Line, Echo> echoes = new IdentityHashMap<>();
+        Map<Line, EchoedMessage> echoes = new IdentityHashMap<>();
         for (List<Line> group : groups) {
             for (Line line : group) {
-                Echo.recognize(line.text.toString(), messagesNear(line)).ifPresent(echo -> echoes.put(line, echo));
+                EchoedMessage.recognize(line.text.toString(), messagesNear(line))
+                        .ifPresent(echo -> echoes.put(line, echo));
             }
         }
 
         Map<String, Long> typesPerLabel =
-                echoes.values().stream().distinct().collect(Collectors.groupingBy(Echo::label, Collectors.counting()));
-        Predicate<Echo> addsNothing = echo -> echo.label().isBlank() || typesPerLabel.get(echo.label()) > 1;
+                echoes.values().stream()
+                        .distinct()
+                        .collect(Collectors.groupingBy(EchoedMessage::label, Collectors.counting()));
+        Predicate<EchoedMessage> addsNothing = echo -> echo.label().isBlank() || typesPerLabel.get(echo.label()) > 1;
         for (List<Line> group : groups) {
             group.removeIf(line -> echoes.containsKey(line) && addsNothing.test(echoes.get(line)));
         }

@@ -3,7 +3,6 @@ package bench.report.explain.trace.timeline;
 import module java.base;
 import bench.engine.replay.Turn;
 import bench.finding.Frame;
-import bench.history.Cause;
 import bench.node.stack.Task;
 import bench.node.stack.Wait;
 import bench.report.explain.trace.Replay;
@@ -27,28 +26,32 @@ public final class TurnEntries {
     private final Timeline timeline;
     private final TurnPlaces places;
 
-    /** By message, the turn in which its receiver handled it on arrival. */
-    private final Map<MessageEntry, Turn> deliveries = new HashMap<>();
-
-    /** By message or log entry, the turn that sent or logged it. */
-    private final Map<Entry, Turn> producers = new HashMap<>();
+    private final TurnLinks links;
 
     /** By entry, the source lines that belong to it besides those of its own turn. */
     private final Map<Entry, Set<Frame>> furtherLines = new HashMap<>();
 
-    public TurnEntries(Timeline timeline, Replay replay) {
+    private TurnEntries(Timeline timeline, TurnPlaces places, TurnLinks links, LineUse lineUse) {
         this.timeline = timeline;
+        this.places = places;
+        this.links = links;
+        this.lineUse = lineUse;
+    }
+
+    /** Connects the turns of a replay with a timeline, and makes the entries that only the replay shows. */
+    public static TurnEntries of(Timeline timeline, Replay replay) {
         List<Turn> recordedTurns = replay.turns().stream().filter(turn -> !timeline.isCutOff(turn.nanos())).toList();
-        this.places = TurnPlaces.find(timeline, recordedTurns);
+        TurnPlaces places = TurnPlaces.find(timeline, recordedTurns);
 
         // What a node does in a row, at one moment and for one reason, counts as a single turn.
         List<Turn> turns = Turn.joined(Turn.withoutQueueing(recordedTurns), Turn::attribution);
-        List<Turn> unattachedTurns = attachToMessages(turns);
-        this.lineUse = LineUse.of(turns, deliveries, replay.hasOwnLoop());
-        unattachedTurns.forEach(this::addUnattachedTurn);
+        TurnLinks links = TurnLinks.find(turns, places);
+        LineUse lineUse = LineUse.of(turns, links.deliveries, replay.hasOwnLoop());
 
-        WaitsAndStalls waitsAndStalls = new WaitsAndStalls(replay, places, lineUse.dispatchLines());
-        waitsAndStalls.entries().forEach(this::addWaitOrStall);
+        TurnEntries entries = new TurnEntries(timeline, places, links, lineUse);
+        links.unattached.forEach(entries::addUnattachedTurn);
+        new WaitsAndStalls(replay, places, lineUse.dispatchLines()).entries().forEach(entries::addWaitOrStall);
+        return entries;
     }
 
     /** Whether the replay has recorded which lines were executed. */
@@ -61,7 +64,7 @@ public final class TurnEntries {
         if (entry instanceof Entry.Replayed replayed && replayed.activity instanceof Entry.Runs(Turn turn)) {
             return Optional.of(turn);
         }
-        return Optional.ofNullable(deliveries.get(entry));
+        return Optional.ofNullable(links.deliveries.get(entry));
     }
 
     /** Returns what the {@linkplain #turnAt turn at an entry} has changed. Empty if there is no such turn. */
@@ -76,7 +79,7 @@ public final class TurnEntries {
 
     /** Returns the turn in which a message was sent, or a line was logged. */
     public Optional<Turn> turnThatProduced(Entry entry) {
-        return Optional.ofNullable(producers.get(entry));
+        return Optional.ofNullable(links.producers.get(entry));
     }
 
     /**
@@ -85,38 +88,6 @@ public final class TurnEntries {
      */
     public Set<Frame> furtherLinesOf(Entry entry) {
         return furtherLines.getOrDefault(entry, Set.of());
-    }
-
-    /**
-     * Attaches each turn to its output, and to the message that it handles. Returns the turns that neither handle a
-     * message which has just arrived nor start their node.
-     */
-    private List<Turn> attachToMessages(List<Turn> turns) {
-        List<Turn> unattached = new ArrayList<>();
-        for (Turn turn : turns) {
-            places.outputOf(turn).forEach(entry -> producers.put(entry, turn));
-
-            Optional<MessageEntry> delivered = places.messageDeliveredIn(turn);
-            if (delivered.isPresent() && handles(turn, delivered.get())) {
-                deliveries.merge(delivered.get(), turn, Turn::followedBy);
-            } else if (turn.cause() != Cause.START) {
-                unattached.add(turn);
-            }
-        }
-        return unattached;
-    }
-
-    /**
-     * Whether a turn handles the message that woke its node. That is not so if the message's real handler has only
-     * woken the task of this turn, for example by releasing a lock.
-     */
-    private boolean handles(Turn turn, MessageEntry message) {
-        Turn firstHandler = deliveries.get(message);
-        if (firstHandler == null || firstHandler.attribution().equals(turn.attribution())) {
-            return true;
-        }
-        boolean isReply = message.request.isPresent();
-        return isReply && places.ownerOf(turn).equals(message.owner);
     }
 
     /**

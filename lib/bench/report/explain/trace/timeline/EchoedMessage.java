@@ -10,7 +10,7 @@ import module java.base;
  *
  * @param label the words before the message, such as {@code out}
  */
-record Echo(String label, String messageType) {
+record EchoedMessage(String label, String messageType) {
 
     /** Matches a text that shows the value of a variable, such as {@code term=3} or {@code log = [1]}. */
     private static final Pattern SHOWS_VARIABLE = Pattern.compile("(?s).*=\\s*[\\d\\[].*");
@@ -24,7 +24,7 @@ record Echo(String label, String messageType) {
      * Recognizes a line that prints one of these messages. Empty for any other line, and also if the label reports an
      * error or the value of a variable.
      */
-    static Optional<Echo> recognize(String line, List<MessageEntry> candidates) {
+    static Optional<EchoedMessage> recognize(String line, List<MessageEntry> candidates) {
         for (MessageEntry message : candidates) {
             int start = indexOfMessage(line, message);
             if (start >= 0 && hasOnlyWordsOf(message, line.substring(start))) {
@@ -34,12 +34,12 @@ record Echo(String label, String messageType) {
         return Optional.empty();
     }
 
-    private static Optional<Echo> withLabel(String label, MessageEntry message) {
+    private static Optional<EchoedMessage> withLabel(String label, MessageEntry message) {
         if (Entry.Log.soundsLikeError(label) || SHOWS_VARIABLE.matcher(label).matches()) {
             return Optional.empty();
         }
         String wordsOfLabel = label.replaceAll("\\P{L}+", " ");
-        return Optional.of(new Echo(wordsOfLabel, message.type()));
+        return Optional.of(new EchoedMessage(wordsOfLabel, message.type()));
     }
 
     /** Returns the index of the message's type in a text, or of an earlier opening brace; -1 if the type is missing. */

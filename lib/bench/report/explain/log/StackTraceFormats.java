@@ -4,7 +4,7 @@ import module java.base;
 import bench.run.log.SourceLocation;
 
 /** Recognizes the stack traces of many languages in the lines of a node's log, and the line that gives their reason. */
-final class StackTraces {
+final class StackTraceFormats {
 
     /** The time that the bench puts before each line of a log, such as {@code 0.007 s} and two spaces. */
     private static final String TIME = "\\S+ s {2}";
@@ -47,7 +47,7 @@ final class StackTraces {
                     "(?:note: |Last message|State: |Run with |Node\\.js v).*", // a remark of the runtime
                     ""); // an empty line
 
-    private StackTraces() {}
+    private StackTraceFormats() {}
 
     /** Returns a pattern for a line of a log whose text, after the time, is one of these regular expressions. */
     private static Pattern lineOf(String... alternatives) {

@@ -6,9 +6,9 @@ import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
 
 /** Picks the two events that show a client's operation in a trace: what the client asked, and what it got. */
-final class Exchange {
+final class OperationExchange {
 
-    private Exchange() {}
+    private OperationExchange() {}
 
     /**
      * Returns the request of an operation, followed by its reply, or by the operation's end if no reply came in time.
