@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.Context;
 import bench.program.discover.FoundProgram;
 import bench.program.discover.NodeRecognizer;
-import bench.program.java.Build;
 import bench.program.project.BuildTool;
 
 /**

@@ -2,7 +2,6 @@ package bench.program.shell;
 
 import module java.base;
 import bench.program.shell.ScriptCursor.Line;
-import bench.program.shell.ShellFunctions.Definition;
 import bench.program.shell.ShellSyntax.Command;
 
 /** The functions that a shell script has defined so far, on any of the paths through the script. */
