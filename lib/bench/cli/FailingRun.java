@@ -89,7 +89,7 @@ public final class FailingRun {
         scenarios.storeWithScenario(report, scenario, ScenarioSteps.FAILING_SCENARIO);
 
         FindingPrinter.Printed errors = findingPrinter.print(report.findings());
-        scenarios.printFooter(
-                errors, TraceFile.in(report.folder()), report.folder().resolve(ScenarioSteps.FAILING_SCENARIO));
+        Path scenarioFile = report.folder().resolve(ScenarioSteps.FAILING_SCENARIO);
+        scenarios.printFooter(errors, TraceFile.in(report.folder()), scenarioFile);
     }
 }

@@ -69,6 +69,7 @@ final class ScenarioSteps {
         return scenario;
     }
 
+    /** Stores a run with its scenario under this file name, and prints the paths of the scenario and the report. */
     void storeWithScenario(RunReport report, Scenario scenario, String scenarioName) throws IOException {
         Path folder = report.folder();
         saveScenario(scenario, folder.resolve(scenarioName));

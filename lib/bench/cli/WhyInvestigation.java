@@ -86,8 +86,8 @@ public final class WhyInvestigation {
         scenarios.storeWithScenario(report, scenario, ScenarioSteps.SHRUNK_SCENARIO);
 
         FindingPrinter.Printed errors = findingPrinter.printAllSteps(report.findings());
-        scenarios.printFooter(
-                errors, TraceFile.in(report.folder()), report.folder().resolve(ScenarioSteps.SHRUNK_SCENARIO));
+        Path scenarioFile = report.folder().resolve(ScenarioSteps.SHRUNK_SCENARIO);
+        scenarios.printFooter(errors, TraceFile.in(report.folder()), scenarioFile);
         return report;
     }
 

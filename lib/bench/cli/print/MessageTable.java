@@ -39,8 +39,8 @@ record MessageTable(Profile profile, int maxRows) {
         table.add(List.of("messages", "per op", "bytes/op", "type", "sent at", "what became of them"));
         for (Row row : largest) {
             String type = ProfileCells.shortType(row.type()) + (row.service().isEmpty() ? "" : " to " + row.service());
-            table.add(
-                    messageCells(List.of(row), type, ProfileCells.describePlaces(row.sentAt()), describeOutcomes(row)));
+            String places = ProfileCells.describePlaces(row.sentAt());
+            table.add(messageCells(List.of(row), type, places, describeOutcomes(row)));
         }
         if (!smaller.isEmpty()) {
             table.add(totalCells(smaller, Nouns.count(smaller.size(), "more row")));

@@ -222,8 +222,8 @@ final class RunPrinter {
 
     private void onSearched(SearchResult result) {
         if (result.showsBug()) {
-            pendingErrors
-                    .flush(); // prints an exceeded limit, before the search's failure replaces it as the pending report
+            // Print the error of an exceeded limit now, before the search's failure replaces it as the pending report.
+            pendingErrors.flush();
         }
         precedingSearch = Optional.of(result);
         new SearchPrinter(context, plan.spec()).print(result, verdictSoFar.get());

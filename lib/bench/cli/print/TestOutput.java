@@ -37,6 +37,7 @@ final class TestOutput {
         return stream;
     }
 
+    /** Collects all further output in the buffer, until it is released or discarded. */
     void hold() {
         held.hold();
     }

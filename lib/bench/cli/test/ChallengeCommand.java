@@ -72,7 +72,7 @@ public final class ChallengeCommand extends Subcommand {
         ChallengeArguments arguments = new ChallengeArguments(typed(), file, flags, new Validation(spec, context()));
         TestInput input = arguments.mergeWith(challenge, official);
         TestInvocation invocation = new TestInvocation(this, input);
-        // The name is chosen only after an error, because runLevel may have set levelToPass by then.
+        // The name is supplied lazily, because it depends on levelToPass, which runLevel sets later.
         Supplier<String> testName = () -> levelToPass.orElseGet(invocation::name);
         return invocation.reportingErrors(testName, () -> runLevel(challenge, official, input, invocation));
     }

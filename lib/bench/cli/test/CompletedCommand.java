@@ -14,7 +14,10 @@ import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 import bench.verify.plan.TestPlan;
 
-/** A {@code test}, {@code challenge} or {@code why} command with all its defaults, and the steps that they share. */
+/**
+ * A {@code test}, {@code challenge} or {@code why} command whose input has been completed with its defaults. Its
+ * methods are the steps that {@link TestDispatcher} and {@link WhyRunner} have in common.
+ */
 final class CompletedCommand {
 
     final RootCommand cli;
