@@ -19,12 +19,29 @@ final class Commits {
     /** The commits of each key, in the order in which they were sent. */
     private final Map<String, List<Commit>> byKey = new HashMap<>();
 
+    private int acknowledgedRequests;
+
     void add(OffsetRequest request) {
         request.body.path("offsets").forEachEntry((key, offset) -> add(new Commit(request, key, offset.asLong(0))));
     }
 
     private void add(Commit commit) {
         byKey.computeIfAbsent(commit.key, _ -> new ArrayList<>()).add(commit);
+    }
+
+    /** Notes that a node has replied with {@code commit_offsets_ok}. */
+    void acknowledge(OffsetRequest request, long nanos) {
+        request.acknowledge(nanos);
+        acknowledgedRequests++;
+    }
+
+    int acknowledgedRequests() {
+        return acknowledgedRequests;
+    }
+
+    /** Whether no client has asked to commit this listed offset. A node may list 0 or less for "no commit". */
+    boolean isUncommitted(String key, long listed) {
+        return listed > 0 && of(key, listed).findAny().isEmpty();
     }
 
     private List<Commit> of(String key) {

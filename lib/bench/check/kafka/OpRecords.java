@@ -34,7 +34,10 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
             return Arrays.asList(offset, value);
         }
 
-        /** Whether this message has an offset of 0 or more. A send learns its offset only if it succeeds. */
+        /**
+         * Whether this message's place in its log is known, which takes an offset of 0 or more. A send that times out,
+         * for example, never learns its offset.
+         */
         boolean hasPlace() {
             return offset != null && offset >= 0;
         }
@@ -43,21 +46,32 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
     /** Parses the value of an operation: {@code [[:send key message]]} or {@code [[:poll {key [messages]}]]}. */
     public static OpRecords of(Op op) {
         if (op.f().equals("send")) {
-            Mop send = Mop.all(op.value()).getFirst();
-            List<Message> sent = List.of(Message.of(send.value()));
-            return new OpRecords(op, Collections.singletonMap((String) send.key(), sent));
+            return new OpRecords(op, parseSend(op.value()));
         }
+        if (op.f().equals("poll") && op.isOk()) {
+            return new OpRecords(op, parsePoll(op.value()));
+        }
+        return new OpRecords(op, new LinkedHashMap<>(INITIAL_KEY_CAPACITY));
+    }
+
+    /** Parses a value such as {@code [[:send "a" [0 7]]]}: message 7 got offset 0 of key "a". */
+    private static Map<String, List<Message>> parseSend(Object value) {
+        Mop send = Mop.all(value).getFirst();
+        List<Message> sent = List.of(Message.of(send.value()));
+        return Collections.singletonMap((String) send.key(), sent);
+    }
+
+    /** Parses a value such as {@code [[:poll {"a" [[0 7] [1 8]]}]]}, whose pairs are an offset and a message. */
+    private static Map<String, List<Message>> parsePoll(Object value) {
+        List<?> steps = (List<?>) value;
+        List<?> poll = (List<?>) steps.getFirst();
+        Map<?, ?> pairsByKey = (Map<?, ?>) poll.get(1);
 
         Map<String, List<Message>> messages = new LinkedHashMap<>(INITIAL_KEY_CAPACITY);
-        if (op.f().equals("poll") && op.isOk()) {
-            List<?> steps = (List<?>) op.value();
-            List<?> poll = (List<?>) steps.getFirst();
-            Map<?, ?> pairsByKey = (Map<?, ?>) poll.get(1);
-            for (var entry : pairsByKey.entrySet()) {
-                messages.put((String) entry.getKey(), parsePairs((List<?>) entry.getValue()));
-            }
+        for (var entry : pairsByKey.entrySet()) {
+            messages.put((String) entry.getKey(), parsePairs((List<?>) entry.getValue()));
         }
-        return new OpRecords(op, messages);
+        return messages;
     }
 
     private static List<Message> parsePairs(List<?> pairs) {
@@ -80,7 +94,10 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
         return accesses;
     }
 
-    /** Returns the value that the history stores for a poll which returned these messages. */
+    /**
+     * Encodes the result of a poll as the value of its operation, which {@link #of} parses again. For example, message
+     * 7 at offset 0 of key "a" becomes {@code [[:poll {"a" [[0 7]]}]]}.
+     */
     public static Object valueOf(Map<String, List<Message>> polled) {
         Map<String, Object> pairsByKey = LinkedHashMap.newLinkedHashMap(polled.size());
         polled.forEach((key, messages) -> pairsByKey.put(key, toPairs(messages)));

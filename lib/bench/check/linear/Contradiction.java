@@ -12,7 +12,7 @@ import bench.history.format.Json;
  * register: for example, the value had been overwritten, or nobody had begun to write it.
  *
  * <p>The reason is taken from all operations on the key, because a trace shows more than the proof. A compare-and-set
- * counts as a write of the value that it leaves.
+ * counts as a write of its new value. {@link RelevantWrites} chooses the writes, and this class words the reason.
  */
 final class Contradiction {
 
@@ -22,14 +22,7 @@ final class Contradiction {
     /** The value that the observer found. */
     private final Object value;
 
-    /** The writes of the value that began before the observer ended and were not refused, ordered by their ends. */
-    private final List<Op> sources;
-
-    /** A write that began after all sources were acknowledged, and was acknowledged before the observer began. */
-    private final Optional<Op> overwrite;
-
-    /** A refused write of the value, which may have taken effect nevertheless. */
-    private final Optional<Op> refused;
+    private final RelevantWrites relevant;
 
     /**
      * @param ops      all operations on the key
@@ -40,58 +33,7 @@ final class Contradiction {
         this.history = history;
         this.observer = observer;
         this.value = call(observer).found();
-
-        List<Op> writes = writesBegunInTime(ops);
-        List<Op> writesOfValue = writes.stream().filter(end -> Objects.equals(call(end).left(), value)).toList();
-        this.sources = writesOfValue.stream().filter(end -> !end.isFail()).toList();
-        this.overwrite = chooseOverwrite(writes, proof); // needs the sources
-        this.refused = chooseRefused(writesOfValue); // needs the sources and the overwrite
-    }
-
-    /** Returns the ends of all other writes that began before the observer ended, in the order of those ends. */
-    private List<Op> writesBegunInTime(List<Op> ops) {
-        return ops.stream()
-                .filter(op -> op.isInvoke() && op.index() < observer.index())
-                .map(history::completionOf)
-                .filter(end -> !end.equals(observer) && !call(end).isRead())
-                .sorted(Comparator.comparingInt(Op::index))
-                .toList();
-    }
-
-    /** Returns the latest write that overwrote all sources, preferring those that are part of the proof. */
-    private Optional<Op> chooseOverwrite(List<Op> writes, List<Op> proof) {
-        List<Op> latestFirst = writes.reversed().stream().filter(this::overwritesSources).toList();
-        return latestFirst.stream().max(Comparator.comparing(proof::contains));
-    }
-
-    private boolean overwritesSources(Op write) {
-        if (sources.isEmpty() || !write.isOk() || !precedes(write, observer)) {
-            return false;
-        }
-        return sources.stream().allMatch(source -> source.isOk() && precedes(source, write));
-    }
-
-    /** Returns the latest suspect refusal, preferring real errors to answers such as "precondition failed". */
-    private Optional<Op> chooseRefused(List<Op> writesOfValue) {
-        List<Op> latestFirst = writesOfValue.reversed().stream().filter(Op::isFail).filter(this::isSuspect).toList();
-        return latestFirst.stream().min(Comparator.comparing(RegisterCall::isNegativeAnswer));
-    }
-
-    /**
-     * Whether a refused write is worth naming. Correct nodes refuse many writes, so if the value has another source,
-     * only a real error counts, and only if it did not end before the overwrite began.
-     */
-    private boolean isSuspect(Op refusal) {
-        if (sources.isEmpty()) {
-            return true;
-        }
-        boolean isRecent = overwrite.isPresent() && !precedes(refusal, overwrite.get());
-        return isRecent && !RegisterCall.isNegativeAnswer(refusal);
-    }
-
-    /** Whether one operation ended before the other began. */
-    private boolean precedes(Op end, Op other) {
-        return end.index() < history.invocationOf(other).index();
+        this.relevant = new RelevantWrites.Finder(history, observer).find(ops, proof);
     }
 
     private RegisterCall call(Op op) {
@@ -101,31 +43,37 @@ final class Contradiction {
     /** Returns the writes that the {@link #lines} name. */
     Stream<Op> writes() {
         List<Op> named = new ArrayList<>();
-        refused.ifPresent(named::add);
-        if (overwrite.isPresent()) {
-            named.add(sources.getLast());
-            named.add(overwrite.get());
+        relevant.refused().ifPresent(named::add);
+        if (relevant.overwrite().isPresent()) {
+            named.add(relevant.sources().getLast());
+            named.add(relevant.overwrite().get());
         }
         return named.stream();
     }
 
+    /** Returns the explanation, such as "The last read found 3, but no write of 3 had begun." */
     List<String> lines(Clients clients) {
         String which = clients.areTraced() ? "marked" : "last";
         String claim = "The %s %s found %s, but %s.".formatted(which, observer.f(), Json.write(value), reason());
+        Optional<Op> refused = relevant.refused();
         return refused.isPresent() ? List.of(claim, describeRefusal(refused.get(), clients)) : List.of(claim);
     }
 
     private String reason() {
-        if (overwrite.isPresent()) {
+        if (relevant.overwrite().isPresent()) {
             return "that was overwritten: %s came between %s and this %s"
-                    .formatted(name(overwrite.get()), name(sources.getLast()), observer.f());
+                    .formatted(name(relevant.overwrite().get()), name(relevant.sources().getLast()), observer.f());
         }
-        if (!sources.isEmpty() || value == null) { // a register begins with null, so that needs no write
+        if (!relevant.sources().isEmpty() || value == null) { // a register begins with null, so that needs no write
             return "no order of the operations on its key explains that";
         }
-        boolean observerWritesValue = value.equals(call(observer).left()); // as a cas from 3 to 3 does
+        Object writtenByObserver = call(observer).left();
+        boolean observerWritesValue = value.equals(writtenByObserver); // as a cas from 3 to 3 does
         String write = (observerWritesValue ? "other write of " : "write of ") + Json.write(value);
-        return refused.isPresent() ? "every " + write + " that had begun was refused" : "no " + write + " had begun";
+        if (relevant.refused().isPresent()) {
+            return "every " + write + " that had begun was refused";
+        }
+        return "no " + write + " had begun";
     }
 
     private String describeRefusal(Op end, Clients clients) {

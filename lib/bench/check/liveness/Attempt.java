@@ -106,6 +106,16 @@ record Attempt(String node, Op begin, Op end) {
                 && (REFUSALS.contains(code) || KEY_ERRORS.contains(code));
     }
 
+    /** Whether requests can conflict in a workload with this coordination, and a conflict can explain the error. */
+    boolean mayBeConflictUnder(Coordination coordination) {
+        return coordination != Coordination.NONE && mayBeConflict();
+    }
+
+    /** Returns the name of the anomaly that this attempt shows, given that it has failed. */
+    String anomaly() {
+        return isSilent() ? LivenessChecker.NO_ANSWERS : LivenessChecker.FAILED_REQUESTS;
+    }
+
     /** Whether the node sent an error that nodes do not send on purpose, such as that of a handler which throws. */
     boolean isUnintendedError() {
         return !isServed() && end.error() instanceof OpError.Reply(int code, _) && !REFUSALS.contains(code);

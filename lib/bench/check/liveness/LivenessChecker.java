@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.KeyAccess;
-import bench.check.Phrases;
 import bench.check.Violation;
 import bench.history.History;
 import bench.history.Op;
@@ -13,9 +12,9 @@ import bench.history.Op;
  * Finds nodes that keep failing requests although no fault hinders them. Upstream Maelstrom asks only that each kind of
  * operation succeeds once in the whole cluster.
  *
- * <p>The checker first sets aside the requests that a fault or an election excuses. In the rest it looks for three
- * things: a node that fails one kind of request too often, a node that stops serving until the end of the run (an
- * <i>outage</i>), and a failed final read. A request is <i>silent</i> if the client timed out without any reply.
+ * <p>The checker first sets aside the requests that have {@link Excuses}. In the rest it looks for three things: a node
+ * that fails one kind of request too often, a node that stops serving until the end of the run (an <i>outage</i>), and
+ * a failed final read ({@link FinalReadChecker}). A request is <i>silent</i> if the client timed out without any reply.
  */
 public final class LivenessChecker {
 
@@ -49,13 +48,6 @@ public final class LivenessChecker {
     /** How many silent requests make an outage. A single timeout may be a stall of the machine, but two are not. */
     private static final int MIN_TIMEOUTS = 2;
 
-    /**
-     * How many reads in a row must fail before an error in a final read counts in a randomized run. A search has
-     * thousands of final reads, so a rare error hits some of them, but not this many in a row.
-     */
-    private static final int MIN_FAILED_READS = 3;
-
-    private final History history;
     private final Coordination coordination;
     private final boolean hasRecoveryPhase;
     private final List<FaultPeriod> faults;
@@ -74,49 +66,10 @@ public final class LivenessChecker {
     public LivenessChecker(
             History history, Function<Op, String> nodeOf, Coordination coordination, boolean hasRecoveryPhase) {
         this.hasRecoveryPhase = hasRecoveryPhase;
-        this.history = history;
         this.coordination = coordination;
         this.faults = FaultPeriod.in(history);
         this.attempts = Attempt.in(history, nodeOf);
-
-        List<Attempt> unhindered = attempts.stream().filter(attempt -> !isHinderedByFault(attempt)).toList();
-        this.unexcused = coordination == Coordination.CONSENSUS ? withoutElectionExcuses(unhindered) : unhindered;
-    }
-
-    private boolean isHinderedByFault(Attempt attempt) {
-        return faults.stream().anyMatch(fault -> fault.hinders(attempt.begin(), attempt.end()));
-    }
-
-    /** Leaves out the attempts during the first election, and those that a follower refuses while there is a leader. */
-    private List<Attempt> withoutElectionExcuses(List<Attempt> unhindered) {
-        Map<String, Map<String, Long>> lastServedNanos = new HashMap<>(); // by kind of request, then by node
-        for (Attempt attempt : attempts) {
-            if (attempt.isServed()) {
-                Map<String, Long> byNode = lastServedNanos.computeIfAbsent(attempt.kind(), _ -> new HashMap<>());
-                byNode.put(attempt.node(), attempt.end().time());
-            }
-        }
-        return unhindered.stream()
-                .filter(attempt -> !isDuringFirstElection(attempt))
-                .filter(attempt -> !isRefusalOfFollower(attempt, lastServedNanos))
-                .toList();
-    }
-
-    private boolean isDuringFirstElection(Attempt attempt) {
-        long runStartNanos = history.ops().getFirst().time();
-        return attempt.begin().time() < runStartNanos + RECOVERY_NANOS;
-    }
-
-    /** Whether the node was unavailable, but another node served this kind of request shortly before, or later. */
-    private static boolean isRefusalOfFollower(Attempt attempt, Map<String, Map<String, Long>> lastServedNanos) {
-        if (!attempt.isUnavailable()) {
-            return false;
-        }
-        long shortlyBeforeNanos = attempt.begin().time() - OUTAGE_NANOS;
-        Map<String, Long> byNode = lastServedNanos.getOrDefault(attempt.kind(), Map.of());
-        return byNode.keySet().stream()
-                .filter(node -> !node.equals(attempt.node()))
-                .anyMatch(otherNode -> byNode.get(otherNode) > shortlyBeforeNanos);
+        this.unexcused = new Excuses(history, faults, coordination).unexcusedAmong(attempts);
     }
 
     /**
@@ -130,7 +83,7 @@ public final class LivenessChecker {
             frequentFailures(group, isStressed).or(() -> outage(group)).ifPresent(violations::add);
         }
         if (violations.isEmpty()) {
-            return failedFinalRead(isStressed);
+            return new FinalReadChecker(coordination, isStressed).violation(attempts, unexcused);
         }
         return violations.stream().min(Comparator.comparingInt(violation -> violation.operations().getFirst().index()));
     }
@@ -166,7 +119,8 @@ public final class LivenessChecker {
         // In bursts most requests conflict, and a correct node may run out of retries or of time.
         boolean toleratesAnyError = isStressed && coordination != Coordination.NONE;
         if (!toleratesAnyError) {
-            List<Attempt> errors = failed.stream().filter(attempt -> !isAllowedConflict(attempt)).toList();
+            List<Attempt> errors =
+                    failed.stream().filter(attempt -> !attempt.mayBeConflictUnder(coordination)).toList();
             // Silence counts twice: it blocks a client for seconds, so a run has room for only a few such requests.
             long weightedErrors = errors.size() + errors.stream().filter(Attempt::isSilent).count();
             if (weightedErrors >= ERROR_MARGIN + ERROR_SHARE * group.size()) {
@@ -199,9 +153,7 @@ public final class LivenessChecker {
             return Optional.empty();
         }
         List<Attempt> failed = Attempt.trailingFailures(group);
-        List<Attempt> silent = failed.stream().filter(Attempt::isSilent).toList();
-        boolean staysSilent = silent.size() >= MIN_TIMEOUTS && Attempt.spanNanos(silent) >= MIN_TIMEOUTS * OUTAGE_NANOS;
-        if (!isSustained(failed) && !staysSilent) {
+        if (!isSustained(failed) && !staysSilent(failed)) {
             return Optional.empty();
         }
 
@@ -212,47 +164,17 @@ public final class LivenessChecker {
         return Optional.of(violationFrom(first, claim));
     }
 
+    /** Whether several of these requests timed out, over as long a time as they would take one after another. */
+    private static boolean staysSilent(List<Attempt> failed) {
+        List<Attempt> silent = failed.stream().filter(Attempt::isSilent).toList();
+        return silent.size() >= MIN_TIMEOUTS && Attempt.spanNanos(silent) >= MIN_TIMEOUTS * OUTAGE_NANOS;
+    }
+
     private static boolean isSustained(List<Attempt> failed) {
         return failed.size() >= MIN_SUSTAINED_FAILURES && Attempt.spanNanos(failed) >= OUTAGE_NANOS;
     }
 
-    /** Whether requests can conflict in this workload, and a conflict can explain this failure. */
-    private boolean isAllowedConflict(Attempt failed) {
-        return coordination != Coordination.NONE && failed.mayBeConflict();
-    }
-
-    /** Finds a node that failed its final read. Final reads may conflict with each other, but then one must win. */
-    private Optional<Violation> failedFinalRead(boolean isStressed) {
-        List<Attempt> finalAttempts = unexcused.stream().filter(attempt -> attempt.end().isFinal()).toList();
-        boolean hasWinner = finalAttempts.stream().anyMatch(Attempt::isServed);
-
-        List<Attempt> reads = attempts.stream().filter(attempt -> attempt.end().f().equals("read")).toList();
-        for (List<Attempt> readsOfNode : Attempt.groupBy(reads, Attempt::node)) {
-            Attempt lastRead = readsOfNode.getLast();
-            if (lastRead.isServed() || !finalAttempts.contains(lastRead)) {
-                continue;
-            }
-            int failuresInARow = Attempt.trailingFailures(readsOfNode).size();
-            boolean mayBeRareError = isStressed && failuresInARow < MIN_FAILED_READS && !lastRead.isSilent();
-            boolean lostConflict = hasWinner && isAllowedConflict(lastRead);
-            if (!mayBeRareError && !lostConflict) {
-                Violation.Proof proof = _ -> List.of(describeFailedFinalRead(lastRead));
-                return Optional.of(new Violation(anomalyOf(lastRead), List.of(), List.of(lastRead.end()), proof));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static String describeFailedFinalRead(Attempt read) {
-        return "%s failed its final read at %s%s."
-                .formatted(read.node(), Times.seconds(read.begin().time()), Phrases.because(read.end()));
-    }
-
     private static Violation violationFrom(Attempt firstFailure, String claim) {
-        return firstFailure.asFirstOf(anomalyOf(firstFailure), claim);
-    }
-
-    private static String anomalyOf(Attempt failed) {
-        return failed.isSilent() ? NO_ANSWERS : FAILED_REQUESTS;
+        return firstFailure.asFirstOf(firstFailure.anomaly(), claim);
     }
 }
