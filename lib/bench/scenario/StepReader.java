@@ -3,11 +3,8 @@ package bench.scenario;
 import module java.base;
 import bench.history.FaultTarget;
 import bench.history.FaultType;
-import bench.history.format.Edn;
-import bench.history.format.Keyword;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
-import bench.workload.generator.Invocation;
 
 /**
  * Parses the steps of a scenario, line by line, and collects them into a {@link Plan}. There are three kinds of step:
@@ -40,20 +37,6 @@ final class StepReader {
     /** A message fault, such as "lose n0 -> n1 #3" or "delay n0 -> n1 #3 until 1.5 s". */
     private static final Pattern MESSAGE_FAULT =
             Pattern.compile("(?i:(?<verb>lose|double|delay))\\s+" + LINK + "\\s+" + POSITION + OPTIONAL_UNTIL);
-
-    /** A client: "n0" is the first client of n0, and "n0/1" is its second. */
-    private static final Pattern CLIENT = Pattern.compile("(?<node>.+?)(?:/(?<index>[0-9]{1,4}))?");
-
-    /** A flag of an operation, such as ":final?". */
-    private static final String FLAG = ":?[a-z-]+\\?";
-
-    /** The value of an operation. The negative lookahead keeps a flag from being taken for the value. */
-    private static final String OPTIONAL_VALUE = "(?:\\s+(?!" + FLAG + "(?:\\s|$))(?<value>.*?))?";
-
-    private static final String OPTIONAL_FLAGS = "(?<flags>(?:\\s+" + FLAG + ")*)";
-
-    /** An operation, such as "read nil :final?". */
-    private static final Pattern OPERATION = Pattern.compile("(?<name>\\S+)" + OPTIONAL_VALUE + OPTIONAL_FLAGS);
 
     /** Stands for a client of each node. */
     private static final String ALL_NODES = "all";
@@ -137,8 +120,9 @@ final class StepReader {
         String word = subject.toLowerCase(Locale.ROOT);
         Optional<FaultType> fault = faultWithWord(word);
         if (word.equals("begin")) {
-            String[] nameAndTarget = (rest + " ").split("\\s+", 2); // the space makes sure that there are two parts
-            beginFault(nanos, faultNamed(nameAndTarget[0]), nameAndTarget[1].strip());
+            String[] nameAndTarget = rest.split("\\s+", 2);
+            String target = nameAndTarget.length > 1 ? nameAndTarget[1].strip() : "";
+            beginFault(nanos, faultNamed(nameAndTarget[0]), target);
         } else if (word.equals("end")) {
             endFault(nanos, faultNamed(rest));
         } else if (fault.isPresent() && word.equals(fault.get().endWords)) {
@@ -147,7 +131,7 @@ final class StepReader {
             beginFault(nanos, fault.get(), rest);
         } else {
             for (String client : clientsNamedBy(subject)) {
-                addCall(parseCall(nanos, client, rest));
+                addCall(CallParser.parse(nanos, client, rest));
             }
         }
     }
@@ -166,11 +150,11 @@ final class StepReader {
     }
 
     private void beginFault(long nanos, FaultType fault, String target) {
-        addFaultChange(new Plan.FaultChange(nanos, fault, true, fault.parseTarget(target)));
+        addFaultChange(new Plan.FaultChange(nanos, fault, /* begins= */ true, fault.parseTarget(target)));
     }
 
     private void endFault(long nanos, FaultType fault) {
-        addFaultChange(new Plan.FaultChange(nanos, fault, false, FaultTarget.ALL));
+        addFaultChange(new Plan.FaultChange(nanos, fault, /* begins= */ false, FaultTarget.ALL));
     }
 
     /** Expands "all" to every node. It stays an ordinary name if a node has it, or if the nodes are not known yet. */
@@ -178,60 +162,6 @@ final class StepReader {
         boolean meansAllNodes =
                 validator != null && subject.equalsIgnoreCase(ALL_NODES) && !validator.nodes().contains(subject);
         return meansAllNodes ? validator.nodes() : List.of(subject);
-    }
-
-    /** Parses an operation of a client: one of the workload, or a request in JSON. */
-    private static Plan.Call parseCall(long nanos, String clientName, String text) {
-        Matcher client = CLIENT.matcher(clientName);
-        if (!client.matches()) {
-            throw malformedOperation();
-        }
-        int clientIndex = client.group("index") == null ? 0 : Integer.parseInt(client.group("index"));
-        Invocation invocation = text.startsWith("{") ? RequestStep.read(text) : parseOperation(text);
-        return new Plan.Call(nanos, client.group("node"), clientIndex, invocation);
-    }
-
-    private static Invocation parseOperation(String text) {
-        Matcher operation = OPERATION.matcher(text);
-        if (!operation.matches()) {
-            throw malformedOperation();
-        }
-        List<String> flags = parseFlags(operation.group("flags"));
-        return new Invocation(operation.group("name"), parseValue(operation.group("value")), flags);
-    }
-
-    /** Splits a text such as " :final?" into flags, and removes their colons. */
-    private static List<String> parseFlags(String text) {
-        String[] words = text.strip().split("\\s+");
-        return Stream.of(words).filter(word -> !word.isEmpty()).map(word -> word.replace(":", "")).toList();
-    }
-
-    private static IllegalArgumentException malformedOperation() {
-        return new IllegalArgumentException("an operation is \"NODE OPERATION VALUE\"");
-    }
-
-    /** Parses the EDN value of an operation. Returns null if there is none. */
-    private static Object parseValue(String text) {
-        if (text == null || text.isEmpty()) {
-            return null;
-        }
-        Object value = Edn.read(text);
-        return value instanceof List<?> items ? items.stream().map(StepReader::withKeyword).toList() : value;
-    }
-
-    /**
-     * Turns a micro-operation such as {@code ["r" 1 nil]} into {@code [:r 1 nil]}, and leaves other items as they are.
-     * People copy transactions from JSON, which has no keywords.
-     */
-    private static Object withKeyword(Object item) {
-        if (!(item instanceof List<?> parts) || parts.isEmpty()) {
-            return item;
-        }
-        List<Object> microOperation = new ArrayList<>(parts);
-        if (microOperation.getFirst() instanceof String function) {
-            microOperation.set(0, Keyword.of(function));
-        }
-        return microOperation;
     }
 
     private void addCall(Plan.Call call) {

@@ -3,25 +3,16 @@ package bench.testkit;
 import module java.base;
 import bench.base.Context;
 import bench.base.text.Printable;
-import bench.check.Status;
-import bench.check.Verdict;
-import bench.check.Violation;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.history.Op;
-import bench.history.Recording;
-import bench.history.format.EdnMap;
 import bench.net.Message;
 import bench.net.ReplyLinker;
 import bench.node.NodeFactory;
 import bench.program.BinParser;
 import bench.report.RunReport;
-import bench.report.StoredRun;
 import bench.report.explain.Explanation;
-import bench.report.explain.Explanations;
-import bench.report.explain.FindingText;
 import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
@@ -29,7 +20,6 @@ import bench.report.explain.source.SourceLocator;
 import bench.run.result.RunResult;
 import bench.run.simulation.SteppedRun;
 import bench.run.storage.RunLogs;
-import bench.run.storage.Store;
 import bench.verify.TestSpec;
 
 /**
@@ -40,9 +30,6 @@ import bench.verify.TestSpec;
  * {@code assert} or a malformed message.
  */
 final class ClusterRun {
-
-    /** The folder within {@code store/} for the runs of failed tests. */
-    private static final String STORE_FOLDER = "junit";
 
     private final Context context;
     private final TestSpec spec;
@@ -133,76 +120,12 @@ final class ClusterRun {
      * @param failure the name of the test, and the message with which it failed
      */
     String report(String failure) throws IOException {
-        RunReport nodeErrors = nodeErrors();
-        RunExplainer explainer = nodeErrors.explainer();
-        Explanation cause = cause(failure, nodeErrors);
-        SourceLocator.Annotated annotated = addSourceLines(explainer.trace(cause), explainer);
-        Explanation traced = annotated.traced();
-        Explanations otherFindings = nodeErrors.findings().and(annotated.notes());
-
-        Path folder = store(nodeErrors, new Explanations(List.of(traced)).and(otherFindings));
-
-        String findingsText = textNotIn(failure, otherFindings);
-        String reportLine = "Report: " + context.shown(folder.resolve("report.html"));
-        if (traced.trace().steps().isEmpty()) {
-            return findingsText + reportLine;
-        }
-        String heading = steps.brokenInvariant().isPresent() ? "Up to that step:" : "Up to the last request:";
-        return TraceMessage.of(failure, findingsText + heading, traced, folder, context) + "\n" + reportLine;
-    }
-
-    /** Returns what the trace leads up to: the step that broke an invariant, or else the test's last request. */
-    private Explanation cause(String failure, RunReport nodeErrors) {
-        Optional<Violation> brokenInvariant = steps.brokenInvariant();
-        if (brokenInvariant.isPresent()) {
-            Violation violation = brokenInvariant.get();
-            Verdict verdict = Verdict.of(Map.of(), List.of(violation));
-            RunExplainer explainer = nodeErrors.explainer();
-            Finding finding = explainer.findings(Map.of(violation.anomaly(), verdict)).getFirst();
-            return explainer.explain(finding, /* getsTrace= */ true);
-        }
-
-        List<Op> requests = nodeErrors.run().history().invocations().toList();
-        List<Op> lastRequest = requests.isEmpty() ? List.of() : List.of(requests.getLast());
-        return FindingText.of(Finding.of(Code.FAILED_TEST).with("reason", failure)).withOperations(lastRequest);
-    }
-
-    private SourceLocator.Annotated addSourceLines(Explanation traced, RunExplainer explainer) {
-        if (newLocator.isEmpty()) {
-            return new SourceLocator.Annotated(traced, Explanations.NONE);
-        }
-        SourceLocator locator = newLocator.get().apply(explainer);
-        return locator.annotate(traced, this::replay);
-    }
-
-    /** Writes the run's journal, logs, history, results and HTML report to a new folder, and returns that folder. */
-    private Path store(RunReport nodeErrors, Explanations findings) throws IOException {
-        Store store = Store.create(context.absoluteFolder(), STORE_FOLDER);
-        try (Recording recording = store.recording();
-                RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
-            replay(Journal.all(List.of(recording, logs)));
-        }
-
-        EdnMap results = EdnMap.NONE.with("valid?", false);
-        store.writeHistory(nodeErrors.run().history());
-        store.writeResults(results, RunReport.closingLine(Status.INVALID));
-
-        StoredRun stored = new StoredRun(store.folder());
-        stored.report(context.installation(), results, findings, store.recording(), nodeErrors.explainer());
-        return store.folder();
-    }
-
-    /** Returns the text of the findings that the failure's message does not already contain, each with a newline. */
-    private static String textNotIn(String failure, Explanations findings) {
-        return findings.ranked().stream()
-                .map(ClusterRun::textOf)
-                .filter(text -> !failure.contains(text))
-                .map(text -> text + "\n")
-                .collect(Collectors.joining());
+        var reporter = new FailureReporter(context, nodeErrors(), steps.brokenInvariant(), this::replay, newLocator);
+        return reporter.storeAndDescribe(failure);
     }
 
     /** Returns the sentences of an explanation, followed by its source excerpts. */
-    private static String textOf(Explanation explanation) {
+    static String textOf(Explanation explanation) {
         List<String> lines = new ArrayList<>(explanation.text());
         for (SourceExcerpt excerpt : explanation.source()) {
             lines.add(excerpt.text());

@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  * @param acknowledgedPrefix the entries that the receiver had to keep
  */
 record Delivery(
-        Send send, Request request, JsonNode msgId, Server.Promise promise, AcknowledgedPrefix acknowledgedPrefix) {
+        Send send, Request request, JsonNode msgId, Promises.Promise promise, AcknowledgedPrefix acknowledgedPrefix) {
 
     boolean isFrom(String node) {
         return send.src().equals(node);

@@ -3,7 +3,7 @@ package bench.check.raft;
 import module java.base;
 import bench.base.text.Nouns;
 import bench.check.raft.RaftMessage.RequestVote;
-import bench.check.raft.Server.Vote;
+import bench.check.raft.Votes.Vote;
 import bench.history.Event.Send;
 
 /**
@@ -47,7 +47,8 @@ final class Elections {
     }
 
     private void checkOneVotePerTerm(Server voter, long term, Vote vote) {
-        Vote firstVote = voter.noteVote(term, vote);
+        voter.votes.add(term, vote);
+        Vote firstVote = voter.votes.firstIn(term);
         if (firstVote.candidate().equals(vote.candidate())) {
             return;
         }

@@ -107,12 +107,16 @@ final class FieldCensus {
 
         /** Whether there is evidence that a missing field is more than a zero which was left out. */
         private boolean isUnread(Field field, List<Field> allMissing) {
+            if (hasName(field)) {
+                return true; // the field is there, but has another JSON type
+            }
             JsonNodeType type = typeOf(field);
             long missingOfType = allMissing.stream().filter(other -> typeOf(other) == type).count();
-
-            boolean hasWrongType = hasName(field);
-            boolean seemsRenamed = countUnknownFields(type) >= missingOfType;
-            return hasWrongType || seemsRenamed || (type == JsonNodeType.NUMBER && writesZeros());
+            if (countUnknownFields(type) >= missingOfType) {
+                return true; // the field seems to have another name
+            }
+            // An encoder that writes zeros elsewhere would not have left out this one.
+            return type == JsonNodeType.NUMBER && writesZeros();
         }
 
         boolean hasReadable(Field field) {

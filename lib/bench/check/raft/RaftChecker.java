@@ -23,9 +23,9 @@ import tools.jackson.databind.JsonNode;
  * counts for its receiver only once it is delivered. A reply that accepts a request means what that request has asked,
  * whatever else the reply says. And where the messages leave any doubt, the node is taken to be correct.
  *
- * <p>This class follows the messages, and keeps a {@link Server} for each node. Most rules are in {@link Elections} and
- * {@link Replication}. {@link ElectionLog}, {@link FieldCensus} and {@link IndexBaseDetector} only gather facts for
- * warnings and advice.
+ * <p>This class follows the messages, and keeps a {@link Server} for each node. Most rules are in {@link Elections},
+ * {@link Replication} and {@link FollowerRules}. {@link ElectionLog}, {@link FieldCensus} and {@link IndexBaseDetector}
+ * only gather facts for warnings and advice.
  */
 public final class RaftChecker implements Journal {
 
@@ -36,11 +36,10 @@ public final class RaftChecker implements Journal {
     private final IndexBaseDetector indexBase = new IndexBaseDetector();
     private final ElectionLog electionLog = new ElectionLog();
     private final FieldCensus census = new FieldCensus();
+    private final CensusTaker censusTaker = new CensusTaker(census);
     private final Elections elections;
     private final Replication replication;
-
-    /** For each type of message that the reader did not recognize, what the first such message seemed to be. */
-    private final Map<String, Optional<MessageKind>> guessedKindByType = new HashMap<>();
+    private final FollowerRules followerRules = new FollowerRules(logs, breaches);
 
     /** By message id, what to do when the message arrives. Actions stay, because a message can be duplicated. */
     private final Map<Long, Runnable> onArrival = new HashMap<>();
@@ -191,14 +190,9 @@ public final class RaftChecker implements Journal {
         lastMessageId = send.id();
         JsonNode json = Json.tree(send.body());
         MessageReader.Body body = reader.read(json);
+        censusTaker.add(sender, send, json, body);
+
         Optional<RaftMessage> message = body.message();
-
-        Optional<MessageKind> kind =
-                message.isPresent() ? MessageKind.of(message.get()) : guessKind(sender, send, body);
-        if (kind.isPresent()) {
-            addToCensus(kind.get(), json, body);
-        }
-
         if (message.isPresent() && message.get() instanceof Request request) {
             onRequest(sender, send, request, body);
             return;
@@ -206,25 +200,6 @@ public final class RaftChecker implements Journal {
         electionLog.notePossibleAnswer(new TimedMessage(send, nowNanos));
         if (message.isPresent() && message.get() instanceof Reply reply) {
             onReply(sender, send, reply, body.get(Field.IN_REPLY_TO));
-        }
-    }
-
-    /** Guesses the kind of an unrecognized message. The first guess for a type holds for all later messages. */
-    private Optional<MessageKind> guessKind(Server sender, Send send, MessageReader.Body body) {
-        String type = body.get(Field.TYPE).asString("");
-        if (!guessedKindByType.containsKey(type)) {
-            Optional<Request> answered = sender.inbox.find(send.dest(), body.get(Field.IN_REPLY_TO));
-            guessedKindByType.put(type, MessageKind.guess(type, answered));
-        }
-        return guessedKindByType.get(type);
-    }
-
-    private void addToCensus(MessageKind kind, JsonNode json, MessageReader.Body body) {
-        census.add(kind, body.get(Field.TYPE).asString(""), json);
-        JsonNode entries = body.get(Field.ENTRIES);
-        if (kind == MessageKind.APPEND_ENTRIES && entries.isArray() && !entries.isEmpty()) {
-            JsonNode lastEntry = entries.get(entries.size() - 1);
-            census.add(MessageKind.ENTRY, "an entry", lastEntry);
         }
     }
 
@@ -295,7 +270,7 @@ public final class RaftChecker implements Journal {
             onAcceptance(sender, send, delivery);
         } else {
             sender.noteTerm(reply.term());
-            replication.checkRefusal(sender, send, reply, delivery);
+            followerRules.onRefusal(sender, send, reply, delivery);
         }
     }
 
@@ -315,13 +290,13 @@ public final class RaftChecker implements Journal {
         checkStaleTerm(reply, delivery);
         Request request = delivery.request();
         List<Send> evidence = List.of(delivery.send(), reply);
-        sender.notePromise(request, evidence);
+        sender.promises.add(request, evidence);
 
         if (request instanceof RequestVote) {
             elections.checkGrantedVote(sender, reply, delivery);
             onArrival.put(reply.id(), () -> onVoteArrival(reply, delivery));
         } else {
-            replication.checkAcceptance(sender, reply, delivery);
+            followerRules.onAcceptance(sender, reply, delivery);
             Term.Ack ack = new Term.Ack(request.end().index(), evidence);
             onArrival.put(reply.id(), () -> replication.noteAckArrival(request.term(), sender.id, ack));
         }
@@ -330,7 +305,7 @@ public final class RaftChecker implements Journal {
     /** Checks that a node does not accept a request of an earlier term than one in which it has taken part. */
     private void checkStaleTerm(Send reply, Delivery delivery) {
         long requestTerm = delivery.request().term();
-        Server.Promise promise = delivery.promise();
+        Promises.Promise promise = delivery.promise();
         if (requestTerm < promise.term()) {
             String claim =
                     "%s accepts %s's request of term %d, although it has already taken part in term %d."

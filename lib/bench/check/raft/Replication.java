@@ -3,44 +3,30 @@ package bench.check.raft;
 import module java.base;
 import bench.check.raft.RaftMessage.AppendEntries;
 import bench.check.raft.RaftMessage.InstallSnapshot;
-import bench.check.raft.RaftMessage.Reply;
 import bench.history.Event.Send;
 import bench.history.Op;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Checks Raft's rules for log replication: what a leader may send and commit, and what a follower may accept and
- * refuse. Violations are reported to {@link Breaches}.
+ * Checks Raft's rules for what a leader may send and commit. Violations are reported to {@link Breaches}. The rules for
+ * the replies are in {@link FollowerRules}.
  */
 final class Replication {
-
-    /** How many of a log's latest terms contribute a client operation that shrinking tries to keep. */
-    private static final int TERMS_FOR_SHRINKING = 2;
 
     private final int clusterSize;
     private final Logs logs;
     private final IndexBaseDetector indexBase;
     private final Breaches breaches;
+    private final LogMatching logMatching;
 
     /** By number, the terms in which some node has sent an {@code append_entries}. */
     private final Map<Long, Term> terms = new HashMap<>();
-
-    /** Each entry as a leader first sent it. */
-    private final Map<Position, SentEntry> firstSentEntries = new HashMap<>();
 
     /** By index, the first commit that a leader has announced. */
     private final Map<Long, Commit> commits = new HashMap<>();
 
     /** The highest index that any leader so far could commit. A later leader may commit up to there too. */
     private long highestCommittable;
-
-    /**
-     * A log entry within an {@code append_entries}.
-     *
-     * @param previousTerm  the term of the entry before it
-     * @param lastOperation the latest client invocation at that time, which has probably caused the entry
-     */
-    private record SentEntry(JsonNode json, long previousTerm, Send send, List<Op> lastOperation) {}
 
     /** A committed entry, the term of the leader that committed it, and the message that announced the commit. */
     private record Commit(Position entry, long leaderTerm, Send send) {}
@@ -50,6 +36,7 @@ final class Replication {
         this.logs = logs;
         this.indexBase = indexBase;
         this.breaches = breaches;
+        this.logMatching = new LogMatching(logs, breaches);
     }
 
     boolean hasSeenLeader() {
@@ -63,14 +50,8 @@ final class Replication {
 
     /** Returns the client operations that probably caused the last entry of each of a log's latest terms. */
     Stream<Op> operationsBehind(Position logEnd) {
-        return logs.endsOfTerms(logEnd).stream()
-                .limit(TERMS_FOR_SHRINKING)
-                .map(firstSentEntries::get)
-                .filter(Objects::nonNull)
-                .flatMap(entry -> entry.lastOperation.stream());
+        return logMatching.operationsBehind(logEnd);
     }
-
-    // ---- Leaders ----
 
     /** Checks the entries and the commit index that a leader sends. {@code entriesJson} is the request's array. */
     void checkAppendEntries(Send send, AppendEntries request, JsonNode entriesJson) {
@@ -81,8 +62,7 @@ final class Replication {
         checkLeaderCompleteness(term, send, previous);
         for (int i = 0; i < request.entries().size(); i++) {
             Position position = request.entries().get(i);
-            SentEntry entry = new SentEntry(entriesJson.path(i), previous.term(), send, breaches.lastOperation());
-            checkLogMatching(position, previous, entry);
+            logMatching.check(send, position, previous, entriesJson.path(i));
             noteNamedEntry(term, position);
             checkLeaderCompleteness(term, send, position);
             previous = position;
@@ -98,37 +78,6 @@ final class Replication {
     private void noteNamedEntry(Term term, Position position) {
         term.noteEntry(position);
         logs.notePosition(position);
-    }
-
-    /** Checks that an index and a term always name the same entry, after the same predecessor. */
-    private void checkLogMatching(Position position, Position previous, SentEntry entry) {
-        SentEntry first = firstSentEntries.putIfAbsent(position, entry);
-        if (first == null) {
-            logs.noteBeginning(position.term(), previous);
-            return;
-        }
-        boolean hasSamePredecessor = first.previousTerm == entry.previousTerm;
-        if (hasSamePredecessor && isSameJson(first.json, entry.json)) {
-            return;
-        }
-
-        String leader = entry.send.src();
-        String difference = hasSamePredecessor ? "with other contents" : "after another entry";
-        String firstSender = first.send.src().equals(leader) ? "it" : first.send.src();
-        String claim = "%s sends %s %s than %s has sent before.".formatted(leader, position, difference, firstSender);
-        breaches.add(RaftRule.LOG_MATCHING, entry.send, List.of(first.send), claim);
-    }
-
-    /** Whether two JSON trees are equal. 1 equals 1.0 here, because some languages write 1.0 after reading 1. */
-    private static boolean isSameJson(JsonNode first, JsonNode second) {
-        // Jackson takes a comparator, but only asks whether it returns 0.
-        Comparator<JsonNode> zeroIfSame = (a, b) -> isSameScalar(a, b) ? 0 : 1;
-        return first.equals(zeroIfSame, second);
-    }
-
-    private static boolean isSameScalar(JsonNode a, JsonNode b) {
-        boolean isIntegerAndFloat = a.isNumber() && b.isNumber() && a.isIntegralNumber() != b.isIntegralNumber();
-        return isIntegerAndFloat ? a.doubleValue() == b.doubleValue() : a.equals(b);
     }
 
     /**
@@ -226,64 +175,5 @@ final class Replication {
             term.noteAck(follower, ack);
             highestCommittable = Math.max(highestCommittable, term.highestCommittableIndex(clusterSize));
         }
-    }
-
-    // ---- Followers ----
-
-    /** Checks that a follower accepts entries only if it can have the entry before them. */
-    void checkAcceptance(Server follower, Send reply, Delivery delivery) {
-        follower.noteAcknowledgement(delivery, reply);
-        if (delivery.request() instanceof AppendEntries request && !follower.mayHave(request.previous())) {
-            String claim =
-                    "%s accepts a request that continues after %s, which it has never received."
-                            .formatted(follower.id, request.previous());
-            breaches.add(RaftRule.CONSISTENCY_CHECK, reply, List.of(delivery.send()), claim);
-        } else {
-            follower.follow(delivery.request());
-        }
-    }
-
-    /** Checks that a follower's refusal does not reveal that it has lost an entry which it had acknowledged. */
-    void checkRefusal(Server follower, Send send, Reply refusal, Delivery delivery) {
-        AcknowledgedPrefix prefix = delivery.acknowledgedPrefix();
-        if (delivery.request() instanceof AppendEntries request && showsLostEntry(follower, prefix, request, refusal)) {
-            Position lost = request.previous();
-            List<Send> evidence = Breaches.concat(prefix.evidence(), delivery.send());
-            String claim = describeLostEntry(follower, lost, send.dest(), prefix);
-            breaches.add(RaftRule.PERSISTENT_LOG, send, evidence, claim);
-            follower.forgetAfter(logs.at(prefix.position(), lost.index() - 1));
-        }
-        follower.noteRefusal(delivery.request());
-    }
-
-    /**
-     * Whether a refusal has no other explanation than that the follower has lost an entry. For example:
-     *
-     * <ol>
-     * <li>n1 acknowledges entries 1 and 2 to n0, the leader of term 1.
-     * <li>n0 sends a heartbeat of term 1 that continues after entry 2.
-     * <li>n1 refuses it, and names term 1. So n1 has not rejected the leader, but lacks entry 2.
-     * </ol>
-     *
-     * @param prefix what the follower had acknowledged when the request arrived
-     */
-    private static boolean showsLostEntry(
-            Server follower, AcknowledgedPrefix prefix, AppendEntries request, Reply refusal) {
-        Position previous = request.previous();
-        boolean acceptsTerm = refusal.term() == request.term();
-        boolean isFromSameLeader = request.term() == prefix.leaderTerm();
-        boolean wasAcknowledged = previous.isEntry() && previous.index() <= prefix.position().index();
-        boolean mayBeCompacted = follower.mayHaveCompacted(previous.index());
-        boolean mayBeReplaced = follower.guaranteedPrefix().position().compareTo(prefix.position()) < 0;
-        return acceptsTerm && isFromSameLeader && wasAcknowledged && !mayBeCompacted && !mayBeReplaced;
-    }
-
-    private static String describeLostEntry(Server follower, Position lost, String leader, AcknowledgedPrefix prefix) {
-        String claim = "%s no longer has %s, which it has acknowledged to %s.".formatted(follower.id, lost, leader);
-        claim += follower.describeRestartSince(prefix.evidence());
-        if (prefix.lateRequest().isPresent()) {
-            claim += " A late request with fewer entries has come since, but only a conflict may truncate a log.";
-        }
-        return claim;
     }
 }

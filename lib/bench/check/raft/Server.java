@@ -2,7 +2,6 @@ package bench.check.raft;
 
 import module java.base;
 import bench.check.raft.RaftMessage.AppendEntries;
-import bench.check.raft.RaftMessage.InstallSnapshot;
 import bench.check.raft.RaftMessage.Request;
 import bench.check.raft.RaftMessage.RequestVote;
 import bench.history.Event.Send;
@@ -24,27 +23,13 @@ final class Server {
 
     // The node's obligations.
 
-    /** The node's first vote in each term. To ask for votes is to vote for oneself. */
-    private final Map<Long, Vote> votes = new HashMap<>();
-
-    /** The latest term in which the node has asked for votes, led, or accepted a request. */
-    private Promise promise = new Promise(0, List.of());
-
-    /** The latest promise that the node must still keep after a restart; see {@link #notePromise}. */
-    private Promise durablePromise = promise;
-
+    final Votes votes = new Votes();
+    final Promises promises = new Promises();
     private AcknowledgedPrefix acknowledgedPrefix = AcknowledgedPrefix.NONE;
 
     // What the node may have.
 
-    /** The entries that the node has received, or has named as a leader. */
-    private final Set<Position> seenEntries = new HashSet<>();
-
-    /** The highest index that a snapshot which the node received includes. */
-    private long snapshotIndex;
-
-    /** The highest commit index that the node has received. It may have compacted its log below that index. */
-    private long highestReceivedCommit;
+    final PossibleEntries possibleEntries = new PossibleEntries();
 
     /** The id of the last message that any node sent before this node was last killed. */
     private long lastMessageIdBeforeKill = NEVER_KILLED;
@@ -63,9 +48,6 @@ final class Server {
 
     // Only shown to the user. No verdict depends on these.
 
-    /** By term, another candidate for which the node has also voted. */
-    private final Map<Long, String> secondVotes = new HashMap<>();
-
     private Role role = Role.FOLLOWER;
     private long commitIndex = Position.NONE.index();
 
@@ -75,12 +57,6 @@ final class Server {
         LEADER,
         DOWN
     }
-
-    /** A vote, with the messages that show it. */
-    record Vote(String candidate, List<Send> evidence) {}
-
-    /** The obligation to refuse all requests of terms before this one, with the messages that created it. */
-    record Promise(long term, List<Send> evidence) {}
 
     Server(String id, Logs logs) {
         this.id = id;
@@ -98,16 +74,7 @@ final class Server {
         long nothingCommitted = Math.min(baseIndex, 0); // -1 if the first entry has index 0
         long commit = Math.max(commitIndex, nothingCommitted);
         long lastIndex = logEnd.term() > 0 ? logEnd.index() : baseIndex;
-        return new ServerState(roleName, term, describeCurrentVote(), commit, logEnd.term(), lastIndex);
-    }
-
-    private String describeCurrentVote() {
-        Vote first = votes.get(term);
-        if (first == null) {
-            return "";
-        }
-        String second = secondVotes.get(term);
-        return second == null ? first.candidate : first.candidate + "," + second;
+        return new ServerState(roleName, term, votes.describe(term), commit, logEnd.term(), lastIndex);
     }
 
     // ---- What the node sends ----
@@ -115,29 +82,19 @@ final class Server {
     /** Notes that the node asks for a vote. Call this before noting its vote for itself. */
     void noteVoteRequest(RequestVote request, Send send) {
         noteTerm(request.term());
-        boolean beginsCampaign = request.term() == term && !votes.containsKey(term);
+        boolean beginsCampaign = request.term() == term && !votes.hasVotedIn(term);
         if (beginsCampaign) {
             role = Role.CANDIDATE;
             logEnd = request.end();
             isLogEndClaimed = true;
         }
-        notePromise(request, List.of(send));
-    }
-
-    /** Notes a vote, and returns the node's first vote in that term, which may be this one. */
-    Vote noteVote(long voteTerm, Vote vote) {
-        Vote first = votes.computeIfAbsent(voteTerm, _ -> vote);
-        if (!first.candidate.equals(vote.candidate)) {
-            secondVotes.put(voteTerm, vote.candidate);
-        }
-        return first;
+        promises.add(request, List.of(send));
     }
 
     /** Notes that the node, as a leader, sends entries or a heartbeat. */
     void noteAppendEntries(AppendEntries request, Send send) {
-        notePromise(request, List.of(send));
-        seenEntries.add(request.previous());
-        seenEntries.addAll(request.entries());
+        promises.add(request, List.of(send));
+        possibleEntries.noteSent(request);
         noteTerm(request.term());
         if (request.term() != term) {
             return;
@@ -159,36 +116,13 @@ final class Server {
         }
     }
 
-    /**
-     * Notes that the node takes part in a request's term, by sending or accepting the request.
-     *
-     * <p>The promise must survive a restart only if it comes with a vote or with an entry of that term, because nothing
-     * else relies on it. For example:
-     *
-     * <ol>
-     * <li>n1, in term 1, accepts a heartbeat of term 2 that names only entries of term 1.
-     * <li>n1 is killed, and restarts in term 1.
-     * <li>n1 accepts a request of term 1. That breaks no promise.
-     * </ol>
-     */
-    void notePromise(Request request, List<Send> evidence) {
-        Promise given = new Promise(request.term(), evidence);
-        if (given.term > promise.term) {
-            promise = given;
-        }
-        boolean mustBeDurable = request instanceof RequestVote || request.end().term() == given.term;
-        if (mustBeDurable && given.term > durablePromise.term) {
-            durablePromise = given;
-        }
-    }
-
     /** Notes that the node has accepted a leader's entries or snapshot, and so must keep them. */
     void noteAcknowledgement(Delivery delivery, Send reply) {
         acknowledgedPrefix = acknowledgedPrefix.afterAccepting(delivery.request(), delivery.send(), reply);
     }
 
     /** Adopts the entries and the commit index of a request that has passed the consistency check. */
-    void follow(Request accepted) {
+    void adopt(Request accepted) {
         if (accepted.term() == term) {
             role = Role.FOLLOWER;
         }
@@ -213,7 +147,7 @@ final class Server {
     }
 
     /** Notes that the node has shown that it has no entries after this one. */
-    void forgetAfter(Position end) {
+    void truncateLogAfter(Position end) {
         logEnd = end;
     }
 
@@ -222,14 +156,8 @@ final class Server {
     /** Puts a request into the inbox, with the node's current obligations, and notes what the request brings. */
     void receive(Send send, Request request, JsonNode msgId) {
         AcknowledgedPrefix prefix = request instanceof RequestVote ? guaranteedPrefix() : acknowledgedPrefix;
-        inbox.add(new Delivery(send, request, msgId, promise, prefix));
-
-        if (request instanceof AppendEntries append) {
-            seenEntries.addAll(append.entries());
-            highestReceivedCommit = Math.max(highestReceivedCommit, append.leaderCommit());
-        } else if (request instanceof InstallSnapshot snapshot) {
-            snapshotIndex = Math.max(snapshotIndex, snapshot.end().index());
-        }
+        inbox.add(new Delivery(send, request, msgId, promises.latest(), prefix));
+        possibleEntries.noteReceived(request);
     }
 
     void showAsDown() {
@@ -243,10 +171,10 @@ final class Server {
      */
     void kill(long lastMessageId) {
         lastMessageIdBeforeKill = lastMessageId;
-        promise = durablePromise;
+        promises.forgetUnlessDurable();
         acknowledgedPrefix = guaranteedPrefix();
         // A node that may forget its leader's term may also follow an earlier leader again.
-        if (acknowledgedPrefix.leaderTerm() > durablePromise.term) {
+        if (acknowledgedPrefix.leaderTerm() > promises.latest().term()) {
             acknowledgedPrefix = acknowledgedPrefix.withoutLeader();
         }
         inbox.clear();
@@ -259,16 +187,6 @@ final class Server {
     }
 
     // ---- What the rules ask ----
-
-    /** Whether the node's log or snapshot can possibly contain this position. */
-    boolean mayHave(Position position) {
-        return !position.isEntry() || position.index() <= snapshotIndex || seenEntries.contains(position);
-    }
-
-    /** Whether the node may have replaced the entry at this index with a snapshot. */
-    boolean mayHaveCompacted(long index) {
-        return index <= snapshotIndex || index < highestReceivedCommit;
-    }
 
     /**
      * Returns the entries that the node must still have: those that it has acknowledged, less any that an unanswered

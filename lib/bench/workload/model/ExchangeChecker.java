@@ -87,22 +87,26 @@ final class ExchangeChecker {
         }
 
         /**
-         * Adds a try, and returns whether it ends its round. A refusal ends the round only if all nodes have refused,
-         * because they cannot all be followers of a working leader.
+         * Adds a try. Any reply ends the round, except a refusal that may come from a follower. That ends the round
+         * only if all nodes have refused, because they cannot all be followers of a working leader.
          */
-        boolean add(Exchange exchange) {
+        void add(Exchange exchange) {
             last = exchange;
             if (mayBeFromFollower(exchange)) {
                 refusingNodes.add(exchange.node());
                 if (refusingNodes.size() < nodes.size()) {
-                    return false;
+                    return;
                 }
             }
             refusingNodes.clear();
             if (firstRoundEndNanos.isEmpty()) {
                 firstRoundEndNanos = OptionalLong.of(exchange.end().time());
             }
-            return true;
+        }
+
+        /** Whether the last try has ended its round. */
+        boolean isRoundOver() {
+            return refusingNodes.isEmpty();
         }
 
         long waitedNanos() {
@@ -135,8 +139,8 @@ final class ExchangeChecker {
         if (tries == null || !tries.areContinuedBy(exchange.request())) {
             tries = new Tries(exchange);
         }
-        boolean endsRound = tries.add(exchange);
-        return endsRound ? checkRound(exchange, expected.get()) : Outcome.TRY_NEXT_NODE;
+        tries.add(exchange);
+        return tries.isRoundOver() ? checkRound(exchange, expected.get()) : Outcome.TRY_NEXT_NODE;
     }
 
     /**
@@ -161,13 +165,22 @@ final class ExchangeChecker {
             return accept(exchange, expected);
         }
 
-        boolean mayBeStaleRead = isUsable && expected.kind() == Expected.Kind.LAGGING_READ && exchange.end().isOk();
-        boolean mayAwaitElection = coordination != Coordination.NONE && exchange.isRefused() && !isElectionOver;
-        if ((mayBeStaleRead || mayAwaitElection) && tries.waitedNanos() < QuietClient.MAX_WAIT_NANOS) {
+        if (mayImprove(exchange, expected) && tries.waitedNanos() < QuietClient.MAX_WAIT_NANOS) {
             return Outcome.TRY_LATER;
         }
         mismatch = Optional.of(tries.toMismatch(expected));
         return Outcome.STOP;
+    }
+
+    /** Whether a correct node may give this unexpected reply now, and the expected one later. */
+    private boolean mayImprove(Exchange exchange, Expected expected) {
+        boolean mayAwaitElection = coordination != Coordination.NONE && !isElectionOver;
+        if (mayAwaitElection && exchange.isRefused()) {
+            return true;
+        }
+        // Lag can explain a stale result, but neither an error nor a malformed reply.
+        boolean mayLag = expected.kind() == Expected.Kind.LAGGING_READ;
+        return mayLag && exchange.end().isOk() && !expected.isUnusable(exchange);
     }
 
     /** Ends the tries of the current request, and applies it to the model. */

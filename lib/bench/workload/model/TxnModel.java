@@ -1,7 +1,5 @@
 package bench.workload.model;
 
-import static bench.workload.model.QuietClient.body;
-
 import module java.base;
 import bench.workload.model.Expected.Kind;
 
@@ -14,20 +12,12 @@ import bench.workload.model.Expected.Kind;
  * have shown the key's last write in a read, and that write must be more than {@link #TIE_WINDOW} ago.
  *
  * <p>Checking ends without a failure at any other transaction that writes, and at a write of a value that its key has
- * had before. The script sends neither, but a shrunk or edited scenario may.
+ * had before. {@link TxnScript} sends neither, but a shrunk or edited scenario may.
  */
 public final class TxnModel implements Model {
 
     /** Two writes that are closer in time may get the same timestamp, and then either may win. */
-    private static final Duration TIE_WINDOW = Duration.ofSeconds(1);
-
-    /**
-     * A little longer than {@link #TIE_WINDOW}, so that a replay whose writes take a little longer has no tie either.
-     */
-    private static final Duration PAUSE_BETWEEN_WRITES = TIE_WINDOW.plusMillis(100);
-
-    /** Each round uses two new keys, so even a single node is tested with several. */
-    private static final int MIN_ROUNDS = 4;
+    static final Duration TIE_WINDOW = Duration.ofSeconds(1);
 
     /** A micro-operation is {@code [function, key, value]}. */
     private static final int MICRO_OP_LENGTH = 3;
@@ -71,43 +61,16 @@ public final class TxnModel implements Model {
 
     @Override
     public void exercise(QuietClient client) {
-        int rounds = Math.max(MIN_ROUNDS, client.nodes().size());
-        for (int round = 0; round < rounds; round++) {
-            exerciseRound(client, round);
-        }
-    }
-
-    /** Runs four writing transactions on two new keys: two on one node, and then two on the next. */
-    private void exerciseRound(QuietClient client, int round) {
-        long x = 2L * round;
-        long y = x + 1;
-        String firstNode = client.node(round);
-        String secondNode = client.node(round + 1);
-        List<List<Object>> readBack = List.of(read(x), read(y), read(0)); // key 0 must outlast the later rounds
-
-        writeAndReadBack(client, firstNode, List.of(read(x), write(x, 5), read(x)), readBack);
-        writeAndReadBack(client, firstNode, List.of(write(y, 4), read(y), write(y, 3), read(y)), readBack);
-        writeAndReadBack(client, secondNode, List.of(write(x, 2), write(y, 6)), readBack);
-        writeAndReadBack(client, secondNode, List.of(write(x, 1), read(x)), readBack);
-    }
-
-    /** Runs a writing transaction on one node, and then a read-only transaction on every node. */
-    private static void writeAndReadBack(
-            QuietClient client, String writer, List<List<Object>> transaction, List<List<Object>> readBack) {
-        client.ask(writer, body("txn", "txn", transaction));
-        for (String reader : client.nodes()) {
-            client.ask(reader, body("txn", "txn", readBack));
-        }
-        client.pause(PAUSE_BETWEEN_WRITES);
+        new TxnScript(this, client).run();
     }
 
     /** Returns the JSON form of a read without a result. */
-    private static List<Object> read(long key) {
+    static List<Object> read(long key) {
         return Arrays.asList("r", key, null);
     }
 
     /** Returns the JSON form of a write. */
-    private List<Object> write(long key, long value) {
+    List<Object> write(long key, long value) {
         return List.of(ofLists ? "append" : "w", key, value);
     }
 

@@ -1,0 +1,50 @@
+package bench.check.raft;
+
+import module java.base;
+import bench.check.raft.RaftMessage.Request;
+import bench.check.raft.RaftMessage.RequestVote;
+import bench.history.Event.Send;
+
+/**
+ * Tracks the terms that one Raft node must refuse. A node that takes part in a term, by sending or accepting a request
+ * of that term, <i>promises</i> to refuse all requests of earlier terms.
+ *
+ * <p>A promise is <i>durable</i>, and must survive a restart, only if it comes with a vote or with an entry of its
+ * term, because nothing else relies on it. For example:
+ *
+ * <ol>
+ * <li>n1, in term 1, accepts a heartbeat of term 2 that names only entries of term 1.
+ * <li>n1 is killed, and restarts in term 1.
+ * <li>n1 accepts a request of term 1. That breaks no promise.
+ * </ol>
+ */
+final class Promises {
+
+    /** The obligation to refuse all requests of terms before this one, with the messages that created it. */
+    record Promise(long term, List<Send> evidence) {}
+
+    private Promise latest = new Promise(0, List.of());
+    private Promise latestDurable = latest;
+
+    /** Returns the promise with the highest term that the node must keep now. */
+    Promise latest() {
+        return latest;
+    }
+
+    /** Notes that the node has sent or accepted this request. */
+    void add(Request request, List<Send> evidence) {
+        Promise given = new Promise(request.term(), evidence);
+        if (given.term > latest.term) {
+            latest = given;
+        }
+        boolean isDurable = request instanceof RequestVote || request.end().term() == given.term;
+        if (isDurable && given.term > latestDurable.term) {
+            latestDurable = given;
+        }
+    }
+
+    /** Releases a killed node from the promises that it need not have saved to disk. */
+    void forgetUnlessDurable() {
+        latest = latestDurable;
+    }
+}
