@@ -23,10 +23,7 @@ final class EmptyStoreChecker {
     private final History history;
     private final KeyAccess.Reader accesses;
 
-    /** The accesses of the invocations that {@link #wasRequested} has scanned so far. */
-    private final Set<KeyAccess> requested = new HashSet<>();
-
-    private final Iterator<Op> unscannedInvocations;
+    private final RequestedWrites requestedWrites;
 
     /** The index in the history at which each process first had a write to each key acknowledged. */
     private final Map<ProcessKey, Integer> firstWriteIndexes = new HashMap<>();
@@ -50,20 +47,16 @@ final class EmptyStoreChecker {
     EmptyStoreChecker(History history, KeyAccess.Reader accesses) {
         this.history = history;
         this.accesses = accesses;
-        this.unscannedInvocations = history.invocations().iterator();
+        this.requestedWrites = new RequestedWrites(history, accesses);
     }
 
     Optional<Violation> check() {
-        for (Op begin : history.invocations().toList()) {
-            Op end = history.completionOf(begin);
-            if (!end.isOk()) {
-                continue;
-            }
-            boolean hasReadAnotherTransaction = scanTransaction(begin, end);
-            if (hasReadAnotherTransaction) {
-                return Optional.empty();
-            }
+        List<Op> successes = history.invocations().map(history::completionOf).filter(Op::isOk).toList();
+        if (successes.stream().anyMatch(this::readsFromAnotherTransaction)) {
+            return Optional.empty(); // the store keeps something
         }
+
+        successes.forEach(this::countWritesAndMisses);
         if (misses.size() < MIN_MISSES) {
             return Optional.empty();
         }
@@ -72,24 +65,30 @@ final class EmptyStoreChecker {
         return Optional.of(new Violation("nothing-read", List.of(), List.of(misses.getFirst()), _ -> List.of(claim)));
     }
 
-    /**
-     * Notes the writes and the misses of a successful transaction. Returns true as soon as it reads what another
-     * transaction wrote, which proves that the store keeps something.
-     */
-    private boolean scanTransaction(Op begin, Op end) {
+    /** Whether a transaction found a client's value in a key that it had not written itself. */
+    private boolean readsFromAnotherTransaction(Op end) {
         Set<Object> keysWritten = new HashSet<>();
         for (KeyAccess access : accesses.of(end)) {
-            boolean isUnrequested = hasUnrequestedValue(access);
-            boolean hasValue = !isEmpty(access.value()) && !isUnrequested;
-            sawUnrequestedValue |= isUnrequested;
+            if (access.isWrite()) {
+                keysWritten.add(access.key());
+            } else if (!keysWritten.contains(access.key()) && hasClientValue(access)) {
+                return true;
+            }
+        }
+        return false;
+    }
 
+    /** Notes the writes and the misses of a successful transaction that has read nothing from any other. */
+    private void countWritesAndMisses(Op end) {
+        Op begin = history.invocationOf(end);
+        Set<Object> keysWritten = new HashSet<>();
+        for (KeyAccess access : accesses.of(end)) {
+            sawUnrequestedValue |= hasUnrequestedValue(access);
             if (access.isWrite()) {
                 keysWritten.add(access.key());
                 acknowledgedWrites++;
             } else if (keysWritten.contains(access.key())) {
-                sawOwnWrite |= hasValue;
-            } else if (hasValue) {
-                return true;
+                sawOwnWrite |= hasClientValue(access);
             } else if (hasProcessWrittenBefore(begin, access.key())) {
                 misses.add(end);
             }
@@ -98,12 +97,16 @@ final class EmptyStoreChecker {
         for (Object key : keysWritten) {
             firstWriteIndexes.putIfAbsent(new ProcessKey(begin.process(), key), end.index());
         }
-        return false;
     }
 
     private boolean hasProcessWrittenBefore(Op begin, Object key) {
         Integer writeIndex = firstWriteIndexes.get(new ProcessKey(begin.process(), key));
         return writeIndex != null && writeIndex < begin.index();
+    }
+
+    /** Whether an access has a value that is neither empty nor made up by the node. */
+    private boolean hasClientValue(KeyAccess access) {
+        return !isEmpty(access.value()) && !hasUnrequestedValue(access);
     }
 
     private static boolean isEmpty(Object value) {
@@ -114,15 +117,7 @@ final class EmptyStoreChecker {
     private boolean hasUnrequestedValue(KeyAccess access) {
         Object value = access.value();
         boolean isRegisterValue = value != null && !(value instanceof List<?>);
-        return isRegisterValue && !wasRequested(new KeyAccess(access.key(), value, /* isWrite= */ true));
-    }
-
-    /** Whether any client asked for this write. Scans only as much of the history as the answer needs. */
-    private boolean wasRequested(KeyAccess write) {
-        while (!requested.contains(write) && unscannedInvocations.hasNext()) {
-            requested.addAll(accesses.of(unscannedInvocations.next()));
-        }
-        return requested.contains(write);
+        return isRegisterValue && !requestedWrites.contains(access.key(), value);
     }
 
     private String claim() {

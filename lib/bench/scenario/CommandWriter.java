@@ -79,7 +79,7 @@ public final class CommandWriter {
     public static Stream<List<String>> spellings(TestOptions options, List<String> nodeArgs) {
         List<String> excludedNames = options.without().stream().sorted().toList();
         return permutations(excludedNames)
-                .map(names -> replaceValue(toArguments(options.identity()), TestOption.WITHOUT, names))
+                .map(names -> withValue(toArguments(options.identity()), TestOption.WITHOUT, names))
                 .map(command -> new Arguments(command).withArgs(nodeArgs).all());
     }
 
@@ -103,28 +103,29 @@ public final class CommandWriter {
     public static List<String> forMaelstrom(TestOptions options) {
         List<String> command = toArguments(options.identity().withoutLimits());
         String models = String.join(" , ", options.get(TestOption.CONSISTENCY_MODELS));
-        return replaceValue(command, TestOption.CONSISTENCY_MODELS, models);
+        return withValue(command, TestOption.CONSISTENCY_MODELS, models);
     }
 
-    /** Replaces the value of an option in place, if the command has that option, and returns the command. */
-    private static List<String> replaceValue(List<String> command, TestOption<?> option, String value) {
-        int flagIndex = command.indexOf(option.flag);
+    /** Returns a copy of a command with another value for this option, if the command has the option. */
+    private static List<String> withValue(List<String> command, TestOption<?> option, String value) {
+        List<String> changed = new ArrayList<>(command);
+        int flagIndex = changed.indexOf(option.flag);
         if (flagIndex >= 0) {
-            command.set(flagIndex + 1, value);
+            changed.set(flagIndex + 1, value);
         }
-        return command;
+        return changed;
     }
 
     private static List<String> toArguments(TestOptions options) {
         List<String> command = new ArrayList<>(List.of("test", "-w", options.workload()));
         command.addAll(nodesOption(options));
         if (!options.hasPlan()) {
-            addOptions(command, options.identity(), GENERATOR_OPTIONS);
+            command.addAll(argumentsFor(GENERATOR_OPTIONS, options.identity()));
         }
 
         // Leaves out --power-loss if this run kills no node, because the command line would refuse it then.
         TestOptions accepted = options.with(TestOption.POWER_LOSS, options.losesPower());
-        addOptions(command, accepted, COMMON_OPTIONS);
+        command.addAll(argumentsFor(COMMON_OPTIONS, accepted));
         return command;
     }
 
@@ -138,19 +139,21 @@ public final class CommandWriter {
         return List.of("--nodes", String.join(",", nodes));
     }
 
-    /** Appends those of the candidates that differ from their defaults. The time limit and rate are always written. */
-    private static void addOptions(List<String> command, TestOptions options, List<TestOption<?>> candidates) {
+    /** Writes those of the candidates that differ from their defaults. The time limit and rate are always written. */
+    private static List<String> argumentsFor(List<TestOption<?>> candidates, TestOptions options) {
+        List<String> arguments = new ArrayList<>();
         for (TestOption<?> option : candidates) {
             boolean isAlwaysWritten = option == TestOption.TIME_LIMIT || option == TestOption.RATE;
             if (!isAlwaysWritten && !options.has(option)) {
                 continue;
             }
             for (String value : options.texts(option)) {
-                command.add(option.flag);
+                arguments.add(option.flag);
                 if (!option.isSwitch()) {
-                    command.add(value);
+                    arguments.add(value);
                 }
             }
         }
+        return arguments;
     }
 }

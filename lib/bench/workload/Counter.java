@@ -9,8 +9,6 @@ import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.liveness.Coordination;
 import bench.history.History;
-import bench.history.Op;
-import bench.history.format.Keyword;
 import bench.rules.Rule;
 import bench.workload.Checkers.Expectation;
 import bench.workload.OperationType.FailsOn;
@@ -122,47 +120,8 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
         return Audits.ofBacklogs(history -> SumBacklog.in(history, settings), Audits.NO_RENEWAL);
     }
 
-    /**
-     * Checks the final reads. Any other read may return anything.
-     *
-     * <p>A run may have several rounds, each of which ends with final reads. The verdict is that of the first round
-     * with a wrong read, or else that of the last round.
-     */
+    /** Checks that the final reads return the sum of the additions; see {@link CounterChecker}. */
     public static Verdict check(History history) {
-        List<Op> ops = history.clientOps().toList();
-        int roundStart = 0;
-        for (int i = 1; i < ops.size(); i++) {
-            boolean beginsNextRound = ops.get(i - 1).isFinal() && !ops.get(i).isFinal();
-            if (beginsNextRound) {
-                Verdict verdict = checkRound(ops.subList(0, i), roundStart);
-                if (!verdict.violations().isEmpty()) {
-                    return verdict;
-                }
-                roundStart = i;
-            }
-        }
-        return checkRound(ops, roundStart);
-    }
-
-    /**
-     * Checks that each final read of one round is the sum of all acknowledged additions so far, plus any of those whose
-     * outcome is unknown.
-     *
-     * @param ops        all operations from the beginning of the run to the end of this round
-     * @param roundStart the index of this round's first operation
-     */
-    private static Verdict checkRound(List<Op> ops, int roundStart) {
-        CounterTotal total = CounterTotal.of(ops);
-        List<Op> finalReads = ops.stream().skip(roundStart).filter(op -> op.isFinal() && op.isOk()).toList();
-        List<Op> wrongReads = finalReads.stream().filter(read -> !total.allows(read)).toList();
-
-        Map<Keyword, Object> details = new LinkedHashMap<>();
-        details.put(Keyword.of("errors"), wrongReads.isEmpty() ? null : wrongReads);
-        details.put(Keyword.of("final-reads"), finalReads.stream().map(Op::value).toList());
-        details.put(Keyword.of("acceptable"), total.acceptableAsPairs());
-        if (wrongReads.isEmpty()) {
-            return Verdict.of(details, List.of());
-        }
-        return Verdict.of(details, List.of(total.violatedBy(wrongReads.getFirst())));
+        return CounterChecker.check(history);
     }
 }

@@ -53,8 +53,9 @@ final class Inbox {
             return Optional.empty();
         }
 
-        // Of several equal requests, the oldest came with the fewest obligations. To give the node the benefit of the
-        // doubt, this reply is checked against the oldest, and the oldest stays for the next reply.
+        // Equal requests differ in the node's obligations when they arrived. Say a heartbeat of term 1 reaches n1
+        // twice, before and after n1 votes in term 2. Accepting the first copy is allowed, and the reply does not say
+        // which copy it answers. So the reply is checked against the oldest, which also stays for the next reply.
         Delivery newest = matches.getLast();
         unanswered.removeIf(delivery -> delivery == newest);
         return Optional.of(matches.getFirst());
@@ -75,9 +76,16 @@ final class Inbox {
             return identified;
         }
 
-        // Even in_reply_to can fit several requests, because a restarted node uses its msg_ids again.
         boolean hasNoLink = identified.isEmpty() && inReplyTo.isMissingNode();
-        List<Delivery> candidates = hasNoLink ? possible : identified;
+        if (hasNoLink) {
+            return narrowByTerm(possible, reply);
+        }
+        // Even in_reply_to can fit several requests, because a restarted node uses its msg_ids again.
+        return narrowByTerm(identified, reply);
+    }
+
+    /** Keeps the requests of an accepting reply's term. A refusal's term is no clue, because it may be a later one. */
+    private static List<Delivery> narrowByTerm(List<Delivery> candidates, Reply reply) {
         if (reply.isAccepted() && reply.term() > 0) {
             return candidates.stream().filter(delivery -> delivery.request().term() == reply.term()).toList();
         }

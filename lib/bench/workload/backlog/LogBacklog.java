@@ -32,8 +32,8 @@ public final class LogBacklog implements Backlog {
     /** Whether the final polls began with a seek to the beginning, as on upstream Maelstrom. */
     private final boolean beganWithSeek;
 
-    /** By key and offset, the sends whose messages the node has not returned. No key has an empty map. */
-    private final SortedMap<String, NavigableMap<Long, Op>> missingSends = new TreeMap<>();
+    /** The acknowledged messages that the node has not returned. */
+    private final SentMessages missing;
 
     /** The node's last poll that is flagged as final, if there is one. */
     private Optional<Op> lastFlaggedPoll = Optional.empty();
@@ -44,33 +44,33 @@ public final class LogBacklog implements Backlog {
      */
     private boolean isStalled;
 
-    private LogBacklog(String node, boolean beganWithSeek, PollRequestBuilder pollRequests) {
+    private LogBacklog(String node, boolean beganWithSeek, SentMessages missing, PollRequestBuilder pollRequests) {
         this.node = node;
         this.beganWithSeek = beganWithSeek;
+        this.missing = missing;
         this.pollRequests = pollRequests;
     }
 
     /** Returns the backlog of each node whose final polls lack a message, sorted by node. */
     public static List<Backlog> in(History history, Settings settings, PollRequestBuilder pollRequests) {
-        Map<String, NavigableMap<Long, Op>> sends = new HashMap<>(); // by key and offset
+        SentMessages sent = new SentMessages();
         Map<String, LogBacklog> byNode = new TreeMap<>();
         for (Op op : history.clientOps().filter(LogBacklog::isRelevantCompletion).toList()) {
             String node = settings.nodeOf(op.process());
             boolean isFirstSeek = op.seeksToBeginning() && !byNode.containsKey(node);
             boolean isFlaggedAssign = op.isFinal() && op.f().equals("assign");
             if (op.f().equals("send")) {
-                addSend(sends, op);
+                sent.add(op);
                 byNode.clear(); // no poll so far was a final one
             } else if (isFirstSeek || isFlaggedAssign) {
-                LogBacklog backlog = new LogBacklog(node, op.seeksToBeginning(), pollRequests);
-                backlog.expect(OpRecords.assignedKeys(op.value()), sends);
-                byNode.put(node, backlog);
+                SentMessages expected = sent.copyOfKeys(OpRecords.assignedKeys(op.value()));
+                byNode.put(node, new LogBacklog(node, op.seeksToBeginning(), expected, pollRequests));
             } else if (byNode.containsKey(node)) {
                 byNode.get(node).noteFinalOperation(op);
             }
         }
         return byNode.values().stream()
-                .filter(backlog -> backlog.beganWithSeek || backlog.lastFlaggedPoll.isPresent())
+                .filter(LogBacklog::hasFinalPolls)
                 .filter(backlog -> backlog.size() > 0)
                 .map(Backlog.class::cast)
                 .toList();
@@ -81,39 +81,15 @@ public final class LogBacklog implements Backlog {
         return op.isOk() || (op.isFinal() && !op.isInvoke());
     }
 
-    private static void addSend(Map<String, NavigableMap<Long, Op>> sends, Op send) {
-        Map<String, Long> offsetByKey = OpRecords.of(send).maxOffsets();
-        offsetByKey.forEach((key, offset) -> sends.computeIfAbsent(key, _ -> new TreeMap<>()).put(offset, send));
-    }
-
-    /** Counts all messages of these keys as missing, until a poll returns them. */
-    private void expect(List<String> keys, Map<String, NavigableMap<Long, Op>> sends) {
-        for (String key : keys) {
-            if (sends.containsKey(key)) {
-                missingSends.put(key, new TreeMap<>(sends.get(key)));
-            }
-        }
+    /** Whether the node had its final polls. A flagged assign alone is not enough: a flagged poll must follow. */
+    private boolean hasFinalPolls() {
+        return beganWithSeek || lastFlaggedPoll.isPresent();
     }
 
     private void noteFinalOperation(Op op) {
-        markReturned(OpRecords.of(op).messages());
+        missing.removeAll(OpRecords.of(op).messages());
         if (op.isFinal() && op.f().equals("poll")) {
             lastFlaggedPoll = Optional.of(op);
-        }
-    }
-
-    private void markReturned(Map<String, List<Message>> messagesByKey) {
-        for (Map.Entry<String, List<Message>> polled : messagesByKey.entrySet()) {
-            NavigableMap<Long, Op> sends = missingSends.get(polled.getKey());
-            if (sends == null) {
-                continue;
-            }
-            for (Message message : polled.getValue()) {
-                sends.remove(message.offset());
-            }
-            if (sends.isEmpty()) {
-                missingSends.remove(polled.getKey());
-            }
         }
     }
 
@@ -124,20 +100,18 @@ public final class LogBacklog implements Backlog {
 
     @Override
     public int size() {
-        return missingSends.values().stream().mapToInt(Map::size).sum();
+        return missing.size();
     }
 
     /** Returns a poll of each incomplete log, from its first missing offset. */
     @Override
     public ClientStep.Ask request() {
-        Map<String, Long> offsets = new TreeMap<>();
-        missingSends.forEach((key, sends) -> offsets.put(key, sends.firstKey()));
-        return pollRequests.build(offsets, this::onReply);
+        return pollRequests.build(missing.firstOffsets(), this::onReply);
     }
 
     private ClientStep onReply(Map<String, List<Message>> messagesByKey) {
         int sizeBefore = size();
-        markReturned(messagesByKey);
+        missing.removeAll(messagesByKey);
         isStalled = size() == sizeBefore;
         return new ClientStep.Done(null);
     }
@@ -147,9 +121,10 @@ public final class LogBacklog implements Backlog {
         if (!isStalled) {
             return Optional.empty();
         }
-        String key = missingSends.firstKey();
-        long offset = missingSends.get(key).firstKey();
-        Op send = missingSends.get(key).get(offset);
+        SortedMap<String, Long> firstOffsets = missing.firstOffsets();
+        String key = firstOffsets.firstKey();
+        long offset = firstOffsets.get(key);
+        Op send = missing.sendAt(key, offset);
         Object value = OpRecords.of(send).messages().get(key).getFirst().value();
 
         List<Op> operations = Stream.concat(Stream.of(send), lastFlaggedPoll.stream()).toList();

@@ -69,19 +69,29 @@ public final class DistinctWrites implements Generator {
         if (!keepsKey) {
             slot = random.nextInt(keyBySlot.length);
         }
-        if (unknownOutcomesByKey.getOrDefault(keyBySlot[slot], 0) >= MAX_UNKNOWN_OUTCOMES) {
-            keyBySlot[slot] += keyBySlot.length;
-        }
-        long key = keyBySlot[slot];
+        replaceKeyIfTooUncertain();
 
         boolean isRead = random.nextBoolean();
         if (!isRead) {
-            return writeOrCas(key);
+            return writeOrCas(keyBySlot[slot]);
         }
-        if (readsRecentWrites && !keepsKey && !writtenKeys.isEmpty()) {
-            key = drawRecentlyWrittenKey();
-            slot = (int) (key % keyBySlot.length); // the next operation may keep this slot
+        boolean followsAWrite = readsRecentWrites && !keepsKey && !writtenKeys.isEmpty();
+        if (!followsAWrite) {
+            return read(keyBySlot[slot]);
         }
+        long writtenKey = drawRecentlyWrittenKey();
+        slot = (int) (writtenKey % keyBySlot.length); // the next operation may keep this slot
+        return read(writtenKey);
+    }
+
+    /** Puts an unused key into the current slot if its key has had {@link #MAX_UNKNOWN_OUTCOMES}. */
+    private void replaceKeyIfTooUncertain() {
+        if (unknownOutcomesByKey.getOrDefault(keyBySlot[slot], 0) >= MAX_UNKNOWN_OUTCOMES) {
+            keyBySlot[slot] += keyBySlot.length;
+        }
+    }
+
+    private static Invocation read(long key) {
         return new Invocation("read", Arrays.asList(key, null));
     }
 

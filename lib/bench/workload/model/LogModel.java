@@ -263,44 +263,13 @@ public final class LogModel implements Model {
         }
     }
 
-    /**
-     * Returns the changes of the keys that the failed request got wrong. If a poll has missed a message, it narrows
-     * them down to the send of the first such message, and the commits of its key.
-     */
+    /** Returns the changes that explain why a reply is wrong; see {@link LogCauses}. */
     @Override
     public List<Exchange> causes(Exchange failed, List<Exchange> changes) {
         if (!failed.request().type().equals("poll")) {
-            return changesOf(keysOf(failed.request()), changes);
+            return LogCauses.changesOf(keysOf(failed.request()), changes);
         }
-        Map<String, Long> from = offsetsOf(failed.request());
-        Object msgs = failed.reply().get("msgs");
-        List<Exchange> related = changesOf(wronglyPolledKeys(from, msgs), changes);
-        for (Exchange change : related) {
-            if (isMissedSend(change, from, msgs)) {
-                return sendAndCommitsOfItsKey(change, related);
-            }
-        }
-        return related;
-    }
-
-    private static List<Exchange> sendAndCommitsOfItsKey(Exchange send, List<Exchange> changes) {
-        return changesOf(keysOf(send.request()), changes).stream()
-                .filter(change -> change == send || !change.request().type().equals("send"))
-                .toList();
-    }
-
-    /** Returns the changes that name any of these keys. */
-    private static List<Exchange> changesOf(Collection<String> keys, List<Exchange> changes) {
-        return changes.stream().filter(change -> !Collections.disjoint(keys, keysOf(change.request()))).toList();
-    }
-
-    /** Whether a change is a send whose message a poll from these offsets has asked for, but not returned. */
-    private static boolean isMissedSend(Exchange change, Map<String, Long> from, Object msgs) {
-        Request request = change.request();
-        if (request.get("key") instanceof String key && change.reply().get("offset") instanceof Long offset) {
-            boolean isAskedFor = offset >= from.get(key);
-            return isAskedFor && !pairsOf(msgs, key).contains(List.of(offset, request.get("msg")));
-        }
-        return false;
+        Set<String> wrongKeys = wronglyPolledKeys(offsetsOf(failed.request()), failed.reply().get("msgs"));
+        return LogCauses.ofPoll(failed, wrongKeys, changes);
     }
 }
