@@ -11,8 +11,8 @@ import bench.history.Op;
  * <p>The normal cost is too high for the bulk traffic of the <em>final operations</em>, with which clients read
  * everything once more at the end of a run. Kafka's final polls ask for whole logs, and some nodes read each message
  * from a store: upstream Maelstrom answers 21,000 such reads in little more than a second. So during the final
- * operations, this class counts the requests to services such as lin-kv. Messages to and from services become cheaper
- * once the count is very high, or once it is fairly high and a final operation has failed.
+ * operations, {@link FinalTraffic} counts the requests to services such as lin-kv. Messages to and from services become
+ * cheaper once the count is very high, or once it is fairly high and a final operation has failed.
  *
  * <p>The cost depends only on the events of the run. A replay has the same events, and therefore the same times.
  */
@@ -43,17 +43,8 @@ public final class DeliveryCost implements Journal {
     private static final int LONG_INBOX_MESSAGES = 100;
 
     private final long normalNanos;
-    private final Predicate<Op> beginsFinalPhase;
+    private final FinalTraffic finalTraffic;
     private boolean drainsLongInboxes;
-
-    /** Whether an operation has matched {@link #beginsFinalPhase}, so that all later ones count as final. */
-    private boolean hasFinalPhaseBegun;
-
-    /** Whether the latest operation is final. An ordinary operation resets the two fields below. */
-    private boolean isLatestOperationFinal;
-
-    private long finalServiceRequests;
-    private boolean hasFinalOperationFailed;
 
     /**
      * @param normalNanos      the normal cost; 0 for real processes, which take their own time
@@ -61,32 +52,17 @@ public final class DeliveryCost implements Journal {
      */
     public DeliveryCost(long normalNanos, Predicate<Op> beginsFinalPhase) {
         this.normalNanos = normalNanos;
-        this.beginsFinalPhase = beginsFinalPhase;
+        this.finalTraffic = new FinalTraffic(beginsFinalPhase);
     }
 
     @Override
     public void record(long nanos, Event event) {
-        if (event instanceof Event.Operation(Op op, _, _)) {
-            noteOperation(op);
-        } else if (isLatestOperationFinal && event instanceof Event.Send send && isService(send.dest())) {
-            finalServiceRequests++;
-        }
-    }
-
-    private void noteOperation(Op op) {
-        hasFinalPhaseBegun |= beginsFinalPhase.test(op);
-        isLatestOperationFinal = hasFinalPhaseBegun || op.isFinal();
-        if (!isLatestOperationFinal) {
-            finalServiceRequests = 0;
-            hasFinalOperationFailed = false;
-        } else if (op.error() != null) {
-            hasFinalOperationFailed = true;
-        }
+        finalTraffic.add(event);
     }
 
     /** Whether a final operation has failed, and there were enough requests to services for the cost to be to blame. */
     public boolean mayHaveCausedFailure() {
-        return hasFinalOperationFailed && finalServiceRequests > MANY_REQUESTS && normalNanos > 0;
+        return finalTraffic.hasFailure() && finalTraffic.serviceRequests() > MANY_REQUESTS && normalNanos > 0;
     }
 
     /**
@@ -116,7 +92,7 @@ public final class DeliveryCost implements Journal {
 
     /** Returns how many times faster than normal the messages to and from services are at the moment. */
     private int serviceSpeedup() {
-        if (finalServiceRequests > MAX_REQUESTS_AT_NORMAL_COST) {
+        if (finalTraffic.serviceRequests() > MAX_REQUESTS_AT_NORMAL_COST) {
             return CATCH_UP_SPEEDUP;
         }
         return mayHaveCausedFailure() ? UPSTREAM_SPEEDUP : 1;

@@ -51,29 +51,35 @@ public record Header(String type, String msgId, String inReplyTo, String code, S
      * skips those inside strings, and inside nested arrays and objects.
      */
     private static int nextDelimiter(String body, int start) {
-        boolean isInString = false;
-        boolean followsBackslash = false;
         int depth = 0;
         for (int index = start; true; index++) {
-            char next = body.charAt(index);
-            if (followsBackslash) {
-                followsBackslash = false;
-            } else if (isInString) {
-                followsBackslash = next == '\\';
-                isInString = next != '"';
-            } else if (next == '"') {
-                isInString = true;
-            } else if (next == '{' || next == '[') {
-                depth++;
-            } else if (next == '}' || next == ']') {
-                if (depth == 0) {
-                    return index;
+            switch (body.charAt(index)) {
+                case '"' -> index = closingQuote(body, index);
+                case '{', '[' -> depth++;
+                case '}', ']' -> {
+                    if (depth == 0) {
+                        return index;
+                    }
+                    depth--;
                 }
-                depth--;
-            } else if (depth == 0 && (next == ',' || next == ':')) {
-                return index;
+                case ',', ':' -> {
+                    if (depth == 0) {
+                        return index;
+                    }
+                }
+                default -> {}
             }
         }
+    }
+
+    /** Returns the index of the quote that ends the string which begins at {@code openingQuote}. */
+    private static int closingQuote(String body, int openingQuote) {
+        int index = openingQuote + 1;
+        while (body.charAt(index) != '"') {
+            boolean escapesNext = body.charAt(index) == '\\';
+            index += escapesNext ? 2 : 1;
+        }
+        return index;
     }
 
     /** Returns a string without its quotes and escapes, null as the empty string, and any other value as its JSON. */

@@ -36,7 +36,7 @@ public final class Cluster implements AutoCloseable {
     Cluster(ClusterRun run) {
         this.run = run;
         try {
-            steps().start();
+            useSimulation().start();
         } catch (RuntimeException e) {
             run.steps().close();
             throw e;
@@ -79,7 +79,7 @@ public final class Cluster implements AutoCloseable {
     /** Starts a request, and returns before any time passes. Requests that overlap come from different clients. */
     public PendingRequest send(String node, Record request) {
         String type = Bodies.typeOf(request.getClass());
-        var answer = steps().send(requireNode(node), Bodies.encode(request), PendingRequest.TIMEOUT);
+        var answer = useSimulation().send(requireNode(node), Bodies.encode(request), PendingRequest.TIMEOUT);
         return new PendingRequest(this, node, type, answer);
     }
 
@@ -88,7 +88,7 @@ public final class Cluster implements AutoCloseable {
         if (time.isNegative()) {
             throw new IllegalArgumentException("time cannot go back: advance(" + time + ")");
         }
-        steps().advance(time);
+        useSimulation().advance(time);
     }
 
     /** Separates these nodes from all others until {@link #heal}. They still reach each other, clients and services. */
@@ -129,38 +129,38 @@ public final class Cluster implements AutoCloseable {
 
     /** Drops messages like {@link #drop(Class)}, by the name of their type, such as {@code cas_ok}. */
     public void drop(String type) {
-        steps().drop(Objects.requireNonNull(type));
+        useSimulation().drop(Objects.requireNonNull(type));
     }
 
     /** Holds back what one node or service sends to another from now on, until {@link #release}. */
     public void hold(String from, String to) {
-        steps().hold(requireNodeOrService(from), requireNodeOrService(to));
+        useSimulation().hold(requireNodeOrService(from), requireNodeOrService(to));
     }
 
     /** Ends a {@link #hold}. The messages go on in their order, as if they were sent now. */
     public void release(String from, String to) {
-        steps().release(requireNodeOrService(from), requireNodeOrService(to));
+        useSimulation().release(requireNodeOrService(from), requireNodeOrService(to));
     }
 
     /** Ends all partitions and drops. Dropped messages stay lost, and held ones stay held. */
     public void heal() {
-        steps().stopDropping();
+        useSimulation().stopDropping();
         blockedSenders.clear();
         applyPartition();
     }
 
     private void applyPartition() {
-        steps().partition(new Partition("cut", new TreeMap<>(blockedSenders)));
+        useSimulation().partition(new Partition("cut", new TreeMap<>(blockedSenders)));
     }
 
     /** Stops a node without warning. It loses its memory, and keeps its disk. */
     public void kill(String node) {
-        steps().kill(requireNode(node));
+        useSimulation().kill(requireNode(node));
     }
 
     /** Starts a node again, and sends it {@code init}. If it is running, it is killed first. */
     public void restart(String node) {
-        steps().restart(requireNode(node));
+        useSimulation().restart(requireNode(node));
     }
 
     /** Returns what nodes and services have sent to each other so far, in order, including lost messages. */
@@ -185,7 +185,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Returns the simulation, and marks this cluster as the one to report if the current test fails. */
-    SteppedRun steps() {
+    SteppedRun useSimulation() {
         if (isClosed) {
             throw new IllegalStateException("the cluster is closed");
         }

@@ -1,11 +1,8 @@
 package bench.testkit;
 
 import module java.base;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.introspect.VisibilityChecker;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A read-only view of one node's fields, for an {@link Invariant}.
@@ -17,18 +14,6 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>A search checks an invariant very often, so read only small parts of a large state.
  */
 public final class NodeState {
-
-    /** Reads fields directly. It calls no getters, because a getter could change the node. */
-    private static final JsonMapper JSON = JsonMapper.builder().changeDefaultVisibility(NodeState::fieldsOnly).build();
-
-    /** For each class, its accessible fields by name, including the inherited ones. */
-    private static final ClassValue<Map<String, Field>> FIELDS =
-            new ClassValue<>() {
-                @Override
-                protected Map<String, Field> computeValue(Class<?> type) {
-                    return accessibleFields(type);
-                }
-            };
 
     private final String id;
 
@@ -48,29 +33,11 @@ public final class NodeState {
     public JsonNode get(Object... path) {
         Object value = find(path);
         try {
-            return toJson(value);
+            return FieldsAsJson.of(value);
         } catch (JacksonException e) {
             throw new IllegalArgumentException(
                     describe(path) + " has no JSON form; name a part of it. " + e.getOriginalMessage());
         }
-    }
-
-    /**
-     * Converts a value by writing and parsing it, so that its numbers get the same JSON node types as those in
-     * messages, and compare equal to them. The common scalars take a shortcut to the same result.
-     */
-    private static JsonNode toJson(Object value) {
-        return switch (value) {
-            case null -> JSON.nullNode();
-            case String text -> JSON.getNodeFactory().stringNode(text);
-            case Integer number -> JSON.getNodeFactory().numberNode(number);
-            case Long number when fitsInInt(number) -> JSON.getNodeFactory().numberNode(number.intValue());
-            default -> JSON.readTree(JSON.writeValueAsString(value));
-        };
-    }
-
-    private static boolean fitsInInt(long number) {
-        return number == (int) number;
     }
 
     /** Returns the size of the collection or map at a path. Unlike {@link #get}, this copies nothing. */
@@ -107,7 +74,7 @@ public final class NodeState {
     }
 
     private Object readField(Object owner, Object name, Object[] path) {
-        Map<String, Field> fields = FIELDS.get(owner instanceof Class<?> type ? type : owner.getClass());
+        Map<String, Field> fields = AccessibleFields.of(owner instanceof Class<?> type ? type : owner.getClass());
         if (!fields.containsKey(name)) {
             Set<String> names = new TreeSet<>(fields.keySet());
             throw new IllegalArgumentException(
@@ -123,26 +90,5 @@ public final class NodeState {
     /** Returns a phrase such as "log.3.term on n1". */
     private String describe(Object... path) {
         return Stream.of(path).map(String::valueOf).collect(Collectors.joining(".")) + " on " + id;
-    }
-
-    private static Map<String, Field> accessibleFields(Class<?> type) {
-        Map<String, Field> inherited = type == Object.class ? Map.of() : FIELDS.get(type.getSuperclass());
-        Map<String, Field> fields = new HashMap<>(inherited);
-        for (Field field : type.getDeclaredFields()) {
-            if (field.isSynthetic()) {
-                continue;
-            }
-            boolean isAccessible = field.trySetAccessible();
-            if (isAccessible) {
-                fields.put(field.getName(), field);
-            }
-        }
-        return fields;
-    }
-
-    private static VisibilityChecker fieldsOnly(VisibilityChecker defaults) {
-        return defaults.withFieldVisibility(Visibility.ANY)
-                .withGetterVisibility(Visibility.NONE)
-                .withIsGetterVisibility(Visibility.NONE);
     }
 }

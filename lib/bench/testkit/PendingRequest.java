@@ -39,7 +39,7 @@ public final class PendingRequest {
      */
     public JsonNode await() {
         ObjectNode reply =
-                switch (cluster.steps().await(answer)) {
+                switch (cluster.useSimulation().await(answer)) {
                     case RpcClient.Reply(ObjectNode body) -> body;
                     case RpcClient.Failure error -> throw errorException(error);
                     case RpcClient.Silence _ -> throw timeoutException();

@@ -31,15 +31,18 @@ record AcknowledgedPrefix(Position position, long leaderTerm, List<Send> acknowl
 
     /** Returns the prefix after the follower has accepted a leader's entries or snapshot. */
     AcknowledgedPrefix afterAccepting(Request request, Send requestMessage, Send reply) {
+        if (request.term() < leaderTerm) {
+            return this; // an earlier leader cannot change what the follower owes a later one
+        }
+
         boolean isFromNewLeader = request.term() > leaderTerm;
-        boolean isFromSameLeader = request.term() == leaderTerm;
-        boolean extendsPrefix = isFromSameLeader && request.end().compareTo(position) > 0;
-        if (isFromNewLeader || extendsPrefix) {
+        if (isFromNewLeader || request.end().compareTo(position) > 0) {
             List<Send> messages = List.of(requestMessage, reply);
             return new AcknowledgedPrefix(request.end(), request.term(), messages, Optional.empty());
         }
 
-        boolean isLate = isFromSameLeader && request.end().index() < position.index();
+        // For example, the request for entries 1 to 3 has overtaken the one for entries 1 and 2, which arrives now.
+        boolean isLate = request.end().index() < position.index();
         if (isLate) {
             return new AcknowledgedPrefix(position, leaderTerm, acknowledgement, Optional.of(requestMessage));
         }

@@ -20,9 +20,12 @@ final class CensusTaker {
         this.census = census;
     }
 
-    /** Adds a message to the census, unless it seems to be none of Raft's. */
-    void add(Server sender, Send send, JsonNode json, MessageReader.Body body) {
-        Optional<RaftMessage> message = body.message();
+    /**
+     * Adds a message to the census, unless it seems to be none of Raft's.
+     *
+     * @param message the result of parsing the body; empty if it was not recognized
+     */
+    void add(Server sender, Send send, JsonNode json, MessageReader.Body body, Optional<RaftMessage> message) {
         Optional<MessageKind> kind =
                 message.isPresent() ? MessageKind.of(message.get()) : guessKind(sender, send, body);
         if (kind.isPresent()) {

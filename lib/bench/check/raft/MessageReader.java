@@ -65,10 +65,13 @@ final class MessageReader {
         }
 
         /**
-         * Parses this object, or returns empty if it is none of Raft's messages. The order of the three attempts
-         * matters for a node that uses one struct, with all fields, for all its messages.
+         * Parses this object, or returns empty if it is none of Raft's messages. This also tells the reader which
+         * fields were readable.
+         *
+         * <p>The order of the three attempts matters for a node that uses one struct, with all fields, for all its
+         * messages. Its {@code append_entries} has {@code success}, too, and its replies have {@code prev_log_index}.
          */
-        Optional<RaftMessage> message() {
+        Optional<RaftMessage> parse() {
             String type = Field.normalize(get(Field.TYPE).asString(""));
             boolean isPreVote = type.contains("prevote") || get(Field.PRE_VOTE).booleanValue(false);
             return requestByType(type, isPreVote).or(() -> reply(type, isPreVote)).or(() -> requestByFields(isPreVote));
@@ -87,9 +90,7 @@ final class MessageReader {
         }
 
         private Optional<RaftMessage> reply(String type, boolean isPreVote) {
-            // If a reply has both flags, its type decides which one counts.
-            boolean isVote = has(Field.VOTE_GRANTED) && (type.contains("vote") || !has(Field.SUCCESS));
-            if (isVote) {
+            if (isVote(type)) {
                 boolean isGranted = readBoolean(Field.VOTE_GRANTED);
                 return Optional.of(Reply.toVoteRequest(readTerm(), isGranted && !isPreVote));
             }
@@ -97,6 +98,14 @@ final class MessageReader {
                 return Optional.of(Reply.toLeader(readTerm(), readBoolean(Field.SUCCESS)));
             }
             return Optional.empty();
+        }
+
+        /** Whether this is the reply to a request for votes. If it has both kinds of flag, its type decides. */
+        private boolean isVote(String type) {
+            if (has(Field.VOTE_GRANTED) && has(Field.SUCCESS)) {
+                return type.contains("vote");
+            }
+            return has(Field.VOTE_GRANTED);
         }
 
         private Optional<RaftMessage> requestByFields(boolean isPreVote) {

@@ -190,9 +190,9 @@ public final class RaftChecker implements Journal {
         lastMessageId = send.id();
         JsonNode json = Json.tree(send.body());
         MessageReader.Body body = reader.read(json);
-        censusTaker.add(sender, send, json, body);
+        Optional<RaftMessage> message = body.parse();
+        censusTaker.add(sender, send, json, body, message);
 
-        Optional<RaftMessage> message = body.message();
         if (message.isPresent() && message.get() instanceof Request request) {
             onRequest(sender, send, request, body);
             return;

@@ -100,10 +100,10 @@ final class Replication {
     }
 
     private void noteCommit(Term term, Send send, long index) {
-        List<Position> newlyCommitted = term.commit(index);
-        for (Position entry : newlyCommitted) {
+        for (Position entry : term.uncommittedUpTo(index)) {
             commits.putIfAbsent(entry.index(), new Commit(entry, term.number, send));
         }
+        term.noteLeaderCommit(index);
     }
 
     /**

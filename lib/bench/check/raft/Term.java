@@ -51,11 +51,15 @@ final class Term {
         return leaderCommit;
     }
 
-    /** Raises the commit index. Returns the newly committed entries, as far as the leader has named them. */
-    List<Position> commit(long index) {
-        Map<Long, Long> newlyCommitted = termByIndex.subMap(leaderCommit, false, index, true); // (old, new]
+    void noteLeaderCommit(long index) {
         leaderCommit = index;
-        return newlyCommitted.entrySet().stream().map(entry -> new Position(entry.getValue(), entry.getKey())).toList();
+    }
+
+    /** Returns the entries after the commit index and up to this index, as far as the leader has named them. */
+    List<Position> uncommittedUpTo(long index) {
+        Map<Long, Long> range =
+                termByIndex.subMap(leaderCommit, /* fromInclusive= */ false, index, /* toInclusive= */ true);
+        return range.entrySet().stream().map(entry -> new Position(entry.getValue(), entry.getKey())).toList();
     }
 
     /**
@@ -88,6 +92,7 @@ final class Term {
 
     /** Returns the highest index that this many nodes, the leader included, are known to have, or else 0. */
     private long highestIndexOn(int nodes) {
+        // If 3 nodes are needed and the followers have acknowledged 9, 7, 4 and 2, the leader and two of them have 7.
         int followers = nodes - 1;
         List<Long> highestFirst = acks.values().stream().map(Ack::index).sorted(Comparator.reverseOrder()).toList();
         return followers <= highestFirst.size() ? highestFirst.get(followers - 1) : 0;
