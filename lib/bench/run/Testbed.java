@@ -95,8 +95,6 @@ public final class Testbed {
     /** Sends the nodes {@code init} and the workload's setup. */
     private final Introduction introduction;
 
-    private final FaultScheduler faultScheduler;
-
     /** Collects notes on how the nodes use the protocol, such as a request that a service does not know. */
     private final Conduct conduct = new Conduct();
 
@@ -106,6 +104,7 @@ public final class Testbed {
     // These parts follow the events of the run; see recordEvent.
     private final Journal observers;
     private final Journal causalNemesis;
+    private final FaultScheduler faultScheduler;
     private final SafetyChecker safety;
     private final ServiceUseChecker serviceUse = new ServiceUseChecker();
     private final StartupRequests startupRequests = new StartupRequests();
@@ -274,7 +273,10 @@ public final class Testbed {
         }
     }
 
-    /** Passes an event on to all parts that follow the run. */
+    /**
+     * Passes an event on to all parts that follow the run. No part may record an event while the testbed is being
+     * constructed, because the fault scheduler is created last.
+     */
     private void recordEvent(long nanos, Event event) {
         observers.record(nanos, event);
         causalNemesis.record(nanos, event);

@@ -65,7 +65,7 @@ final class TurnTracker {
         return chainTurn == loop.handled();
     }
 
-    /** Returns the place of the message that has begun this turn. It is meaningful only if {@link #isChainTurn}. */
+    /** Returns the place in its chain of the message that has begun this turn. Valid only if {@link #isChainTurn}. */
     Link chainCause() {
         return chainCause;
     }

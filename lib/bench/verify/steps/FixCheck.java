@@ -82,7 +82,10 @@ record FixCheck(TestRuns runs, RememberedRuns remembered) {
         return Finding.of(Code.REMEMBERED_FAILURE_FIXED);
     }
 
-    /** Replays the scenario of a saved failure. If the scenario fails, it may get a second run with more nodes. */
+    /**
+     * Replays the scenario of a saved failure. If the scenario fails, it may get a second run with more nodes. That run
+     * can only excuse the failure: the first run still decides between {@code PASSES} and {@code UNDECIDED}.
+     */
     private Result replayScenario(Entry entry) {
         if (entry.scenario().isEmpty()) {
             return Result.PASSES;
@@ -130,7 +133,7 @@ record FixCheck(TestRuns runs, RememberedRuns remembered) {
         return SwarmSearch.status(replay.result(), runs.plan.spec().options()).isFailure();
     }
 
-    /** Whether a replay that did not fail still leaves it open whether the bug is fixed. */
+    /** Whether a replay has no verdict, and so leaves it open whether the bug is fixed. */
     private static boolean isUndecided(RecordedRun replay) {
         RunResult run = replay.result().asVariant();
         if (run.gaveUp()) {
