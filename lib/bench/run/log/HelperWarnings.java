@@ -121,8 +121,8 @@ final class HelperWarnings {
     }
 
     /**
-     * Whether an exception only repeats the last misuse at its line of the script. The helper may log "mistake: X is an
-     * inner class", and then throw "IllegalArgumentException: X is an inner class".
+     * Whether an exception only repeats the last misuse at its line of the script. For example, the helper logs
+     * "mistake: only handlers and timers may call a node ...", and then throws an IllegalStateException with that text.
      */
     boolean isRepeatedBy(Thrown thrown) {
         String messageWithoutClass = thrown.text().substring(thrown.text().indexOf(' ') + 1);
