@@ -12,8 +12,8 @@ import bench.net.Service;
 
 /**
  * Reads the journal of a finished run, and sorts its events into a {@link NodeTimeline} for each node. It also finds
- * the <em>wanted</em> messages, those whose source lines the user is to see. A {@link ReplayPlan} then chooses from the
- * timelines what to replay.
+ * the <em>wanted</em> messages, those whose source lines the user is to see. A {@link StepPlanner} then chooses from
+ * the timelines what to replay.
  */
 final class RunTimelines implements Journal {
 

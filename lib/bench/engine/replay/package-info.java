@@ -1,8 +1,8 @@
 /**
  * Replays single nodes of a finished run from its journal, to find the source lines behind a failure. The replay
  * records the stack of each message that a node sends, and each {@link Turn}: what a task did between waking up and
- * waiting again. {@link ReplayPlan} chooses the nodes, {@link StackReplay} runs them, and {@link RecordedStacks} holds
- * the results. A run that passes is replayed only to sample its profile.
+ * waiting again. A {@link StepPlanner} chooses the nodes and steps of a {@link ReplayPlan}, {@link StackReplay} runs
+ * them, and {@link RecordedStacks} holds the results. A run that passes is replayed only to sample its profile.
  *
  * <p>Each node gets its input from the journal, so the size of the cluster does not matter. What a node records is used
  * only as long as the node has received and sent the same messages, in the same order, as in the original run. Times
