@@ -22,6 +22,7 @@ public final class ProcessState {
     /** A made-up process id, derived from the node's seed. */
     public final long pid;
 
+    /** The node's own instances of what shared classes keep in static fields, such as the common pool. */
     public final NodeSingletons singletons = new NodeSingletons();
 
     private final Map<String, String> environmentWithoutDisk;

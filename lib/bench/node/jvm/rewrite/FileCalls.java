@@ -5,9 +5,10 @@ import module java.base;
 /**
  * Recognizes the calls that may change a file, and emits the bytecode that surrounds such a call with hooks.
  *
- * <p>The hooks let a node be killed between its file operations ({@link KillHooks}), remove the options that would make
- * each write wait for the real disk ({@link SyncSubstitutes}), and track the open files for simulated power failures
- * ({@link SyncReports}). For example, {@code out.write(bytes)} becomes:
+ * <p>The hooks let a node be killed between its file operations ({@link KillHooks}) or inside one
+ * ({@link MidCallKillHooks}). They also remove the options that would make each write wait for the real disk
+ * ({@link SyncSubstitutes}), and track the open files for simulated power failures ({@link SyncReports}). For example,
+ * {@code out.write(bytes)} becomes:
  *
  * <pre>{@code
  * KillHooks.before(out, "FileOutputStream.write");

@@ -3,11 +3,11 @@ package bench.node.jvm.rewrite;
 import module java.base;
 
 /**
- * Recognizes the calls through which a node could sync a file without the simulator noticing, and emits a warning to
+ * Recognizes the calls through which a node could sync a file without the simulator noticing, and inserts a hook of
  * {@link SyncReports} before each of them.
  *
  * <p>A direct call such as {@code channel.force(true)} is replaced by a substitute that reports the sync. The same call
- * through {@code Method.invoke} is not. Without the warning, a power failure would drop data that the node has synced.
+ * through {@code Method.invoke} is not. Without the hook, a power failure would drop data that the node has synced.
  */
 final class UnreportedSyncGuard {
 

@@ -34,6 +34,7 @@ record StallSites(ThreadRewriter rewriter, ClassOrigin origin) {
         return stallsAnywhere() ? mayTouchSharedState(element) : getsSiteInOlderVersions(element);
     }
 
+    /** Whether an instruction may touch shared state, and so gets a site under {@link Rule#STALL_ANYWHERE}. */
     private boolean mayTouchSharedState(CodeElement element) {
         return switch (element) {
             case MonitorInstruction monitor -> monitor.opcode() == Opcode.MONITORENTER;
