@@ -184,8 +184,8 @@ final class StoppedWorkAnalyzer {
             return true;
         }
 
-        // The node may have sent in the same instant for another timer. That is evidence only if the bench follows
-        // values, as for broadcast: it then knows that the write was in no message.
+        // A message that the node sent in the same instant may have come from another timer. So such a message counts
+        // only if the bench follows values, as for broadcast, and therefore knows that no message carried the write.
         boolean areValuesFollowed = !explanation.get().value().isEmpty();
         return areValuesFollowed && run.graph.hasSentToServer(exception.node(), exception.nanos());
     }

@@ -68,7 +68,7 @@ record PatchStep(Action action, String importPath, String function, String remov
         return new PatchStep(action, step.group("importPath"), function, removed, added);
     }
 
-    /** Returns the action of a step. The format has only the verb "edit" for a target that is no single function. */
+    /** Returns the action of a step. For a whole package or a prefix, every verb but "declare" counts as "edit". */
     private static Action classify(String verb, String function) {
         if (verb.equals("declare")) {
             return Action.DECLARE;

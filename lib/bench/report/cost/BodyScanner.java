@@ -63,11 +63,11 @@ final class BodyScanner {
             if (!Header.NAMES.contains(name)) {
                 scan(isMapKey(name) ? field.mapValues() : field.member(name));
             }
-            parser.skipChildren();
+            parser.skipChildren(); // in case a header member, which was not scanned, is an object or a list
         }
     }
 
-    /** Whether a name in an object is data, such as "n1" or "42", and not a name that the protocol defines. */
+    /** Whether a name in an object is data, such as "n1", "42" or "", and not a name that the protocol defines. */
     private static boolean isMapKey(String name) {
         return name.isEmpty() || name.chars().anyMatch(Character::isDigit);
     }

@@ -51,9 +51,7 @@ final class ValueRecognizer {
 
         String type = Header.of(text).type();
         List<Mention> mentions = new ArrayList<>();
-        BodyScanner.forEachScalar(
-                text,
-                rootField.member(type),
+        BiConsumer<Object, BodyField> collectOrRefute =
                 (scalar, field) -> {
                     if (field.isRefuted()) {
                         return;
@@ -64,7 +62,8 @@ final class ValueRecognizer {
                     } else {
                         refute(field);
                     }
-                });
+                };
+        BodyScanner.forEachScalar(text, rootField.member(type), collectOrRefute);
         lastParsed = new ParsedBody(text, senderClock, type, mentions);
         return lastParsed;
     }
