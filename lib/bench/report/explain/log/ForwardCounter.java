@@ -12,7 +12,7 @@ import bench.report.graph.LinkedMessage;
 final class ForwardCounter {
 
     private final Map<Forward, Integer> counts = new LinkedHashMap<>();
-    private boolean goOnlyToSender = true;
+    private boolean allGoBackToSender = true;
 
     /** A body without its message ids, and the peer to which the node has passed it on. */
     record Forward(String dest, String body) {}
@@ -25,7 +25,7 @@ final class ForwardCounter {
     void countIfUnchanged(Event.Send send, LinkedMessage cause, int causeBodyHash) {
         String body = Message.withoutIds(send.body());
         if (causeBodyHash == body.hashCode()) {
-            goOnlyToSender &= cause.src().equals(send.dest());
+            allGoBackToSender &= cause.src().equals(send.dest());
             counts.merge(new Forward(send.dest(), body), 1, Integer::sum);
         }
     }
@@ -41,7 +41,7 @@ final class ForwardCounter {
     }
 
     /** Whether the node has passed each forwarded body back to where it came from. */
-    boolean goOnlyToSender() {
-        return goOnlyToSender;
+    boolean allGoBackToSender() {
+        return allGoBackToSender;
     }
 }

@@ -72,7 +72,7 @@ final class RunawayExplainer {
         if (peer.equals(node)) {
             return format("%s forwarded the same request to itself %,d times: %s", node, count, body);
         }
-        if (traffic.forwards().goOnlyToSender()) {
+        if (traffic.forwards().allGoBackToSender()) {
             return format("The same body went back and forth between %s and %s %,d times: %s", node, peer, count, body);
         }
         return format("%s received the same body and passed it on to %s %,d times: %s", node, peer, count, body);

@@ -46,7 +46,10 @@ final class Audit {
                 MessageEntry.among(timeline.entries)
                         .filter(message -> isSentDuringAudit(message, timeline) && message.isClientRequest())
                         .toList();
-        if (!keys.isEmpty() || requests.isEmpty()) {
+        if (requests.isEmpty()) {
+            return none(timeline);
+        }
+        if (!keys.isEmpty()) {
             return new Audit(timeline, new HashSet<>(lastReadsOf(keys, requests)), Map.of());
         }
 

@@ -7,9 +7,9 @@ import bench.report.explain.trace.timeline.MessageEntry.Field;
 import bench.report.explain.trace.timeline.TurnEntries;
 
 /**
- * Tells the counters and timestamps among the fields of nodes and of messages from the other fields, by how often they
- * change in a run. For example, in a run with 3 operations, the field {@code seq} of a heartbeat is a counter if it
- * takes 50 values. A set that grows once for each operation is not.
+ * Tells the counters and timestamps among the fields of nodes and of messages from the ordinary fields, by how often
+ * they change in a run. For example, in a run with 3 operations, the field {@code seq} of a heartbeat is a counter if
+ * it takes 50 values. A set that grows once for each operation is not.
  */
 final class Counters {
 
@@ -37,12 +37,12 @@ final class Counters {
         long minChanges = MIN_COUNTER_CHANGES + CHANGES_PER_OPERATION * operationCount;
 
         Counters counters = new Counters(turnEntries);
-        counters.countChanges(entries)
-                .forEach((field, count) -> {
-                    if (count >= minChanges) {
-                        counters.names.add(field);
-                    }
-                });
+        Map<String, Long> changeCounts = counters.countChanges(entries);
+        changeCounts.forEach((field, count) -> {
+            if (count >= minChanges) {
+                counters.names.add(field);
+            }
+        });
         return counters;
     }
 
@@ -60,12 +60,12 @@ final class Counters {
     }
 
     /** Whether an event changes a field of its node that is no counter or timestamp. */
-    boolean changesOtherField(Entry entry) {
+    boolean changesOrdinaryField(Entry entry) {
         return !fieldsChangedBy(entry).allMatch(names::contains);
     }
 
     /** Returns the fields of a message without its counters and timestamps. */
-    List<Field> otherFieldsOf(MessageEntry message) {
+    List<Field> ordinaryFieldsOf(MessageEntry message) {
         return fieldsOf(message).stream().filter(field -> !names.contains(field.name())).toList();
     }
 

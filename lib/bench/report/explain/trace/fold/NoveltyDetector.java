@@ -93,7 +93,7 @@ final class NoveltyDetector {
             // A message without any effect is not new, whatever it says. A log line may still be.
             case NONE -> hasNewContent && !(entry instanceof MessageEntry);
             case UNKNOWN -> hasNewContent || bringsNewValue;
-            case SOME -> bringsNewValue || counters.changesOtherField(entry);
+            case SOME -> bringsNewValue || counters.changesOrdinaryField(entry);
             case FILE -> true;
         };
     }
@@ -115,7 +115,7 @@ final class NoveltyDetector {
         }
         return receivedValues
                 .computeIfAbsent(message.dest, _ -> new HashSet<>())
-                .addAll(counters.otherFieldsOf(message));
+                .addAll(counters.ordinaryFieldsOf(message));
     }
 
     /** Remembers the content of an event, and returns whether it differs from that of similar recent events. */
@@ -125,8 +125,8 @@ final class NoveltyDetector {
             return recentLocalEvents.add(new LocalEvent(entry.src, contentWithoutNumbers));
         }
 
-        List<Field> values = new ArrayList<>(counters.otherFieldsOf(message));
-        message.request.ifPresent(request -> values.addAll(counters.otherFieldsOf(request)));
+        List<Field> values = new ArrayList<>(counters.ordinaryFieldsOf(message));
+        message.request.ifPresent(request -> values.addAll(counters.ordinaryFieldsOf(request)));
 
         boolean differs;
         if (message.hasArrived()) {

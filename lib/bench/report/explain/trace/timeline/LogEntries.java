@@ -19,7 +19,10 @@ final class LogEntries {
     /** The simulator's note that a node is blocked. */
     private static final String BLOCKED_NOTE = "\\[blocked]";
 
-    /** The helper's note on an error reply, unless error 10 or 12 goes to another node: {@code [error-reply n1 10]}. */
+    /**
+     * The helper's note on an error reply, such as {@code [error-reply c1 11]}. A note that error 10 (not supported) or
+     * 12 (malformed request) goes to another node, such as {@code [error-reply n1 10]}, does not match, and is shown.
+     */
     private static final String ERROR_REPLY_NOTE = "\\[error-reply (?!n\\d+ 1[02]])";
 
     private static final String STACK_TRACE_HEADING = "Exception in thread .*:$";
