@@ -9,7 +9,16 @@ import bench.history.Op;
 final class SentMessages {
 
     /** By key and offset, the completion of each send. No key has an empty map. */
-    private final Map<String, NavigableMap<Long, Op>> sends = new HashMap<>();
+    private final Map<String, NavigableMap<Long, Op>> sends;
+
+    /** Creates an empty set. */
+    SentMessages() {
+        this(new HashMap<>());
+    }
+
+    private SentMessages(Map<String, NavigableMap<Long, Op>> sends) {
+        this.sends = sends;
+    }
 
     /** Adds the message of a completed send. */
     void add(Op send) {
@@ -19,13 +28,13 @@ final class SentMessages {
 
     /** Returns a new set with the messages of these keys. */
     SentMessages copyOfKeys(List<String> keys) {
-        SentMessages copy = new SentMessages();
+        Map<String, NavigableMap<Long, Op>> copy = new TreeMap<>();
         for (String key : keys) {
             if (sends.containsKey(key)) {
-                copy.sends.put(key, new TreeMap<>(sends.get(key)));
+                copy.put(key, new TreeMap<>(sends.get(key)));
             }
         }
-        return copy;
+        return new SentMessages(copy);
     }
 
     /** Removes the messages at the offsets that a poll has returned. */
