@@ -46,7 +46,10 @@ final class StaleListings {
         this.commits = commits;
     }
 
-    /** Remembers this listing if it is the first to have an offset. Pass all listings, even those that may be stale. */
+    /**
+     * Remembers this listing if it is the first to have an offset above 0. Unlike {@link #check}, this must be called
+     * for every listing, also after a fault and during the audit.
+     */
     void noteFirstListedOffset(OffsetListing listing) {
         if (hasListedAnOffset) {
             return;

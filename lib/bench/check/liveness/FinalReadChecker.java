@@ -46,7 +46,7 @@ record FinalReadChecker(Coordination coordination, boolean isStressed) {
         if (lastRead.mayBeConflictUnder(coordination) && finalAttempts.stream().anyMatch(Attempt::isServed)) {
             return true;
         }
-        // Only an error reply in a search may be a rare accident.
+        // A search tolerates a rare error reply. Outside a search, or without any reply, a single failure counts.
         if (!isStressed || lastRead.isSilent()) {
             return false;
         }

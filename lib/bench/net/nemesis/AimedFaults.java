@@ -160,8 +160,9 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     }
 
     /**
-     * Whether a kill at this point does most harm, so that the triggers should favour it. That is so while a file is
-     * empty, and at a call on a file after a message has left: n1 has acknowledged 7, but has not saved it yet.
+     * Whether a kill at this point is especially likely to lose data, so that the triggers should favour the point.
+     * Such a kill comes while a file is empty, or at a call on a file after a message has left. For example, n1 has
+     * acknowledged 7, but has not saved it yet.
      */
     private boolean isHarmful(String node, String place, KillPoint point) {
         if (point.leavesFileEmpty()) {

@@ -84,7 +84,7 @@ public final class DistinctWrites implements Generator {
         return read(writtenKey);
     }
 
-    /** Puts an unused key into the current slot if its key has had {@link #MAX_UNKNOWN_OUTCOMES}. */
+    /** Puts an unused key into the current slot if too many writes to the slot's key have an unknown outcome. */
     private void replaceKeyIfTooUncertain() {
         if (unknownOutcomesByKey.getOrDefault(keyBySlot[slot], 0) >= MAX_UNKNOWN_OUTCOMES) {
             keyBySlot[slot] += keyBySlot.length;
