@@ -42,7 +42,7 @@ final class CausalNemesis implements Journal {
     private static final class Link {
         private long sentMessages;
 
-        /** When the last delayed message arrives that later messages must not overtake. */
+        /** The arrival time of the last delayed message, which later messages must not overtake; 0 if there is none. */
         private long blockedUntilNanos;
     }
 

@@ -122,7 +122,7 @@ final class FaultScheduler implements Journal {
 
     /**
      * Returns what decides whether a node is killed in the middle of a step, such as between a reply and a write. Empty
-     * if the run has no such kills, so that it does not pay for a question at each kill point.
+     * if the run has no such kills, so that its nodes need not ask at each kill point.
      */
     private Optional<Node.KillSwitch> killSwitch() {
         if (options.hasPlan()) {
@@ -135,8 +135,8 @@ final class FaultScheduler implements Journal {
     }
 
     /**
-     * Lets the launcher's nodes ask at each kill point whether they die there, if the run has such kills. A kill inside
-     * {@code Files.move} needs a rule of its own.
+     * Lets the launcher's nodes ask at each kill point whether they die there, if the run has such kills. A node is
+     * killed inside {@code Files.move} only if the run follows {@link Rule#KILL_INSIDE_MOVE}.
      */
     void installKillSwitch(Node.Launcher launcher) {
         Optional<Node.KillSwitch> needed = killSwitch();

@@ -24,7 +24,7 @@ public final class Fingerprinter {
     /** The times of timers are rounded down to this, because reading the clock takes a process some virtual time. */
     private static final long TIMER_PRECISION_NANOS = 1_000_000;
 
-    /** Occurrences count from 1, so a fingerprint with this number can stand for all of them. */
+    /** The occurrence number in the keys of {@link #occurrences}. No real message has it, as those count from 1. */
     private static final int ANY_OCCURRENCE = 0;
 
     private final ToIntFunction<Op> callIndex;

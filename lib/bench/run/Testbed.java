@@ -109,7 +109,7 @@ public final class Testbed {
     private final ServiceUseChecker serviceUse = new ServiceUseChecker();
     private final StartupRequests startupRequests = new StartupRequests();
 
-    /** A finding for each node whose output is ignored, because it has printed something invalid. */
+    /** A finding for each "deaf" node: the bench ignores its output, because it has printed something invalid. */
     private final List<Finding> deafNodes = new ArrayList<>();
 
     private final List<Finding> notes = new ArrayList<>();
@@ -347,7 +347,7 @@ public final class Testbed {
         }
     }
 
-    /** Gives the nodes time to exit by themselves, and to write what they have kept so far. */
+    /** Gives the nodes time to flush their output and exit. Adds a note for each node that still runs after that. */
     void letNodesEnd(Duration timeout) {
         List<String> stillRunning = cluster.letEnd(timeout);
         for (String node : stillRunning) {
@@ -495,7 +495,7 @@ public final class Testbed {
         }
     }
 
-    /** Ends the test proper. What nodes do from now on does not count, except for their replies to closing checks. */
+    /** Ends the main part of the test. From now on, only the nodes' replies to the closing checks count. */
     private void endTest(String nextPhase) {
         isTestOver = true;
         phase = nextPhase;

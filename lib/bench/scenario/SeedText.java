@@ -36,7 +36,7 @@ public final class SeedText {
         return options.seed() + suffix;
     }
 
-    /** Returns the seed of a search. It always names its version, because it would otherwise mean the latest one. */
+    /** Returns the seed of a search. The text always names the version, because a bare search seed means the latest. */
     public static String ofSearch(long seed, TestOptions options) {
         return seed + "v" + options.get(TestOption.SIM_VERSION);
     }

@@ -49,8 +49,8 @@ public record Counterexample(
     }
 
     /**
-     * Whether the user wants to see this very run, and not a smaller one. That holds for a scenario, for a run that is
-     * named by its seed (except at a level), and for a run under a debugger. A command such as {@code --shrink} also
+     * Whether the user wants to see exactly this run, and not a smaller one. That holds for a scenario, for a run that
+     * is named by its seed (except at a level), and for a run under a debugger. A command such as {@code --shrink} also
      * needs the whole run, because it does the shrinking itself.
      */
     private static boolean isRequestedAsItIs(TestSpec spec, RunResult run) {

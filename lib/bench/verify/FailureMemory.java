@@ -24,12 +24,12 @@ import bench.search.shrink.ScenarioRepair;
  * 3c.2.command}, and so on. The command is saved before shrinking begins, so that a slow shrink can be interrupted.
  * A failure of the quiet run is not saved, because that run is the same in every test.
  *
- * @param folder   the folder for this program's failures
- * @param names    the prefixes of this test's file names, such as {@code 3c}. New files get the first prefix. The
- *                 others are spellings that earlier releases wrote
- * @param options  the options of the current test. Failures are replayed with its {@code --invariants} and {@code
- *                 --power-loss}, and a failure is ignored if it needs one of these that the test lacks
- * @param recalled the failures that were on disk when the test began
+ * @param folder the folder for this program's failures
+ * @param filePrefixes the prefixes of this test's file names, such as {@code 3c}. New files get the first prefix. The
+ *     others are spellings that earlier releases wrote
+ * @param options the options of the current test. Failures are replayed with its {@code --invariants} and {@code
+ *     --power-loss}, and a failure is ignored if it needs one of these that the test lacks
+ * @param savedFailures the failures that were on disk when the test began
  */
 public record FailureMemory(
         Context context, Path folder, List<String> names, TestOptions options, List<Entry> recalled) {
@@ -88,7 +88,7 @@ public record FailureMemory(
     }
 
     /**
-     * Returns the {@link #names} of a test: just the level if that identifies the test, as in {@code 3c}, and
+     * Returns the {@link #filePrefixes} of a test: just the level if that identifies the test, as in {@code 3c}, and
      * otherwise the level or the workload with a hash of the command, as in {@code broadcast-1f2e3d4c}.
      */
     private static List<String> namesOf(TestSpec spec, Request request) {
@@ -160,8 +160,8 @@ public record FailureMemory(
     }
 
     /**
-     * Reads the files of one failure. Leaves out an unfair scenario, which even a correct node may fail. Earlier
-     * releases have saved such scenarios.
+     * Reads the files of one failure. Leaves out the scenario if it is "unfair", which means that even a correct node
+     * may fail it. Earlier releases have saved such scenarios.
      */
     private Entry readEntry(Path stem) throws IOException {
         Optional<TestOptions> run = readCommand(withSuffix(stem, COMMAND_SUFFIX));

@@ -69,7 +69,7 @@ public record SearchResult(
         return new SearchResult(seed, counts, swarm, races, evidence, extended, failure);
     }
 
-    /** Returns a copy that does not say that a saved failure is fixed, which would mislead beside another failure. */
+    /** Returns a copy without the findings that call a saved failure fixed. They mislead if the test still fails. */
     public SearchResult withoutFixes() {
         List<Finding> notFixed =
                 remembered.stream().filter(finding -> !finding.is(Code.REMEMBERED_FAILURE_FIXED)).toList();

@@ -73,7 +73,10 @@ public record TestResult(
                 Optional.empty());
     }
 
-    /** Returns the result of a test that this run decides. {@link #finished} adds the time and the search later. */
+    /**
+     * Returns the result of a test that this run decides. {@link #withTimeAndSearch} adds the time and the search
+     * later.
+     */
     public static TestResult of(TestSpec spec, Engine engine, RunReport report) {
         RunResult run = report.run();
         EdnMap results = report.results();
@@ -95,7 +98,7 @@ public record TestResult(
         return new TestResult(test, program, noEngine, ending, Explanations.of(List.of(notRun)), time);
     }
 
-    /** Returns the result of a test that an exception has kept from beginning. */
+    /** Returns the result of a test that could not begin because of this exception. */
     public static TestResult refused(String test, String program, Exception cause) {
         String reason =
                 cause instanceof IOException e

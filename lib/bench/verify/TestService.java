@@ -48,7 +48,10 @@ public record TestService(Engines engines, int cores) {
         this(engines, engines.context().processors());
     }
 
-    /** Runs a whole test. If the way in which its nodes ran turns out to have distorted the verdict, begins again. */
+    /**
+     * Runs a whole test. Restarts the test with separate processes if the program behaves differently in-process, and
+     * with one run at a time if a run fails only in parallel with others.
+     */
     public TestResult run(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
         TestPlan plan = Planner.plan(engines, spec, listener);
         ParityGate parity = ParityGate.begin(engines.sim(), plan);

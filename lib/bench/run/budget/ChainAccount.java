@@ -162,7 +162,7 @@ final class ChainAccount {
         debt -= MESSAGES_PER_LOSS;
     }
 
-    /** Lets a window of time pay off some debt. Unlike a request, time cannot pay in advance. */
+    /** Reduces the debt at the end of a window of time. Unlike a request, this never makes the debt negative. */
     void endWindow() {
         int messagesPerWindow = nodes * MESSAGES_PER_NODE_SECOND / RunBudget.WINDOWS_PER_SECOND;
         debt -= Math.clamp(debt, 0, messagesPerWindow);

@@ -6,9 +6,9 @@ import bench.run.ClosingAudit;
 import bench.run.TestOptions;
 
 /**
- * Repeats the audit of replicas until its result is final. A round waits for the nodes to converge, asks all of them
- * for their state, and compares the answers. For example, if n1 still lacks a write that n2 has, and nodes are allowed
- * to lag, a further round shows whether n1 catches up.
+ * Repeats the audit, which compares the nodes' states after a test, until its result is final. A round waits for the
+ * nodes to converge, asks all of them for their state, and compares the answers. For example, if n1 still lacks a write
+ * that n2 has, and nodes are allowed to lag, a further round shows whether n1 catches up.
  */
 final class AuditRounds {
 
@@ -49,6 +49,7 @@ final class AuditRounds {
         });
     }
 
+    /** Whether the nodes may still converge, and there is time left to ask them again. */
     private boolean needsAnotherRound(ClosingAudit.Result result, boolean hasNewAnswers) {
         if (timeout.isOver() || roundsBegun >= MAX_AUDIT_ROUNDS) {
             return false;
@@ -56,7 +57,7 @@ final class AuditRounds {
         if (options.follows(Rule.TOLERATE_LAG)) {
             return result.mayLag();
         }
-        // Nodes that must not lag get more time only for a write that they are visibly still at work on.
+        // If lag is not tolerated, repeat only while a pending write explains the difference and the answers change.
         return options.follows(Rule.PATIENT_AUDITS) && result.differsByPendingWrite() && hasNewAnswers;
     }
 }

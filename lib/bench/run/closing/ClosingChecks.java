@@ -112,7 +112,7 @@ public final class ClosingChecks {
                 });
     }
 
-    /** Asks the nodes for their commits. A correct node usually gets a single request, because it lacks none. */
+    /** Asks the nodes for their commits. A correct node usually lists them all in its first reply. */
     private void auditCommits(History history, Runnable next) {
         boolean shouldAudit = options.follows(Rule.AUDIT_COMMITS) && canRecover();
         List<Backlog> backlogs = shouldAudit ? workload.audits().commits().get() : List.of();
@@ -263,7 +263,10 @@ public final class ClosingChecks {
         return Map.of("progress", Verdict.of(Map.of(), violations));
     }
 
-    /** Returns what the recovery phase adds to the verdict on liveness, without what {@link #progressVerdict} has. */
+    /**
+     * Returns the result of the recovery phase, for the verdict on liveness. If nodes are allowed to lag, a stuck
+     * request is left out, because {@link #progressVerdict} reports it.
+     */
     public Recovery recovery() {
         return new Recovery(hasCheckedRecovery, toleratesLag ? Optional.empty() : recovery.stuck());
     }

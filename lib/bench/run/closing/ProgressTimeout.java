@@ -17,7 +17,7 @@ final class ProgressTimeout {
     private final boolean toleratesLag;
     private final long beginNanos;
 
-    /** The least time that nodes get after each progress, if the timeout grows with the run. */
+    /** The least time that the nodes get whenever they make progress, if the timeout grows with the run. */
     private final long minExtensionNanos;
 
     private long deadlineNanos;

@@ -37,7 +37,10 @@ public final class RecoveryPhase {
     /** The timeout for one request in real time. It is shorter, because somebody waits for the verdict. */
     private static final long REAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The phase repeats requests for as long as this many timeouts. Thousands of slow requests would take hours. */
+    /**
+     * Limits the whole phase to this multiple of one request's timeout. Without a limit, thousands of slow requests
+     * would take hours.
+     */
     private static final int MAX_PHASE_TIMEOUTS = 5;
 
     private final EventLoop loop;
@@ -102,6 +105,7 @@ public final class RecoveryPhase {
         operationCount = history.invocations().count();
         largestValue = largestValueIn(history);
         beginNanos = loop.now();
+        // Old versions have no deadline for the whole phase.
         deadlineNanos = isOldVersion ? Long.MAX_VALUE : beginNanos + MAX_PHASE_TIMEOUTS * newTimeout().nanos();
         repeatNextRequest(next);
     }

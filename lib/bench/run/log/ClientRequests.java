@@ -29,9 +29,10 @@ public final class ClientRequests {
         private final String node;
         private final long beginNanos;
 
-        /** {@code Long.MAX_VALUE} while the client waits. */
+        /** When the operation ended; {@code Long.MAX_VALUE} while the client still waits. */
         private long endNanos = Long.MAX_VALUE;
 
+        /** The last message that the client has sent for this operation; null before the first. */
         private Event.Send lastMessage;
 
         /** Null unless the request has failed. */

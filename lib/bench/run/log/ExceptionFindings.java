@@ -11,7 +11,7 @@ import bench.history.Thrown.Fate;
 import bench.run.log.LoggedNodeErrors.Printed;
 import bench.run.log.Occurrence.Effect;
 
-/** Turns the exceptions in the nodes' logs into findings, and leaves out those that are reported twice. */
+/** Turns the exceptions in the nodes' logs into findings, and counts an exception only once if it is logged twice. */
 final class ExceptionFindings {
 
     /** Maelstrom's error code "timeout". */

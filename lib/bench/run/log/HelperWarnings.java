@@ -129,7 +129,7 @@ final class HelperWarnings {
         return lastMisuseByPlace.getOrDefault(thrown.place(), "").endsWith(messageWithoutClass);
     }
 
-    /** See {@link LoggedNodeErrors#droppedReply}. */
+    /** Returns the age of a request whose reply the helper dropped; see {@link LoggedNodeErrors#ageOfDroppedReply}. */
     Optional<Duration> droppedReply(String client, long fromNanos, long toNanos) {
         return droppedReplies.stream()
                 .filter(drop -> drop.client().equals(client))

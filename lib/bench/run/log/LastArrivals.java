@@ -13,8 +13,8 @@ import bench.net.DeliveryCost;
 final class LastArrivals {
 
     /**
-     * Events that are less far apart belong to the same turn of a node. Reading the clock takes a process a little
-     * virtual time, but less than any message takes.
+     * Two events belong to the same turn of a node if less than this time lies between them. Reading the clock takes a
+     * process a little virtual time, but less than any message takes.
      */
     private static final long TURN_NANOS = DeliveryCost.NORMAL_NANOS;
 

@@ -46,7 +46,7 @@ public final class LogReader {
     /** Splits a text of the helper such as {@code {"type":"read"} failed: Oops}. Matches any text. */
     private static final Pattern FAILURE = Pattern.compile("(?:(?<task>\\{.*?}|.*?) failed: )?(?<exception>.*)");
 
-    /** A time that no log line has. */
+    /** The value in {@link #threadEndNanos} if the node's last recorded exception has not ended a thread. */
     private static final long NEVER = -1;
 
     private final Map<String, LoggedExceptions> recognizersByNode = new HashMap<>();

@@ -145,8 +145,8 @@ public final class LostReplies implements Journal {
     }
 
     /**
-     * Whether each of these occurrences of an exception can be matched with a failed request of its own. If not, the
-     * nodes are able to recover from the exception.
+     * Whether each occurrence of an exception can be paired with a different failed request. If not, some occurrence
+     * has failed no request, which shows that the nodes can recover from the exception.
      */
     public boolean eachMadeARequestFail(Stream<Occurrence> exceptions) {
         List<Request> unmatched = new LinkedList<>(requests.failed());

@@ -6,7 +6,7 @@ import bench.history.Attribution;
  * One occurrence of an error in a node's log, such as an exception or a warning of the helper.
  *
  * @param nanos when the node logged the error, since the start of the run
- * @param by what had woken the node, and which of its tasks was running
+ * @param attribution what had woken the node, and which of its tasks was running
  * @param effect what the error did to the node's work
  */
 public record Occurrence(String node, long nanos, Attribution by, Effect effect) {

@@ -39,7 +39,7 @@ final class StackTraces {
      * Takes a line of the log at which an exception was recognized.
      *
      * @param exception the text of the exception, which may come from an earlier line
-     * @param trace gets the lines of the stack trace, now or during later calls of {@link #next}
+     * @param trace gets the lines of the stack trace, now or during later calls of {@link #noteOrdinaryLine}
      */
     void collect(String exception, String line, Consumer<String> trace) {
         List<String> earlierLines = List.copyOf(recentLines);

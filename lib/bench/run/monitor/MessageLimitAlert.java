@@ -48,6 +48,7 @@ public final class MessageLimitAlert implements Journal, AutoCloseable {
     public MessageLimitAlert(TestOptions options, ActivityListener listener) {
         this.options = options;
         this.listener = listener;
+        // maxMsgsPerOp is null if the test has no limit on messages.
         this.isCounting = options.limits().maxMsgsPerOp() != null && isPlainBroadcastRun(options);
     }
 

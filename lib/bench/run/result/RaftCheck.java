@@ -41,7 +41,7 @@ public final class RaftCheck {
     /** Empty without {@code --invariants raft}. */
     private final Optional<RaftChecker> checker;
 
-    /** Whether no follower has a reason to begin an election. In real time, a busy machine may delay any heartbeat. */
+    /** Whether the first leader should stay the leader. False in real time, where any heartbeat may be late. */
     private final boolean expectsStableLeader;
 
     public RaftCheck(TestOptions options, boolean isSimulated) {
@@ -159,7 +159,7 @@ public final class RaftCheck {
                 && run.findings().stream().noneMatch(finding -> finding.is(Code.RAFT_HALF_READ));
     }
 
-    /** Returns the findings with which {@link #complete} has said how much of a run was checked. */
+    /** Returns the findings with which {@link #addOutcomeTo} has said how much of a run was checked. */
     public static List<Finding> notesOn(RunResult run) {
         return run.findings().stream().filter(RaftCheck::isAboutCoverage).toList();
     }

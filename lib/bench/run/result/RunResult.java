@@ -137,7 +137,7 @@ public record RunResult(
 
     /**
      * Returns the result as it counts in a search that began with the test {@code requested}: unchanged for that test
-     * itself, and otherwise {@link #asVariant}.
+     * itself, and otherwise {@link #withoutStatsVerdict}.
      */
     public RunResult inSearchOf(TestOptions requested) {
         return test.equals(requested) ? this : asVariant();
@@ -225,12 +225,12 @@ public record RunResult(
         return cause.ending() != Status.UNKNOWN || mostUncertainOutcome().equals(other.mostUncertainOutcome());
     }
 
-    /** Returns the last of the types invoke, ok, fail and info that an operation of a client has. */
+    /** Returns the highest type among the clients' operations, in the order invoke, ok, fail, info. */
     private Optional<Op.Type> mostUncertainOutcome() {
         return history.clientOps().map(Op::type).max(Comparator.naturalOrder());
     }
 
-    /** Whether the {@link #cause} is a request that the recovery phase has repeated in vain. */
+    /** Whether the {@link #cause} is a request that still failed when the recovery phase repeated it. */
     public boolean isStuck() {
         return test.follows(Rule.RECOVERY_PHASE)
                 && violationsIn(cause().shownBy(verdicts())).anyMatch(Recovery::hasReported);
@@ -318,6 +318,7 @@ public record RunResult(
      * an unfinished run.
      */
     public boolean hasExhaustedMessageLimit() {
+        // Null if the test has no limit on messages.
         Double limit = test.limits().maxMsgsPerOp();
         if (limit == null) {
             return false;
@@ -342,8 +343,8 @@ public record RunResult(
     }
 
     /**
-     * Describes the run's sizes, without those that any run has. The latency of services is named only for a scenario,
-     * because only a scenario is known to need it.
+     * Describes the run's sizes, and leaves out the small ones that every run reaches. The latency of services is named
+     * only for a scenario, because only a scenario is known to need it.
      */
     public Optional<String> describeSizes() {
         Sizes notable = sizes().notable().only(dimension -> dimension != Dimension.SERVICE_LATENCY || test.hasPlan());

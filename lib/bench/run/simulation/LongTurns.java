@@ -35,8 +35,9 @@ public final class LongTurns {
     }
 
     /**
-     * Remembers the launcher's current turn if it was stopped as an endless loop. Only a script on the helper fails by
-     * a loop, and is repeated. The test of any other program goes on in real time.
+     * Remembers the launcher's current turn if it was stopped as an endless loop. This applies only to a script that
+     * uses the helper library, whose failing run is repeated. For any other program, the test goes on in real time
+     * instead.
      */
     public void noteStop(SimulatedLauncher launcher, NodeFailure failure) {
         if (failure.kind() == NodeFailure.Kind.LOOP && launcher.factory instanceof Script) {

@@ -44,7 +44,7 @@ public final class SimulatedLauncher implements Node.Launcher {
     /** The latest node of each name. The watchdog reads this map on another thread. */
     public final Map<String, SimulatedNode> nodes = new ConcurrentHashMap<>();
 
-    /** Where earlier runs of the same test were stopped in endless loops; see {@link #sharing}. */
+    /** Where earlier runs of the same test were stopped in endless loops; see {@link #shareLongTurns}. */
     public LongTurns longTurns = new LongTurns(ActivityListener.NONE);
 
     final TestOptions options;
@@ -217,7 +217,7 @@ public final class SimulatedLauncher implements Node.Launcher {
 
     // ---- the result ----
 
-    /** Returns the result with what only the simulator knows of its nodes. */
+    /** Returns a copy of the result with the violations, warnings and notes that only the simulator can detect. */
     public RunResult complete(RunResult run) {
         return withMonitorResults(run).with(coverageNotes());
     }

@@ -18,7 +18,10 @@ public final class StartTimes {
     /** Upstream Maelstrom's nodes answer init up to about a second apart. */
     private static final long SPREAD_NANOS = 1_000_000_000;
 
-    /** Less than a message takes, so that what nodes do at their start, or on equal timers, happens concurrently. */
+    /**
+     * The spread when nodes start together. It is shorter than the delivery of a message, so the nodes' first steps and
+     * their equal timers run concurrently.
+     */
     private static final long NARROW_SPREAD_NANOS = DeliveryCost.NORMAL_NANOS / 3;
 
     private StartTimes() {}

@@ -64,7 +64,7 @@ final class Bursts implements Stagger {
         return true;
     }
 
-    /** Returns true. Otherwise the faults would end with the last burst, whose messages would then get through. */
+    /** Always true. Otherwise the faults would end right after the last burst, and miss the messages it causes. */
     @Override
     public boolean lastsUntilLimit() {
         return true;

@@ -167,8 +167,9 @@ record SeededStress(TestOptions options) implements Stress {
     }
 
     /**
-     * Waits as long again after a very long run, because a node with exponential backoff needs that after a very long
-     * partition. A replay keeps its own times, and nodes that are allowed to lag get their time after the final reads.
+     * Returns the test's time limit if the run is very long, because a node with exponential backoff may need that much
+     * time after a very long partition. A replay keeps its own times, and nodes that are allowed to lag get their time
+     * after the final reads.
      */
     @Override
     public long recoveryNanos() {

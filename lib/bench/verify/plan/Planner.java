@@ -238,7 +238,7 @@ public final class Planner {
         return Decision.of(engines.jepsen());
     }
 
-    /** Decides whether the test gets a search. It is an omission if upstream Maelstrom has to run without one. */
+    /** Decides whether the test gets a search. If upstream Maelstrom has to run alone, a finding says why. */
     private Decision<Boolean> decideWhetherToSearch(Step official) {
         if (!spec.policy().searches() || needsSimulator(spec) || isOneGivenRun()) {
             return Decision.of(false);

@@ -6,8 +6,8 @@ import bench.engine.jepsen.JepsenEngine;
 /**
  * One step of a test: what to do, and on which engine.
  *
- * @param decides whether a failure in this step fails the test. If not, the failure is only a warning, and upstream
- *                Maelstrom gives the verdict
+ * @param decidesVerdict whether a failure in this step fails the test. If not, the failure is only a warning, and
+ *     upstream Maelstrom gives the verdict
  */
 public record Step(Kind kind, Engine engine, boolean decides) {
 

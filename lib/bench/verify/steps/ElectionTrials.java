@@ -121,6 +121,7 @@ final class ElectionTrials {
         if (failure.isPresent()) {
             return failure;
         }
+        // If the checker cannot read the votes, a missing winner does not show that the election has failed.
         if (grader.firstWinner().isEmpty() && !trial.checker.readsVotes()) {
             checklist.cannotRead(trial.checker.unreadFields());
             return Optional.empty();

@@ -14,10 +14,10 @@ import bench.verify.FailureMemory.Entry;
 import bench.verify.TestResult;
 
 /**
- * Finds out whether a failure that an earlier test has saved is fixed, and then has it forgotten.
+ * Finds out whether a failure that an earlier test has saved is fixed, and if so, deletes its files.
  *
  * <p>A saved failure has up to two parts, which are replayed in this order: the original run, and the scenario to which
- * that run was shrunk. The failure is forgotten only if neither fails, and neither is left without a verdict.
+ * that run was shrunk. The failure is forgotten only if both parts pass. A replay without a verdict is not enough.
  */
 record FixCheck(TestRuns runs, RememberedRuns remembered) {
 

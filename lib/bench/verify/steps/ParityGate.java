@@ -76,7 +76,7 @@ public final class ParityGate implements AutoCloseable {
     }
 
     /**
-     * Returns a simulated run as it counts for the verdict, which differs from the run itself in two cases.
+     * Returns the result of a simulated run as the verdict should use it. The result changes in two cases.
      *
      * <p>If the program is known to work only in real time, the run counts as not simulatable.
      *
@@ -130,14 +130,14 @@ public final class ParityGate implements AutoCloseable {
 
     /**
      * Waits for one of the check's comparisons, and returns whether the program has behaved the same both ways. If not,
-     * keeps the difference for {@link #onProcesses}.
+     * keeps the difference for {@link #specForProcesses}.
      */
     private boolean awaitMatch(Function<ParityCheck, Optional<ProcessDifference>> comparison) {
         difference = check.flatMap(comparison);
         return difference.isEmpty();
     }
 
-    /** Returns the test as it must begin again on processes. Call this only after a verdict was not admitted. */
+    /** Returns the spec that restarts the test on processes. Call this only after a verdict was not admitted. */
     public TestSpec onProcesses(TestSpec spec) {
         return spec.withDifference(Optional.of(difference.orElseThrow()));
     }

@@ -42,8 +42,9 @@ record QuietCheck(TestRuns runs) {
     }
 
     /**
-     * Whether an endless loop in the early quiet run fails the test at once. It does if a search would follow, each of
-     * whose runs would wait for that loop again. Without a search, a user who names a run by its seed gets that run.
+     * Whether an endless loop in the early quiet run fails the test at once. It does if a search would follow, because
+     * each run of the search would wait for that loop again. Without a search the test goes on, so that a user who
+     * names a run by its seed gets to see that run.
      */
     private boolean failsByLoop(Step step, RunResult run) {
         if (!step.decides() || !run.hasLooped() || !runs.plan.has(Step.Kind.SEARCH)) {

@@ -113,7 +113,7 @@ public final class TestRuns {
         if (engine.isRepeatable()) {
             run = parity.confirm(run);
 
-            // A pass that a search follows is no verdict yet. The search asks the parity gate at its end.
+            // If a search follows, a passing run is not yet the verdict. The search asks the parity gate at its end.
             boolean givesVerdict = run.ending().isFailure() || !plan.has(Step.Kind.SEARCH);
             if (givesVerdict && !parity.admits(run)) {
                 FileTree.delete(run.store().orElseThrow().folder());
