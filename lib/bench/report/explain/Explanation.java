@@ -44,8 +44,8 @@ public record Explanation(
     }
 
     /**
-     * Returns one line for a list of runs. That is the title, except for a run that could not finish, whose title may
-     * say no more than "The test was aborted".
+     * Returns one line for a list of runs, usually the title. A run that could not finish gets the label instead,
+     * because its title may say no more than "The test was aborted".
      */
     public String brief() {
         return finding.kind() == Finding.Kind.BREAKDOWN ? label : title();
@@ -57,7 +57,10 @@ public record Explanation(
         return Printable.lines(prefix + String.join("\n      ", text));
     }
 
-    /** Returns the excerpts to show by themselves. One that belongs to a message is shown in the trace, if any. */
+    /**
+     * Returns the excerpts that are printed outside the trace. If there is a trace, it shows the excerpts that belong
+     * to messages, so those are left out here.
+     */
     public List<SourceExcerpt> sourceBesideTrace() {
         return source.stream().filter(excerpt -> trace.steps().isEmpty() || excerpt.messages().isEmpty()).toList();
     }

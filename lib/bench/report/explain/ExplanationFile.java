@@ -20,7 +20,7 @@ public final class ExplanationFile {
     /** The file of a run's explanations. They are not in {@code results.edn}, which may be upstream Maelstrom's own. */
     public static final String NAME = "stories.edn";
 
-    /** The file with the trace of a short scenario that has passed. It holds one explanation, which is no finding. */
+    /** The file with the trace of a short scenario that has passed. Its one explanation reports no problem. */
     private static final String PASS_FILE = "trace.edn";
 
     /** Releases that stored no kinds gave this title to each broken run, and put its reason in the next line. */

@@ -26,7 +26,7 @@ public record Explanations(List<Explanation> ranked) {
         return new Explanations(findings.stream().map(FindingText::of).toList());
     }
 
-    /** Returns these explanations merged with more. */
+    /** Returns the explanations of both lists, sorted by rank and without duplicates. */
     public Explanations and(Explanations more) {
         return new Explanations(Stream.concat(ranked.stream(), more.ranked.stream()).toList());
     }

@@ -45,7 +45,7 @@ record JournalFacts(Run run) {
         return violation.anomaly().equals(Judge.LIMITS) && !ViolationFindings.isLatencyLimit(violation);
     }
 
-    /** Adds the way that a slow or lost value took from node to node, if the violation is about such a value. */
+    /** Adds the route that a slow or lost value took from node to node, if the violation is about such a value. */
     private Explanation withRouteOfValue(Explanation explanation, ViolationDetail detail) {
         Violation violation = detail.violation();
         if (detail.isSlowest()) {
@@ -65,7 +65,7 @@ record JournalFacts(Run run) {
         return detail.failed().flatMap(this::deafness).or(run::finalSilence);
     }
 
-    /** Names the most frequent type of message, for those who see only the findings, and not the profile. */
+    /** Names the most frequent type of message. The profile shows it too, but some users see only the findings. */
     private Optional<String> mostFrequentType() {
         Profile profile = run.profiler().profile(Sample.NONE);
         if (profile.messages().isEmpty()) {
@@ -110,7 +110,10 @@ record JournalFacts(Run run) {
         return deafness(failed).or(() -> droppedReply(failed)).or(() -> strayReply(failed)).or(() -> hang(failed));
     }
 
-    /** Says why Maelstrom no longer read the output of the operation's node, if so. */
+    /**
+     * Says why the operation's node was deaf, which means that Maelstrom had stopped reading the node's output. Returns
+     * empty if the node was not deaf.
+     */
     private Optional<String> deafness(Op failed) {
         return run.deafness(failed)
                 .map("Maelstrom had stopped reading the node's output by then, because %s."::formatted);

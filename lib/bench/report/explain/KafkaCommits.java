@@ -9,7 +9,7 @@ import bench.net.Header;
 import bench.net.Message;
 import tools.jackson.databind.JsonNode;
 
-/** Collects from a journal the offset commits of Kafka's clients that got a reply. The history does not have them. */
+/** Collects the answered {@code commit_offsets} requests from a Kafka run's journal. The history lacks them. */
 final class KafkaCommits implements Journal {
 
     private static final String COMMIT = "commit_offsets";
@@ -71,7 +71,10 @@ final class KafkaCommits implements Journal {
         }
     }
 
-    /** Returns a key's highest acknowledged offset among the commits that were requested before this message. */
+    /**
+     * Returns a key's highest acknowledged offset among the commits that were requested before this message, or
+     * {@link #NO_OFFSET} if there is none.
+     */
     long committedBefore(Event.Send message, String key) {
         return answered.values().stream()
                 .filter(commit -> commit.request.id() < message.id() && commit.isAcknowledged())

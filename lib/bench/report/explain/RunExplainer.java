@@ -64,7 +64,7 @@ public final class RunExplainer {
     }
 
     /**
-     * Puts one of the {@link #findings} into sentences.
+     * Returns the explanation for one of the {@link #findings}, without a trace.
      *
      * @param getsTrace whether a trace will show its operations, so that the sentences need not list them
      */
@@ -113,7 +113,7 @@ public final class RunExplainer {
     }
 
     /**
-     * Rewords the proof of a violation so that it calls clients what the explanation's trace calls them. Lines that
+     * Rewords the proof of a violation so that it uses the same client names as the explanation's trace. Lines that
      * were added to the proof, or changed since, stay as they are.
      *
      * @param earlier the trace whose names the sentences use so far

@@ -10,14 +10,15 @@ import bench.history.Op;
  * The detail of a finding that comes from a checker: the violation, and what the rest of the run shows about it. The
  * <em>proof</em> is the list of operations that demonstrate the violation.
  *
- * @param failed      the last operation of the proof, if it ended with an error; empty for a wrong answer
- * @param retries     the request that a node kept retrying until that operation timed out, if any
- * @param needsOthers whether a value had to travel between nodes for the operations of the proof to be correct
- * @param workload    the verdict of the workload's own checker, by which an explanation may call other operations
- *                    correct. Empty if there is none, or if a safety violation forbids that claim
- * @param isSlowest   whether this is the run's first exceeded limit on latency, whose explanation follows a slow value
- * @param isStaleRead whether a wrong number would have been correct with the newest values of a key-value store. Only
- *                    the first finding of a run is checked for that
+ * @param failedOp            the last operation of the proof, if it ended with an error; empty for a wrong answer
+ * @param retries             the request that a node kept retrying until that operation timed out, if any
+ * @param needsOtherNodes     whether a value had to travel between nodes for the operations of the proof to be correct
+ * @param workloadVerdict     the verdict of the workload's own checker. An explanation may cite it to call the other
+ *                            operations correct. Empty if there is none, or if a safety violation forbids that claim
+ * @param isFirstLatencyLimit whether this is the run's first exceeded limit on latency, whose explanation follows a
+ *                            slow value
+ * @param isStaleRead         whether a wrong number would have been correct with the newest values of a key-value
+ *                            store. Only the first finding of a run is checked for that
  */
 public record ViolationDetail(
         Violation violation,
@@ -30,8 +31,8 @@ public record ViolationDetail(
         implements Detail {
 
     /**
-     * Whether a node that has stopped working can be the cause: a request has failed, or a value had to travel between
-     * nodes, and may not have arrived.
+     * Whether a stuck node could have caused the violation. That is possible if a request has failed, or if a value had
+     * to travel between nodes.
      */
     public boolean mayFollowFromStop() {
         return failed.isPresent() || needsOthers;

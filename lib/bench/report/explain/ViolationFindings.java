@@ -61,8 +61,9 @@ record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
     }
 
     /**
-     * Returns the verdict of the workload's checker, if an explanation may cite it to call the answers correct. Beside
-     * a safety violation that would mislead, so there only the first exceeded latency limit gets the verdict.
+     * Returns the verdict of the workload's checker, if an explanation may cite it to call the answers correct. That
+     * claim would mislead if the run has a safety violation. In such a run, only the first exceeded latency limit gets
+     * the verdict.
      */
     private Optional<Verdict> citableVerdict(boolean isFirstLatencyLimit) {
         Verdict safety = verdicts.get(Requirement.SAFETY.toString());

@@ -20,7 +20,7 @@ final class ViolationSelector {
     private static final Comparator<Violation> CAUSES_FIRST =
             Comparator.comparingInt(violation -> Anomaly.named(violation.anomaly()).rank());
 
-    /** If a kind of request was tried less often than this, that it never succeeded is weak evidence. */
+    /** The violation "never succeeded" is weak evidence if clients made fewer attempts than this. */
     private static final int MIN_CONVINCING_ATTEMPTS = 5;
 
     /** How early a violation is reported. Those of equal priority keep the order of the verdicts. */

@@ -28,7 +28,10 @@ record CrashEvidence(NodeFailure failure, Optional<LoggedNodeErrors.Printed> las
         return new CrashEvidence(failure, lastException, events);
     }
 
-    /** Returns the moment of the exception if that explains the failure, and otherwise that of the exit, if any. */
+    /**
+     * Returns when the node logged its exception, if that exception explains the failure. Otherwise returns when the
+     * node exited, or empty if it has not exited.
+     */
     Optional<Crash> crash() {
         Optional<Crash> logged = lastException.map(printed -> loggedAt(failure.node(), printed.nanos()));
         if (failure.exit().isEmpty()) {

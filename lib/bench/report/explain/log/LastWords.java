@@ -24,7 +24,7 @@ public final class LastWords {
 
     private LastWords() {}
 
-    /** Returns the end of a log file, which may be too large to be read as a whole. */
+    /** Reads the last {@link #MAX_BYTES} bytes of a log file. Returns "" if the file cannot be read. */
     public static String end(Path log) {
         try (SeekableByteChannel file = Files.newByteChannel(log)) {
             file.position(Math.max(0, file.size() - MAX_BYTES));
@@ -44,7 +44,10 @@ public final class LastWords {
         return lines.subList(first, Math.min(first + MAX_LINES, lines.size()));
     }
 
-    /** Returns the index of the first panic or of the line above the last trace, unless the last lines include it. */
+    /**
+     * Returns the index of the line that gives the reason: the first panic, or else the line above the last stack
+     * trace. If the reason is among the last {@link #MAX_LINES} lines, returns the index of the first of those.
+     */
     private static int firstLineToShow(List<String> lines) {
         int tailStart = Math.max(0, lines.size() - MAX_LINES);
         for (int i = 0; i < tailStart; i++) {
@@ -57,7 +60,7 @@ public final class LastWords {
 
     /**
      * Returns all frames of the stack trace with which a log ends, innermost first. After them come the frames in the
-     * lines that {@link #of} shows.
+     * lines that {@link #linesToShow} shows.
      */
     public static List<Frame> stack(String log) {
         List<String> lines = log.lines().toList();
@@ -69,7 +72,9 @@ public final class LastWords {
         return SourceLocation.stackIn(String.join("\n", lines));
     }
 
-    /** Returns the lines of {@link #of}, followed by the line that names this frame if it is not among them. */
+    /**
+     * Returns the lines of {@link #linesToShow}, followed by the line that names this frame if it is not among them.
+     */
     public static List<String> withFrame(String log, Frame frame) {
         List<String> shown = new ArrayList<>(of(log));
         if (shown.stream().anyMatch(line -> namesFrame(line, frame))) {

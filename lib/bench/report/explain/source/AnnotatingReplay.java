@@ -45,7 +45,7 @@ record AnnotatingReplay(SimEngine engine, Request request, RunExplainer explaine
         return ofTrace(explanation, onlyAnnotate(explanation));
     }
 
-    /** Replays the nodes that the explanation's trace shows, and returns what the annotation makes of the replay. */
+    /** Replays the nodes that the explanation's trace shows, and applies the annotation to the recording. */
     Located ofTrace(Explanation explanation, Annotation annotation) {
         return replay(explanation, Optional.empty(), annotation);
     }
@@ -55,7 +55,7 @@ record AnnotatingReplay(SimEngine engine, Request request, RunExplainer explaine
         return ofFailedNode(explanation, failure, onlyAnnotate(explanation));
     }
 
-    /** Replays a node up to its failure, and returns what the annotation makes of the replay. */
+    /** Replays a node up to its failure, and applies the annotation to the recording. */
     Located ofFailedNode(Explanation explanation, NodeFailure failure, Annotation annotation) {
         return replay(explanation, Optional.of(failure), annotation);
     }

@@ -137,7 +137,7 @@ final class MessageIndex implements Journal {
         return endNanos;
     }
 
-    /** Whether the node ran until the end of the run. */
+    /** Whether the node ran until the end of the run. A kill at the time of the last event does not count. */
     boolean survived(String node) {
         return killedNanos.getOrDefault(node, endNanos) == endNanos;
     }

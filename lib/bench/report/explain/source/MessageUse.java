@@ -13,8 +13,8 @@ import bench.report.explain.source.MessageIndex.Sent;
 record MessageUse(Sent received, Turn handling, MessageIndex messages) {
 
     /**
-     * Returns whether a reply came after its rpc had timed out, which shows in that the reply runs no code. Empty for a
-     * request, and for an error: even a timely error may end the waiting handler without running another line.
+     * Returns whether a reply came after its rpc had timed out. Such a reply makes its receiver run no code. Empty for
+     * a request, and for an error: even a timely error may end the waiting handler without running another line.
      */
     Optional<Boolean> isTimedOut() {
         if (!received.isReply() || received.type().equals("error")) {

@@ -58,7 +58,8 @@ final class SharedLines {
      * fewest types of message pass, and those of its callers that send no other type. This leaves out a shared {@code
      * send} or {@code reply} function, and the main loop.
      *
-     * <p>A reply has no such lines if {@code init_ok} passes through even its most specific line.
+     * <p>The result is empty for a reply whose most specific line also sends {@code init_ok}. That line is shared code,
+     * and not a part of the reply's handler.
      */
     List<Line> specificFrames(Sent message) {
         Optional<Call> mostSpecific =

@@ -146,7 +146,7 @@ public final class SourceFiles {
         return new Frame(shownName(line.file), line.number);
     }
 
-    /** Returns what a sentence calls a line, such as {@code main.go:120}. */
+    /** Returns the file name and the number of a line, such as {@code main.go:120}. */
     String name(Line line) {
         return shownName(line.file) + ":" + line.number;
     }

@@ -22,7 +22,7 @@ import bench.run.result.RunResult;
  * <p>An ordinary run records no stacks, so the lines come from an {@link AnnotatingReplay}. This class decides whether
  * a finding needs a replay, and of which nodes. If there are no lines, or only some, a note tells the user why.
  *
- * <p>Only the <i>leading</i> explanation of a run gets lines, which is that of its first problem. A node is called
+ * <p>Only the <i>leading</i> explanation gets lines. It explains the run's first problem. A node is called
  * <i>deaf</i> if it has printed something after which Maelstrom no longer reads its output.
  */
 public record SourceLocator(SimEngine engine, Request request, RunExplainer explainer) {

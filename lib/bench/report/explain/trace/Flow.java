@@ -21,7 +21,7 @@ public record Flow(
      */
     private static final int MAX_NAMED_NODES = 3;
 
-    /** A list of all nodes of the cluster is counted from a shorter length on, because its names add nothing. */
+    /** The most nodes that are listed by name if the list is the whole cluster, where names add little. */
     private static final int MAX_NAMED_IN_WHOLE_CLUSTER = 2;
 
     /** What became of the message of a step. */

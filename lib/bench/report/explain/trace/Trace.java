@@ -77,7 +77,7 @@ public record Trace(
         return steps.reversed().stream().sorted(Comparator.comparingInt(Step::rank).thenComparing(Step::role)).toList();
     }
 
-    /** Returns the numbers of the steps' messages, the most important first, and those of a series last. */
+    /** Returns the ids of the steps' messages, the most important first. The messages of a series come last. */
     public List<Long> messages() {
         Comparator<Step> seriesLast = Comparator.comparing(step -> step.kind == Kind.SERIES);
         return byRank().stream().sorted(seriesLast).flatMap(step -> step.place.messages.stream()).toList();

@@ -22,7 +22,8 @@ import bench.report.explain.trace.timeline.TurnEntries;
  * describes the most important steps.
  *
  * <p>A trace is made twice: first from the run's journal alone, and then with the source lines from a {@link Replay}.
- * So the constructor does all work that needs only the journal, and both calls of {@link #trace} share its results.
+ * So the constructor does all work that needs only the journal, and both calls of {@link #buildTrace} share its
+ * results.
  */
 public final class Tracer {
     private final List<String> nodes;

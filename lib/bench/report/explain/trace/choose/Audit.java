@@ -8,7 +8,8 @@ import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.Timeline;
 
 /**
- * The part of a run's audit that a trace shows. The audit is the bench's own requests after the last operation.
+ * Chooses which requests of a run's audit a trace shows. The audit is the last phase of a run: after all operations,
+ * the bench sends requests of its own to check the nodes' final state.
  *
  * <p>Some failures show only there: replicas that disagree about a key, or a cluster that never recovers. An audit can
  * have many requests, and the trace keeps only the few that prove the finding.
@@ -88,8 +89,8 @@ final class Audit {
     }
 
     /**
-     * Returns an early try that has got the same answer as the last one. The minutes after that try would only add
-     * steps to the trace, because each further try may leave something behind.
+     * Returns an early try that has got the same answer as the last one. The trace can then end at that try. Later
+     * tries would only add steps, because each of them may change the nodes.
      */
     private static MessageEntry typicalTryAmong(List<MessageEntry> tries) {
         MessageEntry last = tries.getLast();
@@ -106,7 +107,7 @@ final class Audit {
         return request.reply().map(reply -> reply.linked.header().code() + Phrases.withoutValues(reply.bodyText));
     }
 
-    /** Whether an event serves a request of the audit that was passed over in favour of the chosen ones. */
+    /** Whether an event serves an audit request that was not chosen. Always false if no request was chosen. */
     boolean leavesOut(Entry entry) {
         if (messages.isEmpty()) {
             return false;

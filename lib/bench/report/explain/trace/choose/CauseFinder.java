@@ -9,8 +9,9 @@ import bench.report.explain.trace.timeline.Shape;
 import bench.report.explain.trace.timeline.Timeline;
 
 /**
- * Finds the events that led to the proof of a finding, which is the events that the checker has named as evidence, and
- * adds them to the {@link Slice} of events that a trace may show. It follows three kinds of link:
+ * Finds the events that led to the proof of a finding, and adds them to the {@link Slice} of events that a trace may
+ * show. The proof consists of the events that the checker has named as evidence. The search follows three kinds of
+ * link:
  *
  * <ul>
  * <li>from a client's operation to the messages that were sent for it,
@@ -80,7 +81,7 @@ public final class CauseFinder {
         if (beforeFinalReads.size() <= FEW_OPERATIONS) {
             beforeFinalReads.forEach(this::addOperation);
         } else if (proofHasOnlyFinalReads) {
-            // Final reads alone lead to no cause, so the operation with the most trouble serves as a sample.
+            // Final reads alone lead to no cause, so the operation with the most irregular events is the sample.
             beforeFinalReads.stream()
                     .filter(op -> op.value() != null)
                     .max(Comparator.comparingLong(this::countTrouble))

@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
  * A write that a read in the proof of a failure should have seen, but did not.
  *
  * <p>A trace follows such a write through the nodes' messages and fields. The bench does not know their format, so it
- * takes any text in which the key and the value appear together to contain the write. For example, the write of 7 to
- * key 2 is found in both {@code {"k":2,"v":7}} and {@code log[2]=7}. An encoded value is therefore overlooked, and an
+ * assumes that a text contains the write if both the key and the value appear in it. For example, the write of 7 to key
+ * 2 is found in both {@code {"k":2,"v":7}} and {@code log[2]=7}. An encoded value is therefore overlooked, and an
  * unrelated number can mislead.
  *
  * @param operation the invocation of the write
@@ -57,7 +57,7 @@ record MissedWrite(Op operation, KeyAccess access) {
                         .flatMap(op -> writesOf(run, op))
                         .filter(write -> write.isAcknowledged(run) || write.isSeenBy(readsOfProof));
 
-        // Two lists that contradict each other are a proof that does not name the writes of their elements.
+        // A proof may consist of two reads of lists that contradict each other. It then names none of the writes.
         List<KeyAccess> listReads = readsOfProof.stream().filter(read -> read.value() instanceof Collection).toList();
         Stream<MissedWrite> seenInLists =
                 run.history.invocations().flatMap(op -> writesOf(run, op)).filter(write -> write.isSeenBy(listReads));

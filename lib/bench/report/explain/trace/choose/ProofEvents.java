@@ -148,7 +148,7 @@ public final class ProofEvents {
 
     /**
      * Leaves out the tries between the first and the last of a request. The quiet run, which has no faults, repeats a
-     * request while the reply lags behind, and these two tries stand for all.
+     * request as long as the reply is out of date. The first and the last try stand for all tries.
      */
     private void skipTriesAfter(Op firstTry) {
         Op lastTry = operations.getLast();
@@ -173,7 +173,7 @@ public final class ProofEvents {
         return !finding.messages().isEmpty();
     }
 
-    /** Whether an event serves a request that the bench has only repeated, or the audit of an unrelated key. */
+    /** Whether an event serves a skipped try of a repeated request, or a request that the {@link Audit} omits. */
     public boolean isLeftOut(Entry entry) {
         return entry.owner.isOneOf(skippedTries) || audit.leavesOut(entry);
     }
@@ -183,7 +183,7 @@ public final class ProofEvents {
         return OperationExchange.eventsOf(operation, entriesByOperation.get(operation));
     }
 
-    /** Returns the last event of the proof. The proof must have {@link #named} events. */
+    /** Returns the last event of the proof. The proof must have {@link #namedEvents} events. */
     Entry lastEvent() {
         Entry last = named.getLast();
         boolean isNamedMessage = last instanceof MessageEntry message && finding.messages().contains(message.id());
@@ -214,7 +214,7 @@ public final class ProofEvents {
         return Message.isClient(last.dest) ? last.src : last.dest;
     }
 
-    /** Returns the position in the journal at which the trace ends. The proof must have {@link #named} events. */
+    /** Returns the position in the journal at which the trace ends. The proof must have {@link #namedEvents} events. */
     long endPosition() {
         if (violatingTurn.isPresent()) {
             return timeline.positionAt(violatingTurn.get().nanos() + 1);

@@ -7,8 +7,8 @@ import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.Timeline;
 
 /**
- * Finds the faults that a trace shows however long it is. In a scenario, the user or the shrinker has chosen each
- * fault, so the outcome probably depends on all of them.
+ * Finds the faults that a trace must show, even if the trace is shortened. In a scenario, the user or the shrinker has
+ * chosen each fault, so the outcome probably depends on all of them.
  */
 final class ScenarioFaults {
 
@@ -27,8 +27,9 @@ final class ScenarioFaults {
     }
 
     /**
-     * Whether a message was held back in vain. A delay matters if it makes the message run into a partition that begins
-     * while the message is in flight. If the partition had begun before, it drops the message with or without a delay.
+     * Whether the delay of a message has made no difference. A delay matters if it makes the message run into a
+     * partition that begins while the message is in flight. If the partition had begun before, it drops the message
+     * with or without a delay.
      */
     private static boolean isPointlessDelay(Entry entry, List<Entry> injected) {
         if (!(entry instanceof MessageEntry message && message.isLostTo(Event.Loss.CUT))) {

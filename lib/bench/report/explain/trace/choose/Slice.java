@@ -28,13 +28,16 @@ public final class Slice {
     /** All events that come early enough to matter, in order. Only those with a role are chosen. */
     public final List<Entry> entries;
 
-    /** The position in the journal of the last event that matters. */
+    /**
+     * The position in the journal of the last event that matters. It is -1 if the timeline has no event of the proof,
+     * and {@link Long#MAX_VALUE} for a scenario that passes.
+     */
     public final long endPosition;
 
     /** Whether the run is small, so that every event up to the end is chosen. */
     public final boolean isComplete;
 
-    /** The events that are shown however long the trace is: a scenario's faults, and the proof's calls to stores. */
+    /** The events that even a shortened trace must show: a scenario's faults, and the proof's calls to stores. */
     public final Set<Entry> essential = new HashSet<>();
 
     /** The chosen events. */

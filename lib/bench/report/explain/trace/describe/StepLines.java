@@ -79,8 +79,8 @@ record StepLines(Replay replay, TurnEntries turnEntries) {
     }
 
     /**
-     * Whether the receiver of a message sends nothing in response, and its fields were not recorded. No change can then
-     * be shown, so a line of the handler takes the place of the change.
+     * Whether the receiver of a message sends nothing in response, and its fields were not recorded. The step then has
+     * no change to point to, so it points to a line of the handler.
      */
     private boolean endsInReceiver(Fold step, MessageEntry message) {
         Optional<Turn> handler = turnEntries.turnAt(message);

@@ -16,12 +16,15 @@ final class ValueText {
     /** The least room for one part, in characters. Less would leave nothing of the part. */
     private static final int MIN_PART_LENGTH = 24;
 
-    /** The room that is left after a counted value of the finding. The count matters, so one neighbour is enough. */
+    /**
+     * The most characters that are left for other parts once a repeated value of the finding is shown, as in
+     * {@code 7 (12×)}. The count is what matters there, so one neighbour is enough.
+     */
     private static final int ROOM_AFTER_COUNT = MIN_PART_LENGTH / 2;
 
     private static final int BRACKETS_LENGTH = 2;
 
-    /** An element is counted if it occurs this often. An element that occurs twice is hardly longer than its count. */
+    /** An element that occurs at least this often is shown once, with its count. Two copies are short enough. */
     private static final int MIN_COUNT = 3;
 
     /** In a list of up to this many compound values, such as a transaction, the order tells more than a count. */
@@ -83,7 +86,10 @@ final class ValueText {
         return text.toString();
     }
 
-    /** Returns the texts of the parts that fit, by index. The most important part is always kept, if only shortened. */
+    /**
+     * Returns the texts of the parts that fit, by index. The most important part is always kept, and is shortened if
+     * necessary.
+     */
     private Map<Integer, String> chooseParts(List<Part> parts, int length) {
         Map<Integer, String> kept = new HashMap<>();
         int room = length;

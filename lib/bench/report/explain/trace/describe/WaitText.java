@@ -71,7 +71,7 @@ record WaitText(WaitGraph.Chain chain, Function<Task, String> taskNames) {
 
     /**
      * Names the top of a stack, as in {@code at Main.java:12}, with a leading blank. The file of the first wait is
-     * named only once, so other places in that file read {@code at line 14}. Returns nothing for an empty stack.
+     * named only once, so other places in that file read {@code at line 14}. Returns "" for an empty stack.
      */
     private String atLine(List<Frame> stack) {
         if (stack.isEmpty()) {

@@ -11,15 +11,15 @@ import bench.report.explain.trace.timeline.Shape;
  * Rates how important each step of a trace is, from its role and its distance to the proof. A lower {@link Rank} is
  * more important.
  *
- * <p>A step starts with the rank of its role: failure, proof (the checker's evidence), cause or context. What is rare
- * tells most, so a step then loses one rank for each similar step that is nearer to the proof. Of twenty dropped
- * messages, for example, the one next to the failure is important, and the others are less and less so.
+ * <p>A step starts with the rank of its role: failure, proof (the checker's evidence), cause or context. Rare events
+ * are the most informative, so a step then loses one rank for each similar step that is nearer to the proof. Of twenty
+ * dropped messages, for example, the one next to the failure is important, and the others are less and less so.
  *
  * @param proofPositions the positions of the proof's events in the journal
  */
 record BaseRanker(Choice choice, NavigableSet<Long> proofPositions) {
 
-    /** Of a longer proof, the first steps rank below the causes of the last ones. */
+    /** Only this many last events of a proof keep their rank. Earlier ones rank lower and lower. */
     private static final int MAX_PROOF_STEPS = 12;
 
     /** Enough ranks to put the setup behind all other steps. */

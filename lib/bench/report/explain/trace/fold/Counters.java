@@ -7,8 +7,8 @@ import bench.report.explain.trace.timeline.MessageEntry.Field;
 import bench.report.explain.trace.timeline.TurnEntries;
 
 /**
- * Tells the counters and timestamps among the fields of nodes and of messages from the ordinary fields, by how often
- * they change in a run. For example, in a run with 3 operations, the field {@code seq} of a heartbeat is a counter if
+ * Finds the fields of nodes and messages that are counters or timestamps. Such a field changes far more often in a run
+ * than an ordinary field. For example, in a run with 3 operations, the field {@code seq} of a heartbeat is a counter if
  * it takes 50 values. A set that grows once for each operation is not.
  */
 final class Counters {

@@ -22,7 +22,7 @@ import bench.report.explain.trace.timeline.Entry;
  */
 public final class Folding {
 
-    /** A reader takes in this many steps at a glance, so a failure with no more needs no summary of heartbeats. */
+    /** A failure with at most this many steps is easy to read, so its heartbeats are not summarized. */
     public static final int FEW_STEPS = 15;
 
     /**
@@ -47,7 +47,7 @@ public final class Folding {
         this.slice = choice.slice;
     }
 
-    /** Returns the folds. Those that sum up or add events may be out of order. */
+    /** Returns the folds. Summaries and the folds of idle timers come last, and not in the order of the run. */
     public static List<Fold> of(Choice choice) {
         return new Folding(choice).fold();
     }

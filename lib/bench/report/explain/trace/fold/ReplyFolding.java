@@ -53,7 +53,10 @@ record ReplyFolding(NavigableSet<Entry> chosen, NodeActivity activity, TurnEntri
         return isSentAtOnce(request, reply) && !isErrorAfterLog;
     }
 
-    /** Whether a server's reply needs no step for its content. A node's reply that changes a field always needs one. */
+    /**
+     * Whether a server's reply says too little to need a step of its own. A node's reply that changes a field always
+     * needs a step.
+     */
     private boolean tellsLittle(MessageEntry request, MessageEntry reply, SortedSet<Entry> stepsBetween) {
         if (request.isToService()) {
             return stepsBetween.isEmpty() || hasNoEffects(reply);

@@ -31,7 +31,7 @@ public final class ExplanationLayout {
                 !selection.steps().isEmpty() && table.listing(TraceTable.COUNTED_COLUMNS).size() <= maxListingLines;
     }
 
-    /** Lays out a failure with its most important steps. If that is too long, with only those around its proof. */
+    /** Lays out a failure with its most important steps. If that is too long, keeps only the steps around the proof. */
     public static ExplanationLayout ofFailure(Explanation failure) {
         Trace trace = failure.trace();
         ExplanationLayout usual = new ExplanationLayout(failure, StepSelection.byRank(trace), UNLIMITED);
@@ -95,7 +95,7 @@ public final class ExplanationLayout {
         return indented(lines);
     }
 
-    /** Returns only the source code among the {@link #details}. */
+    /** Returns only the source code among the {@link #detailLines}. */
     public List<String> excerpts() {
         return indented(explanation.sourceBesideTrace().stream().flatMap(excerpt -> codeOf(excerpt).stream()).toList());
     }

@@ -84,7 +84,9 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
         return Stream.concat(Stream.of(""), rows.subList(from, to).stream()).toList();
     }
 
-    /** Returns the rows for a window of this height that can be scrolled, and that opens at its {@link #openingRow}. */
+    /**
+     * Returns the rows for a window of this height that can be scrolled, and that opens at its {@link #initialTopRow}.
+     */
     public List<String> rowsInWindow(int height) {
         List<String> rows = new ArrayList<>(head);
         rows.addAll(stepRows());

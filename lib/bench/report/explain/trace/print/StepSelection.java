@@ -66,8 +66,8 @@ record StepSelection(Set<Step> steps, boolean marksGaps) {
      * Selects the steps for a failure that is too long to print: those of its proof, every fault and restart, and the
      * last steps up to the failure.
      *
-     * <p>The proof includes the failing step, and the steps that the sentences about a missed write name. Of a very
-     * long proof, only the last steps rank high enough to be selected.
+     * <p>The proof includes the failing step, and the steps that the sentences about a missed write name. If the proof
+     * is very long, only its last steps rank high enough to be selected.
      */
     static StepSelection aroundProof(Trace trace) {
         Set<Step> steps = new HashSet<>(lastStepsUpToFailure(trace));

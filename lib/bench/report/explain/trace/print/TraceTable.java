@@ -76,7 +76,7 @@ record TraceTable(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelectio
             addGapRow(rows, fullLayout, stepsInGap);
             stepsInGap = 0;
 
-            // A step goes without the name of the only file if that saves a row. The failing step always has the name.
+            // If the trace has one file, a step omits its name when that saves a row. The failing step never does.
             List<String> full = fullLayout.rowsOf(step);
             List<String> compact = compactLayout.rowsOf(step);
             boolean usesCompact = step.role() != Role.FAILURE && compact.size() < full.size();

@@ -32,7 +32,10 @@ public abstract sealed class Entry
                     .thenComparingLong(Entry::nanos)
                     .thenComparingInt(entry -> entry instanceof Replayed replayed ? replayed.order : 0);
 
-    /** The sender of a message, or the client of an operation. Otherwise the node, or empty for the nemesis. */
+    /**
+     * The sender of a message, or the client of an operation. Other events have their node here, and a fault of the
+     * nemesis has "".
+     */
     public final String src;
 
     /** The receiver of a message or of an operation. Otherwise the same as {@link #src}. */

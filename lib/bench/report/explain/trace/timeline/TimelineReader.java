@@ -46,12 +46,13 @@ final class TimelineReader {
     /** The faults that have not ended yet, by name and target. */
     private final Map<String, Entry.Fault> activeFaults = new HashMap<>();
 
-    /** The position and time of the event that is being read. */
+    /** The position and time of the event that is being read. The position is -1 before the first event. */
     private Entry.Moment now = new Entry.Moment(-1, 0);
 
     private LogEntries logs = new LogEntries();
     private OpenCalls calls = new OpenCalls();
     private long messageCount;
+    /** The position of the last event before the audit, or {@link Long#MAX_VALUE} while no audit has begun. */
     private long auditPosition = Long.MAX_VALUE;
     private long sizeInCharacters;
 
@@ -175,7 +176,10 @@ final class TimelineReader {
         }
     }
 
-    /** Whether the bench sends this request of its own accord. It belongs to the audit unless an operation follows. */
+    /**
+     * Whether this client request belongs to no operation and not to the setup. Unless an operation follows, it is a
+     * part of the audit, in which the bench asks for the nodes' final state.
+     */
     private static boolean mayBeAuditRequest(MessageEntry message) {
         return message.isClientRequest() && message.linked.operation().isEmpty() && !message.isSetup;
     }

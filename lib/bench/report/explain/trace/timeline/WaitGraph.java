@@ -84,7 +84,10 @@ public final class WaitGraph {
         return extend(List.of(lastTurn), new HashSet<>());
     }
 
-    /** Extends a path by depth-first search. Returns a cycle back to its start, or else the first branch to its end. */
+    /**
+     * Extends a path by depth-first search. Returns a cycle that leads back to the start of the path. If there is none,
+     * follows the first branch as far as it goes.
+     */
     private Chain extend(List<Turn> path, Set<TaskId> visited) {
         List<Chain> branches = new ArrayList<>();
         for (Turn next : awaitedBy(path.getLast())) {
