@@ -8,7 +8,7 @@ import bench.net.nemesis.Fates.Dice;
  * <p>The surviving fraction depends only on the seed and the file's name. It depends neither on the time nor on the
  * number of the kill, so that a shrunk run loses what the original run has lost.
  *
- * @param sparesNames false if a file that would keep all its unsynced bytes loses them all instead
+ * @param mayKeepAllUnsynced whether a file may keep all its unsynced bytes. If false, such a file loses them all
  */
 record LossModel(long seed, boolean sparesNames) {
 

@@ -40,10 +40,12 @@ public final class LossyDisk {
      */
     public static final String REPORTS_VARIABLE = "VIRTUAL_TIME_SYNCS";
 
-    /** The folder for links and reports. It lies beside the disks, and no node has such a name. */
+    /**
+     * The folder for links and reports. It lies beside the disks. The dot keeps it from clashing with a node's name.
+     */
     static final String BOOKKEEPING = ".syncs";
 
-    /** The synced length of a file that syncs each write. */
+    /** Stands for the synced length of a file that syncs each write. No real length exceeds it. */
     private static final long ALWAYS_SYNCED = Long.MAX_VALUE;
 
     private final Path folder;
@@ -73,7 +75,7 @@ public final class LossyDisk {
 
     /**
      * @param folder      the node's disk
-     * @param sparesNames false if a file that would keep all its unsynced bytes loses them all instead
+     * @param sparesNames whether a file may keep all its unsynced bytes. If false, such a file loses them all
      * @param clock       the simulation's time in nanoseconds
      * @param coverage    shared by all disks of a run
      */
@@ -124,7 +126,7 @@ public final class LossyDisk {
     /**
      * Records that a file is durable up to its current length.
      *
-     * @param link from {@link #find}. It may have been released: a node can sync an open file that it has deleted
+     * @param link from {@link #trackFile}. It may have been released: a node can sync an open file that it has deleted
      */
     public void sync(Path link) {
         if (Files.exists(link)) {

@@ -20,7 +20,7 @@ public final class NodeClock {
     /** Longer waits end early, because converting them would overflow. No simulation lasts this long: over a year. */
     private static final long MAX_WAIT_NANOS = Long.MAX_VALUE / (2 * EXACT_PERCENT);
 
-    /** The offsets of {@link #setApart} are below one microsecond. */
+    /** The offsets of {@link #applyNodeOffset} are below one microsecond. */
     private static final int OFFSET_RANGE_NANOS = 1_000;
 
     /** The step from one node's offset to the next. A prime, so that a thousand steps give a thousand offsets. */
@@ -44,7 +44,7 @@ public final class NodeClock {
         return nodeNanosAtSkew + loopNanosSinceSkew * ratePercent / EXACT_PERCENT;
     }
 
-    /** Returns the time of the event loop at which this clock will reach {@code nodeNanos}, which has not passed. */
+    /** Converts a time of this clock to the event loop's time. {@code nodeNanos} must not be in the past. */
     public long loopNanos(long nodeNanos) {
         long nodeNanosSinceSkew = Math.min(nodeNanos - nodeNanosAtSkew, MAX_WAIT_NANOS);
         return loopNanosAtSkew + Math.ceilDiv(nodeNanosSinceSkew * EXACT_PERCENT, ratePercent);

@@ -14,8 +14,8 @@ import bench.node.stack.StackListener;
  * @param log       receives the node's log, one line at a time
  * @param random    the source of all random numbers that the node draws
  * @param disk      returns the node's folder, and creates it unless an earlier start of the node has
- * @param wallLag   returns how far the node's wall clock is currently behind, in nanoseconds
- * @param stalls    whether the node's threads or goroutines may stall, as under {@code --stress}
+ * @param wallClockLagNanos returns how far the node's wall clock is currently behind, in nanoseconds
+ * @param allowsStalls whether the node's threads or goroutines may stall, as under {@code --stress}
  * @param stuckTimeout  the timeout, in real time, for a node that computes without ever waiting
  * @param stacks    where the node reports its stack traces; empty except in the replay of a failure
  * @param lossyDisk where the node reports its syncs; empty unless its kills are power failures

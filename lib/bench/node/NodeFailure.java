@@ -11,7 +11,7 @@ import bench.net.Exit;
  *
  * @param node        the node's name
  * @param mistake     the node error that describes the failure in detail
- * @param isUnproven  whether the simulator gave up, so that the node might still pass in real time
+ * @param mayPassInRealTime whether the simulator gave up, and so has not proven that the node is at fault
  * @param reader      how to start the process that really reads the node's messages. Present if that is not the
  *                    process that the bench started, but for example the child of a start script
  * @param exit        how the node ended, if it ended by itself
@@ -58,7 +58,7 @@ public record NodeFailure(
         }
     }
 
-    /** Creates a failure that is unproven if the simulator itself can cause failures of this kind. */
+    /** Creates a failure. If the simulator itself can cause this kind, the node may still pass in real time. */
     public NodeFailure(Kind kind, String node, NodeError error) {
         this(kind, node, error, kind.mayBeCausedBySimulator(), Optional.empty(), Optional.empty(), Optional.empty());
     }
@@ -104,7 +104,7 @@ public record NodeFailure(
         return new NodeFailure(kind, node, mistake, isUnproven, reader, exit, Optional.of(turn));
     }
 
-    /** Returns this failure as a proven one, for when it is known that the node would fail in real time, too. */
+    /** Returns a copy that counts as proven. Call this if the node is known to fail in real time, too. */
     public NodeFailure confirmed() {
         return new NodeFailure(kind, node, mistake, false, reader, exit, loopingTurn);
     }

@@ -36,14 +36,14 @@ public abstract class SimulatedNode implements Node {
     /** The total length of the messages in the inbox. */
     private long unreadCharacters;
 
-    /** When the node's next wake-up is scheduled, by its own clock. */
+    /** When the node's next wake-up is scheduled, by its own clock, or {@link #NO_ALARM} if none is. */
     private long alarmNanos = NO_ALARM;
 
     private Runnable wakeUpListener = () -> {};
     private Runnable turnListener = () -> {};
     private BiConsumer<Cause, Task> switchListener = (_, _) -> {};
 
-    /** Why the node does what it currently does. */
+    /** The cause of the node's current work, such as a message or a timer. Traces show it. */
     private Attribution attribution = Attribution.of(Cause.START);
 
     /** The exception that the next line of the node's log is about. */
@@ -99,7 +99,10 @@ public abstract class SimulatedNode implements Node {
 
     // ---- turns ----
 
-    /** Lets the node run until it waits. Returns the deadline of that wait by the node's clock. */
+    /**
+     * Lets the node run until it waits. Returns the deadline of that wait by the node's clock, or
+     * {@code Long.MAX_VALUE} if the wait has no deadline.
+     */
     protected abstract long run();
 
     /** Gives the node a turn, unless it is paused or has ended. */
@@ -283,14 +286,14 @@ public abstract class SimulatedNode implements Node {
     }
 
     /**
-     * Returns the code of a finding that says which races the simulation cannot show. Present if the node has several
-     * threads, and no race detector watches them.
+     * Returns the code of a finding that warns of races which the simulation cannot detect. Present if the node has
+     * several threads, and no race detector watches them.
      */
     public Optional<Code> unseenRaces() {
         return Optional.empty();
     }
 
-    /** Returns advice on where this kind of node may wait, for the author of a node that is blocked elsewhere. */
+    /** Returns advice for the author of a blocked node: which waits can end in virtual time, and which cannot. */
     public abstract String placesToWait();
 
     // ---- called by other threads during the node's turn ----

@@ -21,7 +21,7 @@ final class ActivityProbe {
         lastMessage = text;
     }
 
-    /** Returns what the process is doing, or null if it waits for its children, which does not count against it. */
+    /** Returns what the process is doing, or null if it waits for its children and so is not stuck. */
     Activity sample(SteppedProcess process, ChildProcessWaiter childWaiter, OutputReader output) {
         if (childWaiter.isWaiting()) {
             return null;

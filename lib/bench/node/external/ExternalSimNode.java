@@ -67,11 +67,14 @@ public final class ExternalSimNode extends SimulatedNode {
     private Optional<StackHook.Trace> trace = Optional.empty();
     private long startNanos;
 
-    // These are fields so that a turn does not allocate them.
+    // These lambdas are kept in fields, so that a turn does not allocate new ones.
     private final Supplier<ProcessHandle> processHandle = () -> process.program();
     private final Supplier<String> inboxLines = this::takeNextMessage;
 
-    /** What the process reported when it last waited; null once it has exited. */
+    /**
+     * What the process reported when it last waited. It is {@link Question#UNASKED} before the first wait, and null
+     * once the process has exited.
+     */
     private Question question = Question.UNASKED;
 
     private long turnCount;
@@ -79,7 +82,10 @@ public final class ExternalSimNode extends SimulatedNode {
     /** How many turns in a row have left input or output to be handled. */
     private int unfinishedTurns;
 
-    /** Whether the last turn asked for the next one at the same time, as after more output than a pipe holds. */
+    /**
+     * Whether the last turn asked for another turn at the same virtual time. That happens, for example, when the
+     * process has more output than a pipe holds.
+     */
     private boolean continuesLastTurn;
 
     /** Whether the process had children at any time during the current turn. */
@@ -432,7 +438,7 @@ public final class ExternalSimNode extends SimulatedNode {
         process.kill(hasNoChildren);
     }
 
-    /** Returns what the process is doing, or null if the watchdog should not count this time against it. */
+    /** Returns what the process is doing. Returns null outside its turn, and while it waits for its children. */
     @Override
     public Activity activity() {
         return isInTurn ? activityProbe.sample(process, childWaiter, output) : null;

@@ -38,7 +38,7 @@ final class LivelockGuard {
     /** The virtual time at which the current one-second window for counting messages began. */
     private long messageWindowStartNanos;
 
-    /** The messages in the current window, minus the credit for requests. Negative while some credit is unused. */
+    /** The messages in the current window, minus the credit for requests. A negative value is unused credit. */
     private long messageBalance;
 
     /** The virtual time at which the current one-second window for measuring processor time began. */

@@ -53,7 +53,7 @@ record BackgroundBuild(Path folder) {
         return Optional.of(new GoCommand.Result(isSuccess, "", errors).firstError());
     }
 
-    /** Whether the process that {@link #identityOf} has described in this way still runs. */
+    /** Whether the process with this identity still runs. The identity comes from {@link #identityOf}. */
     private static boolean isAlive(String identity) {
         long pid = Long.parseLong(identity.split(" ")[0]);
         Optional<ProcessHandle> process = ProcessHandle.of(pid);

@@ -20,7 +20,7 @@ final class GoArguments {
     private static final Pattern MERGED_FLAG =
             Pattern.compile("--?(?<name>tags|overlay)(?:=(?<value>.*))?", Pattern.DOTALL);
 
-    /** Otherwise Go asks Git about the folder, which takes time, and links the program again after each commit. */
+    /** Turns off version stamping. With it, Go runs Git in each build, and relinks the program after each commit. */
     private static final String NO_VERSION_STAMP = "-buildvcs=false";
 
     private GoArguments() {}

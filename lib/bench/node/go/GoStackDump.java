@@ -10,10 +10,10 @@ import bench.finding.Frame;
  * <p>Two threads work together, in this order:
  *
  * <ol>
- *   <li>The watchdog's thread calls {@link #request}, which sends the signal and blocks.
+ *   <li>The watchdog's thread calls {@link #quitAndReadStack}, which sends the signal and blocks.
  *   <li>The simulator's thread, which is waiting for the end of the program's turn, passes all further stderr to
  *       {@link #append}. When the program exits, it calls {@link #completeAndAwaitKill}.
- *   <li>{@code request} returns the stack. The bench reports the stuck node, kills it, and calls {@link #noteKilled}.
+ *   <li>The watchdog's call returns the stack. The bench reports the node, kills it, and calls {@link #noteKilled}.
  * </ol>
  */
 final class GoStackDump {
@@ -49,8 +49,8 @@ final class GoStackDump {
     }
 
     /**
-     * Hands the traceback to {@link #request}, and blocks until the node is killed. The bench has caused the program's
-     * exit, so the simulator must not go on to report it as a crash.
+     * Hands the traceback to {@link #quitAndReadStack}, and blocks until the node is killed. The bench has caused the
+     * program's exit, so the simulator must not go on to report it as a crash.
      */
     void completeAndAwaitKill() throws InterruptedException {
         traceback.complete(stderr.toString(StandardCharsets.UTF_8));

@@ -126,8 +126,8 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     }
 
     /**
-     * Builds a program with other texts for some of its files, and returns its executable. The texts are passed to Go
-     * in an overlay, so the user's files stay as they are.
+     * Builds a program in which some source files have new texts, and returns its executable. The texts are passed to
+     * Go in an overlay, so the user's files stay as they are.
      *
      * @param variant      names the folder of this build, beside that of the ordinary one
      * @param newTexts     the text to compile in place of each of these files

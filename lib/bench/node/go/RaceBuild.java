@@ -76,7 +76,7 @@ public record RaceBuild(Context context, Cache cache) {
     /**
      * Fills Go's build cache with the packages that a program needs, by building it and discarding the executable.
      *
-     * @throws GoPatchException always if {@code waits} is false, because the program cannot be built yet
+     * @throws GoPatchException whenever {@code waits} is false, because the library is not ready yet
      */
     private void compileLibrary(GoToolchain toolchain, List<String> programArguments, boolean waits)
             throws IOException {

@@ -51,7 +51,10 @@ final class ScriptTasks {
         switchTo(arrival, handler);
     }
 
-    /** Records that the helper's wait for input has timed out. A helper that reports tasks then says which is due. */
+    /**
+     * Records that the helper's wait for input has timed out. A helper that reports tasks will say next which task is
+     * due, so only the cause changes here.
+     */
     void reachDeadline() {
         cause = Cause.TIMER;
         if (!helperReportsTasks) {

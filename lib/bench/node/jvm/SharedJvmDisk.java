@@ -6,7 +6,7 @@ import bench.node.LossyDisk;
 import bench.node.NodeContext;
 
 /**
- * Prepares the disk of an in-process node, so that the node is not disturbed by its killed predecessor.
+ * Prepares the disk of an in-process node, so that a restarted node does not find its files still open or locked.
  *
  * <p>When a process is killed, the operating system closes its files and releases their locks. A killed in-process node
  * keeps both, because the JVM lives on. So each file is replaced by a copy, which nobody has opened or locked.
@@ -63,7 +63,7 @@ public final class SharedJvmDisk {
         return file.resolveSibling(UUID.randomUUID().toString());
     }
 
-    /** Renames the replacement over the file. A system that cannot replace open files only gets a line in the log. */
+    /** Renames the replacement over the file. If the system cannot replace open files, logs that and goes on. */
     private static void replace(Path file, Path replacement, NodeContext context) throws IOException {
         try {
             Files.move(replacement, file, StandardCopyOption.ATOMIC_MOVE);

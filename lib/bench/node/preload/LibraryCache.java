@@ -9,8 +9,8 @@ import bench.program.ExecDiagnostics;
 import bench.program.NotSimulatableException;
 
 /**
- * Compiles shared libraries from C, and keeps them in the bench's cache. A library's file is named after a hash of all
- * that it is made from, so each is built only once.
+ * Compiles shared libraries from C, and keeps them in the bench's cache. A library's file is named after a hash of its
+ * inputs, so each is built only once.
  */
 record LibraryCache(Context context, Cache cache) {
 

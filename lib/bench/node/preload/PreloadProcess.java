@@ -63,7 +63,7 @@ public final class PreloadProcess implements SteppedProcess {
     private final OutputPipe stdout;
     private final OutputPipe stderr;
 
-    /** The connections that have not been served yet, followed by {@link ShimConnection#END} after the exit. */
+    /** The connections that have not been served yet. The exit adds {@link ShimConnection#PROCESS_EXITED}. */
     private final BlockingQueue<ShimConnection> pendingConnections = new LinkedBlockingQueue<>();
 
     /** The connection that is being served; null before the first one and between two. */

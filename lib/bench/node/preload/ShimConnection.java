@@ -43,7 +43,7 @@ final class ShimConnection {
     private final PipeEnd questionPipe;
     private final PipeEnd answerPipe;
 
-    // Both are the socket until begin() has opened the pipes.
+    // Both are the socket until admitToVirtualTime() has opened the pipes.
     private volatile ReadableByteChannel questions;
     private volatile WritableByteChannel answers;
 

@@ -11,7 +11,7 @@ import bench.history.Cause;
  * @param parent the number of the task that has created it, or 0 if none has
  * @param origin what the task works for: a message, a timer, or the node's start. A task that is to run at once, as
  *     those of {@code node.together} are, has the origin of its parent
- * @param setAt the stack that has set the task's timer; empty if the task is to run at once, and outside a replay
+ * @param setAt the stack that set the task's timer. Empty if the task has no timer, or if this is no replay
  */
 public record Task(long number, long parent, Cause origin, List<Frame> setAt) {
 

@@ -36,7 +36,7 @@ public final class NodeStdin extends InputStream {
 
     // ---- What the simulator sees ----
 
-    /** Wakes one thread that waits for input, because this message is now the next one on stdin. */
+    /** Wakes the thread that has waited longest for input, if any, so that it can read this message. */
     void wakeReaderFor(Message next) {
         if (!blockedReaders.isEmpty()) {
             node.scheduler.wake(blockedReaders.remove(), new Cause.Arrival(next.id()));

@@ -20,23 +20,23 @@ public final class Preemptor {
     /** The loop iterations in a time slice. Each counts as a nanosecond, and no real processor is much faster. */
     static final int ITERATIONS_PER_SLICE = 1 << 17;
 
-    /** Passing a stall site costs the bench, or a JVM that is not warm yet, as much as this many empty iterations. */
+    /** The cost of passing a stall site, in empty loop iterations, for the bench or a JVM that is not warm yet. */
     private static final int ITERATIONS_PER_STEP = 16;
 
     /** A loop this long may be spinning until a stalled thread continues. A handler's other loops are shorter. */
     private static final int ITERATIONS_OF_A_SPIN = 1 << 12;
 
     /**
-     * When a node exceeds its limit of iterations, the running thread is taken to loop forever if it alone has made
-     * 1/64 of that many without a wait. It need not reach the limit, because stall sites and other threads count toward
-     * the limit, too.
+     * Tells an endless loop from heavy work when a node exceeds its limit of iterations. The running thread counts as
+     * looping forever if it has made 1/64 of the limit without a wait. It need not reach the whole limit, because stall
+     * sites and other threads count toward the limit, too.
      */
     private static final int ENDLESS_LOOP_DIVISOR = 64;
 
     /** The polls in a time slice: more than the JDK's locks and queues make before they park. */
     private static final int POLLS_PER_SLICE = 512;
 
-    /** The caught exceptions in a time slice. They take a JVM about as long as the iterations of a slice. */
+    /** The caught exceptions in a time slice. A JVM needs about as long for them as for a slice's iterations. */
     private static final int EXCEPTIONS_PER_SLICE = 16;
 
     /** The longest time for which a thread that keeps catching exceptions waits for another thread to run. */

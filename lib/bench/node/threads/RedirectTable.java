@@ -7,7 +7,7 @@ import bench.base.io.Paragraph;
  * The lists in {@code redirects.txt}, which say how the simulator treats particular classes and methods of the JDK and
  * of libraries. Each constant is one paragraph of that file, where its meaning is explained.
  *
- * <p>For example, a paragraph like this makes {@code POLLS.has("java.util.Queue#poll")} true. A {@code *} matches
+ * <p>For example, a paragraph like this makes {@code POLLS.includes("java.util.Queue#poll")} true. A {@code *} matches
  * any text, and a pattern after a {@code -} is an exception:
  *
  * <pre>

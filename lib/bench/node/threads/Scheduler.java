@@ -11,9 +11,9 @@ import bench.rules.Rule;
  * Runs the threads of one node one at a time, in an order that depends only on the seed.
  *
  * <p>At any moment, either the simulator or exactly one thread has the <em>turn</em>, and all others are blocked on
- * their semaphores. The simulator gives the turn away in {@link #runAll}. A thread keeps it until it waits or ends, and
- * then passes it to one of the threads that are ready. When none is ready, the turn returns to the simulator. Passing
- * the turn also publishes all writes, so most fields need no locking.
+ * their semaphores. The simulator gives the turn away in {@link #runUntilAllWait}. A thread keeps it until it waits or
+ * ends, and then passes it to one of the threads that are ready. When none is ready, the turn returns to the simulator.
+ * Passing the turn also publishes all writes, so most fields need no locking.
  */
 public final class Scheduler {
     /** The deadline of a wait without a timeout. */
@@ -25,7 +25,7 @@ public final class Scheduler {
      */
     private static final int MAX_SWITCHES_AT_ONCE = 10_000;
 
-    /** The virtual time that passes for that many switches. A real switch takes about a microsecond. */
+    /** The virtual time that {@link #MAX_SWITCHES_AT_ONCE} switches take. A real switch takes about a microsecond. */
     private static final long MAX_SWITCHES_NANOS = 10_000_000;
 
     private final ThreadedNode node;
@@ -65,7 +65,7 @@ public final class Scheduler {
     /** When the last stall ends, by the node's clock. In a stall, a thread is held up so that others overtake it. */
     private long stallsEndNanos;
 
-    /** Unwinds a thread of a node that has stopped, if the thread is in a place where it cannot block forever. */
+    /** Unwinds a thread of a stopped node. It is thrown where the thread must not block, as in a class loader. */
     public static final class Stopped extends Error {}
 
     Scheduler(ThreadedNode node) {
@@ -123,7 +123,10 @@ public final class Scheduler {
 
     // ---- Passing the turn ----
 
-    /** Runs threads until all of them wait. Returns when the node wants its next turn. The simulator calls this. */
+    /**
+     * Runs threads until all of them wait. Returns the time of the node's next turn, or {@link #NEVER} if no thread
+     * waits with a deadline. The simulator calls this.
+     */
     long runAll() {
         while (!timedWaiters.isEmpty() && timedWaiters.first().deadlineNanos <= node.now()) {
             Fiber expired = timedWaiters.first();
@@ -309,7 +312,7 @@ public final class Scheduler {
 
     /**
      * Aborts the simulation, because the node does something that needs a real process. Then {@linkplain #halt halts}
-     * the running thread. Call it as {@code throw scheduler.refuse("uses a socket")}.
+     * the running thread. Call it as {@code throw scheduler.abortAsUnsupported("uses a socket")}.
      *
      * @param what the rest of a sentence that begins with the node's name
      */
@@ -319,8 +322,8 @@ public final class Scheduler {
     }
 
     /**
-     * Aborts the simulation like {@link #refuse}, but does not block. The caller throws the returned error to unwind
-     * its thread. This is for a thread that must not block, as in a class loader.
+     * Aborts the simulation like {@link #abortAsUnsupported}, but does not block. The caller throws the returned error
+     * to unwind its thread. This is for a thread that must not block, as in a class loader.
      */
     public Stopped refuseAndUnwind(String what) {
         stop(node.refusal(what + node.stack.locationSuffix(new Throwable())));

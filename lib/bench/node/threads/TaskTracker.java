@@ -21,7 +21,7 @@ public final class TaskTracker {
     private final Map<Object, Handover> handovers = new IdentityHashMap<>();
 
     /**
-     * How a piece of work got into a queue.
+     * Records which task put a piece of work into a queue, when, and from where.
      *
      * @param giver the task that queued it
      * @param nanos when that was, by the node's clock

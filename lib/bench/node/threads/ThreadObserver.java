@@ -13,7 +13,7 @@ import bench.node.stack.StackListener;
  * <p>Outside a replay there is no listener, and nothing is reported.
  */
 public final class ThreadObserver implements LineListener {
-    /** The most {@link #roots} that are kept. Later objects are mostly messages, or parts of earlier objects. */
+    /** The limit on {@link #stateRoots}. Later objects are mostly messages, or parts of earlier objects. */
     private static final int MAX_ROOTS = 50;
 
     private final ThreadedNode node;
@@ -30,7 +30,7 @@ public final class ThreadObserver implements LineListener {
      */
     private final Map<Fiber, List<Frame>> queuedAt = new HashMap<>();
 
-    /** The objects in whose fields a replay looks for the node's state; see {@link #roots()}. */
+    /** The objects in whose fields a replay looks for the node's state; see {@link #stateRoots()}. */
     private final List<Object> roots = new ArrayList<>();
 
     private boolean hasReadMessage;
@@ -57,7 +57,7 @@ public final class ThreadObserver implements LineListener {
         replay.ifPresent(StackListener::readsInOwnLoop);
     }
 
-    /** Notes that a thread takes a task or data from a queue, which another thread has queued at this stack. */
+    /** Notes that a thread takes a task or data from a queue. {@code queuingStack} is where that was queued. */
     void takesFromQueue(Fiber fiber, Object work, List<Frame> queuingStack) {
         if (replay.isPresent()) {
             boolean isData = !(work instanceof Runnable);

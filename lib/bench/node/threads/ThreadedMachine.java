@@ -37,7 +37,7 @@ public final class ThreadedMachine extends SimulatedMachine {
 
     // ---- Time ----
 
-    /** Returns the node's time. As on a real machine, no two readings of the program are equal. */
+    /** Returns the node's time. As on a real machine, the program never reads the same value twice. */
     @Override
     protected long nanoTime() {
         if (ThreadedNode.active() == null) {
@@ -48,7 +48,10 @@ public final class ThreadedMachine extends SimulatedMachine {
         return lastReadingNanos;
     }
 
-    /** Returns the deadline of a wait, such that the program afterwards sees that this much time has passed. */
+    /**
+     * Returns the deadline for a wait of this length. The wait counts from the program's last clock reading if that is
+     * ahead of the node's clock, so that the program sees the whole duration pass.
+     */
     public long deadlineAfter(long nanos) {
         return Math.max(node.now(), lastReadingNanos) + Math.clamp(nanos, MIN_WAIT_NANOS, MAX_WAIT_NANOS);
     }

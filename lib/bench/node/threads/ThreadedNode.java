@@ -20,7 +20,7 @@ import bench.rules.Rule;
  *
  * <p>Three kinds of threads call this class. The simulator starts the node, gives it turns and kills it. The watchdog
  * looks at a node whose turn takes long. The program's own threads, whose code has been rewritten, find their node with
- * {@link #current} or {@link #active}.
+ * {@link #current} or {@link #currentIfSimulating}.
  */
 public final class ThreadedNode extends SimulatedNode {
     public final ThreadedProgram program;
@@ -78,7 +78,7 @@ public final class ThreadedNode extends SimulatedNode {
         return context.random().seed();
     }
 
-    /** Whether this run follows a rule, which depends on the simulator's version that the run asks for. */
+    /** Whether a rule applies to this run. The run's {@code --sim-version} decides which rules apply. */
     public boolean follows(Rule rule) {
         return program.rules().contains(rule);
     }
@@ -223,7 +223,7 @@ public final class ThreadedNode extends SimulatedNode {
     }
 
     /**
-     * Whether the running thread executes rewritten code that is no part of the node's work, so that hooks must have no
+     * Whether the running thread executes rewritten code that is not the node's own work. Hooks must then have no
      * effect. That happens while the bench reads the node's collections, and while a shared class is initialized.
      */
     boolean isOutsideSimulation() {

@@ -60,7 +60,7 @@ public final class ThreadedProgram implements NodeFactory {
      * Prepares a program for any number of runs.
      *
      * @param rules the rules of the simulator's version. All runs must have the same, because rewriting depends on them
-     * @param stalls decides where the threads of each node stall
+     * @param stalls creates the strategy that decides where a node's threads stall
      */
     public ThreadedProgram(Command command, Set<Rule> rules, StallStrategy.Factory stalls) {
         this(command, rules, stalls, ClassOrigin.PROGRAM, /* sharesLoader= */ !hasStaticState(command.classpath()));
@@ -114,7 +114,7 @@ public final class ThreadedProgram implements NodeFactory {
         return new ThreadedNode(this, context, stalls);
     }
 
-    /** Returns a factory for nodes of this program whose threads stall as another strategy decides. */
+    /** Returns a factory for nodes of this program that use another stall strategy. */
     public NodeFactory stallingAt(StallStrategy.Factory otherStalls) {
         return new NodeFactory() {
             @Override

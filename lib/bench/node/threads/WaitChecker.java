@@ -5,7 +5,8 @@ import bench.node.threads.Fiber.WaitReason;
 import bench.rules.Rule;
 
 /**
- * Checks that a thread may wait where it is. If not, the simulation is aborted, and the node runs as a process instead.
+ * Checks that a thread can safely wait at its current place in the code. If not, the simulation is aborted, and the
+ * node runs as a process instead.
  *
  * <p>For example, a thread that sleeps in a static initializer holds the JVM's real lock for that class. The next
  * thread that used the class would block on that lock, and never give the processor back to the {@link Scheduler}.

@@ -75,7 +75,7 @@ final class WaitReporter {
         listener.threadsAtEnd(states);
     }
 
-    /** Returns how the lock that a thread waits for is held now, or null if the thread waits for no held lock. */
+    /** Returns the current hold on the lock that a thread waits for. Null if it waits for none, or that is free. */
     private Hold currentHoldBlocking(Fiber fiber) {
         return holds.get(fiber.thread.parkBlocker);
     }

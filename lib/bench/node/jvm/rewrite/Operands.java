@@ -6,8 +6,8 @@ import module java.base;
  * The operands of a call, saved in new local variables while bytecode is being emitted.
  *
  * <p>Instructions can only reach the top of the operand stack. So code that is inserted before a call first
- * {@linkplain #take takes} the operands off the stack, then {@linkplain #load loads} the ones that it needs, and
- * finally {@linkplain #loadAll puts them all back} for the call.
+ * {@linkplain #popIntoLocals pops} the operands off the stack, then {@linkplain #load loads} the ones that it needs,
+ * and finally {@linkplain #loadAll puts them all back} for the call.
  *
  * @param code  receives the emitted instructions
  * @param types the type of each operand, in the order of the call's parameters

@@ -15,8 +15,8 @@ public final class SyncTracker {
     private final LossyDisk disk;
 
     /**
-     * Maps each handle to the hard link by which the disk {@linkplain LossyDisk#find tracks} its file. The value is
-     * empty for a folder, and for a file that cannot get onto the disk.
+     * Maps each handle to the hard link by which the disk {@linkplain LossyDisk#trackFile tracks} its file. The value
+     * is empty for a folder, and for a file that cannot get onto the disk.
      */
     private final Map<Object, Optional<Path>> linksByHandle = new WeakHashMap<>();
 

@@ -10,8 +10,8 @@ import bench.node.threads.rewrite.SharedLibraries;
  * doing. Each hook passes the event on to the node of the calling thread.
  *
  * <p>Rewritten code also runs outside the simulation: when the bench reads a node's collections, and when a class that
- * all nodes share is initialized. {@link ThreadedNode#active} then returns null, and most hooks do nothing. That is all
- * that the {@code instanceof ThreadedNode} in their conditions checks.
+ * all nodes share is initialized. {@link ThreadedNode#currentIfSimulating} then returns null, and most hooks do
+ * nothing. That is all that the {@code instanceof ThreadedNode} in their conditions checks.
  */
 public final class Hooks {
 
