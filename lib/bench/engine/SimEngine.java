@@ -42,9 +42,9 @@ import bench.run.simulation.LongTurns;
  * as separate processes. Most methods here tell the user about that choice: why a program is refused, or why it runs
  * more slowly than it could. "The helper" is lib/Maelstrom.java, the library on which the JBang scripts are written.
  *
- * @param programs   finds out how a program can be simulated as separate processes
- * @param jvms       finds out whether a Java program with its own threads can run in-process
- * @param scripts    keeps the loaded classes of a script on the helper
+ * @param processProbe finds out how a program can be simulated as separate processes
+ * @param jvmProbe finds out whether a Java program with its own threads can run in-process
+ * @param scriptCache keeps the loaded classes of a script on the helper
  * @param longTurns  remembers the endless loops that earlier runs have stopped, so that a repeated run stops sooner
  * @param invariants creates the conditions that are checked during each run
  */
@@ -137,7 +137,7 @@ public record SimEngine(
         return request.usesHelper() || jvms.probe(request) instanceof JvmProbe.Fits;
     }
 
-    /** Whether a seed determines the run. It does not for a script that needs processes but runs in-process. */
+    /** Whether a seed determines the run. False only for a script that needs processes but runs in-process. */
     public boolean isDeterministic(Request request) {
         return !(runtime(request) instanceof SharedJvm) || inProcessObstacles(request).isEmpty();
     }

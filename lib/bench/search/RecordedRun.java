@@ -49,7 +49,10 @@ public record RecordedRun(RunResult result, ScheduleRecorder schedule, LogHead l
         return result.test();
     }
 
-    /** Returns a finding with this code and what is known of the run's failure, for when no replay shows it. */
+    /**
+     * Returns a finding with this code that describes the run's failure. It is used if no replay reproduces the
+     * failure. The values "breakdown" and "exception" are "" if no node ended the run or logged an exception.
+     */
     public Finding describeIn(Code code) {
         String nodeFailure = result.failure().map(failure -> failure.node() + " " + failure.reason()).orElse("");
         return Finding.of(code)

@@ -42,7 +42,7 @@ public final class ParityCheck implements AutoCloseable {
      */
     private final List<Comparison> oneNode = new ArrayList<>();
 
-    /** The comparison of a pair of nodes. Only {@link #ofCluster} makes its trials. */
+    /** The comparison of a pair of nodes. Only {@link #compareCluster} makes its trials. */
     private final Comparison twoNodes;
 
     private boolean isIncomplete;

@@ -57,7 +57,7 @@ final class TrialRecorder implements Journal {
     /** The line that describes the latest exception which only the simulator has seen, or "" if there is none. */
     private String hiddenException = "";
 
-    // See the components of Trial with these names.
+    // Trial documents these two. A real process must at least start, which counts as a progress of 1.
     private int progress;
     private int requiredProgress = 1;
 

@@ -36,6 +36,7 @@ final class Components {
     void measureDepthsFrom(Object root) {
         List<Object> level = List.of(root);
         for (int depth = 1; depth <= ValueCopier.MAX_DEPTH; depth++) {
+            // A level with more objects than a snapshot can hold is not searched further.
             if (level.isEmpty() || level.size() > ValueCopier.MAX_VALUES) {
                 return;
             }

@@ -56,7 +56,7 @@ final class NodeTimeline {
 
     // ---- recording ----
 
-    /** Appends a step, unless the budget is spent or the node has gone deaf. */
+    /** Appends a step, unless the budget is spent or the network ignores the node after an invalid line. */
     void add(long nanos, Event event, boolean isOutput) {
         if (event instanceof Event.Send send) {
             totalMillis += (isOutput ? STACK_COST_FACTOR : 1) * costs.messageMillis(send.body().length());
@@ -77,7 +77,10 @@ final class NodeTimeline {
         decisiveSteps = steps.size();
     }
 
-    /** Records that the node has printed an invalid line. The journal lacks all it printed later, so the steps end. */
+    /**
+     * Records that the node has printed an invalid line. The journal lacks the node's later output, so no further steps
+     * are kept.
+     */
     void markDeaf() {
         isDeaf = true;
         markDecisive();

@@ -16,7 +16,7 @@ import bench.node.stack.ThreadState;
  * stalls of their threads, and where their threads were at the end.
  *
  * <p>A node reports a stack when it writes to stdout, before the line has a message id. So stacks are stored by the
- * message's content, and {@link #take} matches them with the messages of the original run's journal.
+ * message's content, and {@link #takeWriteOf} matches them with the messages of the original run's journal.
  *
  * <p>Nodes report from their own threads, so this class is thread-safe.
  */
@@ -95,7 +95,9 @@ public final class RecordedStacks {
         return stacksByError.getOrDefault(node, Map.of()).getOrDefault(why, List.of());
     }
 
-    /** Marks the messages with these ids as repeated by the replay, so that {@link #take} returns their stacks. */
+    /**
+     * Marks the messages with these ids as repeated by the replay, so that {@link #takeWriteOf} returns their stacks.
+     */
     public synchronized void confirm(Set<Long> ids) {
         confirmedMessages.addAll(ids);
     }

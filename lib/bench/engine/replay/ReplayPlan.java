@@ -66,10 +66,13 @@ public final class ReplayPlan {
     private final ReplayBudget replayBudget = new ReplayBudget();
     private StateBudget stateBudget = StateBudget.generous(replayBudget);
 
-    /** From this time to the trace's last message, all turns are watched. By default, that time never comes. */
+    /**
+     * From this time to the trace's last message, all turns are watched. {@link Long#MAX_VALUE} means that no write is
+     * followed.
+     */
     private long trailBeginNanos = Long.MAX_VALUE;
 
-    /** Turns after this time are too late to matter to the trace. */
+    /** Turns after this time do not matter to the trace. {@link Long#MAX_VALUE} until {@link #endTraceAt} sets it. */
     private long watchEndNanos = Long.MAX_VALUE;
 
     /**
@@ -141,7 +144,7 @@ public final class ReplayPlan {
         return plannedSteps.isEmpty() || !nodes().stream().allMatch(this::hasAllSteps);
     }
 
-    /** Whether a name is that of a node which is replayed at least until this time. */
+    /** Whether the named node is replayed at least until this time. False for a client or a service. */
     boolean covers(String name, long nanos) {
         return plannedSteps.containsKey(name) && nanos <= stepsOf(name).getLast().nanos();
     }

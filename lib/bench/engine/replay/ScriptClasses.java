@@ -5,7 +5,7 @@ import bench.node.jvm.StaticStateLoader;
 import bench.program.java.HelperClasses;
 import tools.jackson.databind.JsonNode;
 
-/** Tells the classes that a script declares from those of the JDK and of libraries, for copying the script's state. */
+/** Distinguishes a script's own classes from JDK and library classes, so that the script's state can be copied. */
 record ScriptClasses(ClassLoader scriptLoader) {
 
     /** Whether the script's source declares this class. Arrays, lambdas, the helper and JSON trees do not count. */
@@ -31,7 +31,7 @@ record ScriptClasses(ClassLoader scriptLoader) {
         return Stream.of(value.getClass().getMethods()).noneMatch(method -> contains(method.getDeclaringClass()));
     }
 
-    /** Whether a field is copied. Those that the compiler has added are not, nor those of a type of the helper. */
+    /** Whether a field is copied. Synthetic fields are skipped, and so are fields of a helper library type. */
     static boolean isCopyable(Field field) {
         return !field.isSynthetic() && !HelperClasses.contains(field.getType().getName());
     }

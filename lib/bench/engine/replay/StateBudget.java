@@ -62,7 +62,7 @@ public final class StateBudget {
     /**
      * Returns whether the state may be copied after one more line of a turn, and remembers a refusal.
      *
-     * @param copiedBeforeTurn the value of {@link #copied} when the turn began
+     * @param copiedBeforeTurn the value of {@link #copiedValues} when the turn began
      */
     boolean admitLine(long copiedBeforeTurn) {
         if (copied - copiedBeforeTurn <= VALUES_PER_TURN) {

@@ -90,8 +90,8 @@ final class StepPlanner {
     }
 
     /**
-     * Returns the nodes that send or receive the trace's messages. If nodes have printed an invalid line, and so gone
-     * deaf, one of those nodes comes first.
+     * Returns the nodes that send or receive the trace's messages. If the network ignores some nodes because they
+     * printed an invalid line, the first such node leads the list.
      */
     private List<String> involvedNodes() {
         Stream<String> deaf = timelines.nodesWhere(NodeTimeline::isDeaf).limit(1);

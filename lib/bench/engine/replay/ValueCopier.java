@@ -141,7 +141,8 @@ final class ValueCopier {
 
     /** Copies an instance of one of the script's own classes, field by field. */
     private Snapshot copyScriptObject(Object value) {
-        // The rule of one copy does not apply inside a collection or a record.
+        // A component is copied only once, under its shortest path; see Components. That rule does not apply to an
+        // object inside a collection or a record.
         boolean isReachedByFields = path.stream().allMatch(components::isComponent);
         if (isReachedByFields) {
             boolean isCopiedHere = components.claim(value, path.size());

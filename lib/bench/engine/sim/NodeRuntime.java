@@ -42,7 +42,7 @@ public sealed interface NodeRuntime {
      *
      * @param launch       how the simulator starts a node
      * @param library      the shared library that replaces the clocks and other functions of libc
-     * @param answering    the process that reads the messages. It differs from the launch if a script starts it
+     * @param answeringProcess the process that reads the messages. It differs from the launch if a script starts it
      * @param whyUnpatched present only for a Go program: why it cannot use the patched runtime
      */
     record Preloaded(

@@ -21,7 +21,10 @@ import bench.run.result.RunResult;
  */
 public final class ProcessFallback {
 
-    /** After these failures, the simulator would give up on processes too, only later and without a source line. */
+    /**
+     * The failures that cause no fallback. The simulator would give up on processes too, but later, and without naming
+     * a source line.
+     */
     private static final Set<NodeFailure.Kind> NOT_HELPED_BY_PROCESSES =
             Set.of(NodeFailure.Kind.OVERLOAD, NodeFailure.Kind.LOOP);
 

@@ -94,7 +94,7 @@ public final class SimulationProbe {
      */
     private record ChainLink(LaunchSpec launch, int depth) {
 
-        /** Returns the words that lead from the user's command to this program, as in "starts node, which ". */
+        /** Returns the start of a reason, such as "starts node, which ". Returns "" for the user's own command. */
         String reasonPrefix() {
             return depth == 0 ? "" : "starts " + launch.program().getFileName() + ", which ";
         }

@@ -45,7 +45,7 @@ final class StandInRun {
     /** What stdout holds if the script has neither read stdin nor printed anything. */
     private static final String EXPECTED_STDOUT = INITIAL_STDIN + "message\n";
 
-    /** The problem of a script whose java is not the stand-in. */
+    /** The text that tells the user that a script starts another java than the stand-in. */
     static final String CHOOSES_OWN_JDK = "chooses a JDK of its own";
 
     /** A script that is idle for this long waits for something other than the stand-in. */

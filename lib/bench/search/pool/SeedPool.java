@@ -28,7 +28,7 @@ public final class SeedPool implements AutoCloseable {
     private final Series series;
     private final List<Worker> workers;
 
-    /** What a thread of this pool has thrown, after which no new piece begins. Null if all is well. */
+    /** The exception that a thread of this pool has thrown, or null if none has. No piece begins after it. */
     private volatile Throwable error;
 
     /** The one-time check of the series that has failed, or null if none has. Its failure counts for the first run. */

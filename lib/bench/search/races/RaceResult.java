@@ -9,7 +9,7 @@ import module java.base;
  * @param races the races that the test itself can cause, with the fatal ones first
  * @param withMoreClients the races that were seen only with more clients than the test has. Such a race fails the test
  *     only if it causes a wrong answer in one of the search's larger runs
- * @param whyNoRun why the node does not work with the detector; empty if at least one run has worked
+ * @param whyNoRunWorked why the node does not work with the detector; empty if at least one run has worked
  */
 public record RaceResult(int runs, List<DataRace> races, List<DataRace> withMoreClients, Optional<String> whyNoRun) {
 

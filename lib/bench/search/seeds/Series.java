@@ -11,9 +11,10 @@ import bench.run.TestOptions;
  * These checks have no numbers of their own. Instead, the first run of the range fails if one of them does.
  *
  * @param runs gives the run for each number, from 1
- * @param first the number of the run that is reported as failed if a check fails, or if there is an objection
- * @param checks the quiet or official runs that a node must pass once
- * @param objection a failure that is known without any failing run, such as ids that are too short; empty if none is
+ * @param firstRunNumber the number of the run that is reported as failed if a check fails, or if there is a known
+ *     failure
+ * @param oneTimeChecks the quiet or official runs that a node must pass once
+ * @param knownFailure a failure that is known without any failing run, such as ids that are too short; empty if none is
  */
 public record Series(LongFunction<Run> runs, long first, List<Run> checks, Optional<Tally.Failure> objection) {
 

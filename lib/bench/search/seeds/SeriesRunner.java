@@ -26,7 +26,10 @@ public final class SeriesRunner {
     /** The results of runs whose pieces have not ended yet, by the numbers of the runs. An interrupt keeps them. */
     private final Map<Long, Tally> runsOfOpenPieces = new HashMap<>();
 
-    /** The highest number that counts. Unless the series keeps going, this becomes the number of the first failure. */
+    /**
+     * The highest run number that counts. {@link Long#MAX_VALUE} means that all runs count. If the series stops at its
+     * first failure, this becomes the lowest number of a failed run.
+     */
     private volatile long lastCountedRun = Long.MAX_VALUE;
 
     /** Whether later results are ignored. After a signal the workers are dying, and their runs would look broken. */

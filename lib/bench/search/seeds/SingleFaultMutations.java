@@ -56,6 +56,7 @@ public final class SingleFaultMutations implements Journal {
     public static Variants of(TestOptions scenario, Player player) {
         List<TestOptions> variants = variantsOf(scenario, player);
         boolean hasMessageFaults = variants.size() > 1;
+        // finalNanos() is Long.MAX_VALUE if the plan has no final operations.
         boolean hasFinalPhase = scenario.plan().finalNanos() != Long.MAX_VALUE;
         if (hasMessageFaults || !hasFinalPhase) {
             return new Variants(variants);

@@ -15,7 +15,10 @@ final class CandidateCompleter {
     /** The names of all nodes of the original run. */
     private final List<String> cluster;
 
-    /** False for a hand-written scenario that is unfair to begin with. Such a scenario is shrunk as it was written. */
+    /**
+     * Whether {@link ScenarioRepair} completes the candidates. False if the original is a hand-written scenario that
+     * even a correct node may fail. Such a scenario is shrunk as it was written.
+     */
     private final boolean repairsCandidates;
 
     /** Empty if the failure needs no such requests. */

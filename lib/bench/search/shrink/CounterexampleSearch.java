@@ -104,7 +104,7 @@ public final class CounterexampleSearch {
 
     /**
      * Runs the search, and returns the smallest scenario that is confirmed to fail. Returns empty if there is none. For
-     * example, no scenario reproduces a run that broke before its first operation.
+     * example, no scenario reproduces a run that a node ended before the first operation.
      */
     public Optional<ShrinkResult> shrink() {
         MessageFaultRecorder recorder = new MessageFaultRecorder(originalScenario);
@@ -112,7 +112,8 @@ public final class CounterexampleSearch {
         if (hasEndedEarly || needsFingerprints()) {
             boolean failsAgain = runner.run(originalScenario, recorder).isPresent(); // also fills the recorder
             if (hasEndedEarly && !failsAgain) {
-                // A smaller run that breaks would prove nothing: with fewer nodes, a program may end for other reasons.
+                // The scenario does not reproduce the early end. A smaller run that ends early would prove nothing,
+                // because a program may exit for other reasons when it has fewer nodes.
                 return Optional.empty();
             }
         }
@@ -219,8 +220,8 @@ public final class CounterexampleSearch {
     }
 
     /**
-     * Completes a candidate to a fair test, runs it unless it has run before, and returns its failure. Returns empty if
-     * the candidate does not fail like the original run, or cannot be made fair.
+     * Completes a candidate to a test that a correct node passes, runs it unless it has run before, and returns its
+     * failure. Returns empty if the candidate does not fail like the original run, or cannot be completed.
      */
     private Optional<Failure> attempt(TestOptions candidate) {
         return completer.complete(candidate).flatMap(runner::runUnlessTried);

@@ -21,6 +21,7 @@ final class DeltaDebugging {
         int groupSize = remaining.get().size();
         while (groupSize >= 1) {
             removeGroups(groupSize, remaining, tryRemove, isOver);
+            // The pass over single elements is the last one: a size of 0 ends the loop.
             groupSize = groupSize == 1 ? 0 : Math.ceilDiv(groupSize, 2);
         }
     }

@@ -53,6 +53,7 @@ final class NodeRemover {
 
     /** Removes these nodes if the bug survives that, and returns whether it did so. */
     private boolean tryRemove(List<String> nodes) {
+        // A cluster needs at least one node.
         if (nodes.size() == smallest.settings().nodes().size()) {
             return false;
         }
@@ -71,7 +72,7 @@ final class NodeRemover {
 
     /** Runs a candidate and variants of it, and returns whether it fails for the original bug and not for its size. */
     private boolean testForSameBug(TestOptions candidate) {
-        // A node takes its faults with it, but one fault of each kind has to stay.
+        // Removing a node also removes its faults. The candidate must keep at least one fault of each kind.
         if (!kindsOfFaults(candidate.plan()).equals(kindsOfFaults(withAllNodes.plan()))) {
             return false;
         }
@@ -120,9 +121,9 @@ final class NodeRemover {
     /**
      * Whether a node still sends each type of message, and still waits before the same replies.
      *
-     * <p>If the failure needs a fault, a smaller cluster shows that it works by passing without that fault. Otherwise a
-     * lower fan-out may be all that is wrong with it. So each type of message must then go to as many peers as before,
-     * or to all that are left.
+     * <p>If the failure needs a fault, the smaller cluster must pass without that fault, which shows that the program
+     * works at that size. Otherwise there is no such check, and a lower fan-out alone may cause the failure. So each
+     * type of message must then go to as many peers as before, or to all that are left.
      */
     private boolean keepsRole(Role before, Role after, int peerCount) {
         boolean needsFault = !kindsOfFaults(withAllNodes.plan()).isEmpty();

@@ -13,6 +13,7 @@ import bench.net.nemesis.MessageFault.Kind;
  * partition, the planned time is not the time of an observed arrival, but one that gives the same outcome.
  */
 final class RecordedMessage {
+    /** The value of {@link #plannedNanos} until an arrival, a delay or a drop has been recorded. */
     private static final long UNKNOWN = -1;
 
     private final Fingerprint fingerprint;

@@ -103,6 +103,7 @@ public final class WitnessSlices {
     private int distanceToProof(int call) {
         SortedSet<Integer> laterProof = evidence.proof().tailSet(call);
         SortedSet<Integer> earlierProof = evidence.proof().headSet(call);
+        // MAX_VALUE means that the proof has no call on that side, so the other side decides.
         int toNext = laterProof.isEmpty() ? Integer.MAX_VALUE : laterProof.first() - call;
         int toPrevious = earlierProof.isEmpty() ? Integer.MAX_VALUE : LATER_CALL_PENALTY * (call - earlierProof.last());
         return Math.min(toNext, toPrevious);
@@ -130,6 +131,7 @@ public final class WitnessSlices {
 
         long finalPhaseNanos = finalCalls.isEmpty() ? 0 : calls.get(finalCalls.getFirst()).nanos();
         long endNanos = Math.max(evidence.endNanos(), finalPhaseNanos);
+        // Long.MIN_VALUE leaves the span open at its start, so that no early fault is removed.
         return Reductions.withFaultsDuring(slice, Long.MIN_VALUE, endNanos);
     }
 

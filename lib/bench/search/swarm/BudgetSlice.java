@@ -7,7 +7,7 @@ import module java.base;
  *
  * @param position where the slice's runs stand in the order of all runs
  * @param split how the kinds divide the slice's work
- * @param effort the slice's work, as a multiple of the usual budget, {@code CostModel.searchMillis()}
+ * @param effort the slice's work, as a multiple of the usual budget, {@code CostModel.searchBudgetMillis()}
  * @param kinds the kinds of runs. A kind that is listed several times gets a part for each entry
  */
 public record BudgetSlice(Position position, Split split, double effort, List<RunKind> kinds) {
@@ -18,7 +18,7 @@ public record BudgetSlice(Position position, Split split, double effort, List<Ru
         FIRST,
         /** The bulk of the search: short runs that show most bugs. */
         MAIN,
-        /** Among the main runs, but after one run of each main kind, because the failures of those are simpler. */
+        /** Right after the first run of each main kind. Those runs go first because their failures are simpler. */
         EARLY,
         /** After the main runs. */
         LAST

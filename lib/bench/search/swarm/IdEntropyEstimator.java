@@ -14,8 +14,8 @@ import bench.run.TestOptions;
  * duplicate. It takes a sample of ids, tests whether they look random, and estimates how many different ones there are.
  *
  * @param odds a sentence that says how long the ids are, and how often a run fails
- * @param areProven whether nothing but chance keeps the ids apart. Otherwise the node may be correct: it may put its
- *     name before each number, and remember which numbers it has used
+ * @param areProvenTooShort whether nothing but chance keeps the ids apart. Otherwise the node may be correct: it may
+ *     put its name before each number, and remember which numbers it has used
  */
 public record IdEntropyEstimator(String odds, boolean areProven) {
 
@@ -61,8 +61,9 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
     }
 
     /**
-     * Whether nodes give out duplicates if they all draw the same random numbers. That does not count if it brings new
-     * prefixes: each node then draws a long prefix once, which keeps its ids apart in a real run.
+     * Whether nodes give out duplicates if they all draw the same random numbers. Returns false if those ids have
+     * prefixes that the first sample lacks. In that case, each node draws a random prefix once, which keeps its ids
+     * apart in a real run.
      *
      * @param idsWithEqualDraws ids from a run in which all nodes drew the same random numbers
      */
@@ -78,6 +79,7 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
 
     /** Returns a sentence with the odds of a duplicate, if such ids are too short for a run with this many requests. */
     public static Optional<String> odds(List<?> ids, double requests) {
+        // Ids that do not look random count as infinitely many, so they are never too short.
         double possibleIds = estimateDistinctIds(ids).orElse(Double.POSITIVE_INFINITY);
         // The birthday problem: n requests get a duplicate with a probability of 1 - exp(-n * n / 2 / possibleIds).
         double duplicateProbability = -Math.expm1(-requests * requests / 2 / possibleIds);

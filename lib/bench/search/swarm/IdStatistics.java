@@ -10,10 +10,13 @@ import module java.base;
  */
 final class IdStatistics {
 
-    /** No estimate is made from fewer ids. */
+    /** The minimum number of ids that an estimate needs. */
     static final int MIN_SAMPLE = 100;
 
-    /** Some nodes put their name or the current second before the number. More prefixes allow no estimate. */
+    /**
+     * Some nodes put their name or the current second before the number. No estimate is made if the ids have more than
+     * this many different prefixes.
+     */
     private static final int MAX_PREFIXES = 30;
 
     /** Splits a lower-case id after its last separator. For example, "n1-7f3a" has the prefix "n1-". */

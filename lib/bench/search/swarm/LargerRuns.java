@@ -32,7 +32,7 @@ public record LargerRuns(TestOptions official) {
     /** The lowest rate that a run with drawn sizes can get, in operations per second. */
     private static final int MIN_RATE = 30;
 
-    /** No larger run has fewer writes. */
+    /** The minimum number of writes in a larger run. */
     private static final int MIN_WRITES = 10;
 
     /**
@@ -135,8 +135,8 @@ public record LargerRuns(TestOptions official) {
             kinds.add(atMaximum("largest backlog", withHotNode(withFaults(manyKeys, List.of(FaultType.PARTITION)))));
         }
 
-        // A test's maxima differ from its workload's if it has no partitions, and so no run with the largest backlog.
-        // This is then the run in which one node takes all writes.
+        // A test without partitions has no run with the largest backlog, so its maxima differ from its workload's. In
+        // such a test, the run with the most writes gets the hot node instead.
         boolean lacksPartitions = !maxima.equals(official.newWorkload().requests().ranges().ends());
         kinds.add(atMaximum("most writes", lacksPartitions ? withHotNode(oneKey) : oneKey));
 

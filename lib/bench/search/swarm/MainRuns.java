@@ -24,7 +24,7 @@ import bench.workload.UniqueIds;
  * interval between faults in seconds. The order matters: a slow node gets only the first few kinds, so those differ
  * most. Every entry gets the same work, so a kind that is listed twice gets twice as much.
  *
- * <p>{@code atMost} caps the runs of a kind. A cap is a few times the runs that it takes to detect any buggy node
+ * <p>{@code withMaxRuns} caps the runs of a kind. A cap is a few times the runs that it takes to detect any buggy node
  * in {@code tests/broken}, as measured by the tool {@code Detections}. A cap of 0 removes a kind, except in old
  * versions of the simulator, which have no caps. Released seeds depend on every number here.
  *
@@ -113,6 +113,7 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
         }
         RunKind medium = kind("medium", /* seconds= */ 5, /* rate= */ 50, /* faultInterval= */ 1);
         RunKind longer = kind("long", /* seconds= */ 10, /* rate= */ 50, /* faultInterval= */ 2);
+        // With faults, the cap is MAX_VALUE, so that only the budget limits the runs.
         int maxRuns = hasFaults() ? Integer.MAX_VALUE : 10;
         return concat(List.of(brief().atMost(maxRuns), medium.atMost(maxRuns), longer.atMost(maxRuns)), reordered());
     }

@@ -40,6 +40,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     private static final double SINGLE_USE_KEYS_EFFORT = 0.25;
     private static final double OFFICIAL_REPEATS_EFFORT = 1;
     private static final double LAST_RUNS_LOW_EFFORT = 0.05;
+    /** The effort of a slice that gets all of its runs, whatever they cost. */
     private static final double UNLIMITED_EFFORT = Double.POSITIVE_INFINITY;
 
     // How many runs some kinds get, if the effort of their slice pays for that many.
@@ -185,9 +186,10 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     }
 
     /**
-     * Returns the slice for repeats of the official test. Repeats detect nothing that denser runs miss, except for an
-     * exceeded limit. So newer versions spend little on them if the test has no limits. At a level, they are then
-     * replaced by one run with an aimed fault of up to 100 s, after which clients go on while the nodes catch up.
+     * Returns the slice for repeats of the official test. Denser runs detect every failure that repeats do, except for
+     * an exceeded limit. So newer versions of the simulator spend little on repeats if the test has no limits. At a
+     * level, they are then replaced by one run with an aimed fault of up to 100 s, after which clients go on while the
+     * nodes catch up.
      */
     private BudgetSlice officialRepeatsOrLongFault() {
         boolean hasLimits = !official.limits().none();

@@ -10,7 +10,7 @@ import bench.search.swarm.BudgetSlice.Position;
  * <p>Run <i>i</i> depends only on the official test, its seed, the kind of node and <i>i</i>, so it is the same on
  * every machine. After its last run, the plan begins again with other random numbers, which lets a soak go on for ever.
  *
- * @param earlyRuns how many of the first runs are made before the official run. This is 0 unless that run is costly
+ * @param earlyRunCount how many of the first runs are made before the official run. This is 0 unless that run is costly
  */
 public record SwarmPlan(TestOptions official, List<PlannedRun> runs, int earlyRuns) {
 
@@ -20,7 +20,10 @@ public record SwarmPlan(TestOptions official, List<PlannedRun> runs, int earlyRu
      */
     private static final double COSTLY_RUN_MILLIS = 3_000;
 
-    /** The early runs may cost this fraction of the official run, so a failure that only it shows is little delayed. */
+    /**
+     * The early runs may cost this fraction of the official run. It is small because they delay any failure that only
+     * the official run shows.
+     */
     private static final double EARLY_RUNS_FRACTION = 0.05;
 
     /** @param stream selects the stream of random numbers from which the run's options are drawn */

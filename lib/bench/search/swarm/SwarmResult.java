@@ -11,21 +11,21 @@ import bench.workload.larger.Sizes;
 /**
  * What the randomized runs of a search have shown so far.
  *
- * @param ended how many runs have ended
- * @param unjudged how many of the ended runs came to no verdict
- * @param givenUp how many runs have no verdict because the simulator could not go on
- * @param cutShort how many runs have no verdict because they were stopped for their cost
- * @param remade how many runs could not be simulated in-process, and were valid when repeated with separate processes.
- *     Threads do not stall in processes, so these runs say nothing about races
- * @param leftOut how many runs of the plan were skipped after large messages had used up their part of the budget
- * @param reached the largest size that any valid run had, in each dimension
+ * @param endedRuns how many runs have ended
+ * @param unjudgedRuns how many of the ended runs came to no verdict
+ * @param abandonedRuns how many runs have no verdict because the simulator could not go on
+ * @param runsStoppedForCost how many runs have no verdict because they were stopped for their cost
+ * @param runsRepeatedAsProcesses how many runs could not be simulated in-process, and were valid when repeated with
+ *     separate processes. Threads do not stall in processes, so these runs say nothing about races
+ * @param skippedRuns how many runs of the plan were skipped after large messages had used up their part of the budget
+ * @param reachedSizes the largest size that any valid run had, in each dimension
  * @param failures the runs that failed, in the order of the plan
  * @param warnings the {@link LargerRuns} that failed in a test without {@code --require}, which they cannot fail
- * @param excused the first valid run in which an exception left a request unanswered, and was tolerated only because
- *     its text suggests a timeout
+ * @param runWithToleratedException the first valid run in which an exception left a request unanswered, and was
+ *     tolerated only because its text suggests a timeout
  * @param raftFindings the notes of valid runs about Raft: rules that were no longer checked, and needless elections
- * @param hasTornWrites whether a valid run with {@code --power-loss} has tested torn writes
- * @param isChance whether the only failure is one that a correct node can have by chance: a single duplicate id
+ * @param hasTestedTornWrites whether a valid run with {@code --power-loss} has tested torn writes
+ * @param mayBeChance whether the only failure is one that a correct node can have by chance: a single duplicate id
  * @param shortIds the evidence that the node's random ids are too short, which needs no failing run
  */
 public record SwarmResult(
@@ -72,7 +72,7 @@ public record SwarmResult(
         return ended - unjudged;
     }
 
-    /** Returns how many runs were valid, not counting the {@link #remade} ones. */
+    /** Returns how many runs were valid, not counting the {@link #runsRepeatedAsProcesses} ones. */
     public int valid() {
         return judged() - remade - failures.size() - warnings.size();
     }

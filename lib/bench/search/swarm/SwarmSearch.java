@@ -21,7 +21,7 @@ import bench.workload.UniqueIds;
  * number of cores nor the machine's load changes what the search finds. A wrong answer ends the search. A run that only
  * exceeds a limit is reported if no later run has a wrong answer.
  *
- * <p>A search can be continued: each {@code play} method goes on where the last one stopped. When a method returns
+ * <p>A search can be continued: each {@code run...} method goes on where the last one stopped. When a method returns
  * early, later runs may still be in progress. Closing their pool cancels them.
  */
 public final class SwarmSearch {
@@ -101,7 +101,7 @@ public final class SwarmSearch {
 
     /**
      * Searches in the background until any failure. All runs are submitted at once, in the order of the plan. After an
-     * interrupt, {@link #play} takes over the runs that are in the same pool.
+     * interrupt, {@link #runUntil} takes over the runs that are in the same pool.
      */
     public SwarmResult playAhead(OptionalInt count, SimulationPool pool) throws InterruptedException {
         int end = Math.min(count.orElse(plan.size()), plan.size());
@@ -163,7 +163,7 @@ public final class SwarmSearch {
             progress.update(soFar.judged(), soFar.failures().size());
         }
 
-        // The pool may stay open, as after playAhead, so it must not go on with runs that nobody will count.
+        // The pool may stay open, as after runInBackground, so it must not go on with runs that nobody will count.
         pending.values().forEach(run -> run.cancel(/* mayInterruptIfRunning= */ false));
         pending.clear();
         return soFar;
