@@ -9,13 +9,13 @@ import bench.history.format.Keyword;
  * Describes one kind of anomaly that the checkers can find, such as a lost value or the cycle G1c. All descriptions
  * come from {@code anomalies.txt}, so that reports, progress lines and summaries use the same words.
  *
- * @param name    the name that checkers report: Jepsen's name if there is one, such as {@code lost} or {@code G1c}
- * @param noun    a few words for a list of many runs, such as {@code a value lost}; defaults to the name
- * @param inWords a few words without jargon, for a progress line; defaults to the noun
+ * @param name the name that checkers report: Jepsen's name if there is one, such as {@code lost} or {@code G1c}
+ * @param noun a few words for a list of many runs, such as {@code a value lost}; defaults to the name
+ * @param plainDescription a few words without jargon, for a progress line; defaults to the noun
  * @param meaning what happened, or null if the name or the checker's own message already says so
- * @param hint    lines that state the violated rule, and name the page that explains it; may be empty
- * @param causes  the names of other anomalies that explain this one completely. If one of them was found too, a report
- *                of this anomaly would mislead. Usually empty
+ * @param hint lines that state the violated rule, and name the page that explains it; may be empty
+ * @param causes the names of other anomalies that explain this one completely. If one of them was found too, a report
+ *     of this anomaly would mislead. Usually empty
  */
 public record Anomaly(String name, String noun, String inWords, String meaning, List<String> hint, Set<String> causes) {
 
@@ -126,6 +126,7 @@ public record Anomaly(String name, String noun, String inWords, String meaning, 
 
     /** Returns lines that say what to change in a node of this workload. Most anomalies have none. */
     public List<String> advice(String workload) {
+        // anomalies.txt lists advice under headings of the form name@workload.
         return named(name + "@" + workload).hint;
     }
 

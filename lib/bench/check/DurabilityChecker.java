@@ -24,8 +24,8 @@ public final class DurabilityChecker {
     }
 
     /**
-     * Finds a read of a value that no client wrote. If there is one, and {@link #leftOver} applies too, returns that
-     * violation instead, because it points to the cause: data of an earlier run.
+     * Finds a read of a value that no client wrote. If {@link #findLeftoverValues} also finds a violation, returns that
+     * one instead, because it points to the cause: data of an earlier run.
      */
     public static Optional<Violation> unwritten(History history, KeyAccess.Reader accesses) {
         Optional<Violation> unwritten = UnwrittenValues.findFirst(history, accesses);

@@ -15,8 +15,8 @@ import bench.history.Op;
 final class EmptyStoreChecker {
 
     /**
-     * How many {@link #misses} fail a run. A correct node may miss a value a few times in a short run, for example
-     * while it waits for another node.
+     * A run fails only if it has at least this many {@link #misses}. A correct node may miss a value a few times in a
+     * short run, for example while it waits for another node.
      */
     private static final int MIN_MISSES = 5;
 

@@ -18,7 +18,8 @@ public interface SafetyChecker extends Journal {
     /**
      * Returns the violations in a finished run.
      *
-     * @param audited the violations that are already known from the audit, the bench's own reads after the test
+     * @param audited the violations that the audit has found. The audit consists of the reads that the bench itself
+     *     sends after the test
      */
     List<Violation> violations(History history, List<Violation> audited);
 

@@ -33,7 +33,7 @@ public record Thrown(Fate fate, String type, String text, List<Frame> stack, Str
         /** The exception has ended a periodic task, which never runs again. The task's future keeps it. */
         PERIODIC;
 
-        /** Whether the exception is known because the simulator has observed it, and not from the node's own log. */
+        /** Whether the simulator observed the exception directly, instead of reading it from the node's log. */
         public boolean isHidden() {
             return this == CAUGHT || this == UNCAUGHT || this == FUTURE || this == PERIODIC;
         }

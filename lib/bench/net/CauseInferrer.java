@@ -51,7 +51,7 @@ public final class CauseInferrer implements Journal {
         return attribution.equals(Attribution.UNRECORDED);
     }
 
-    /** Returns the cause of what a node or a service does at this time. That of a client is always unknown. */
+    /** Returns the cause of what a node or a service does at this time. The cause is always unknown for a client. */
     private Attribution inferCause(String actor, long nanos) {
         if (lastArrival.isEmpty() || Message.isClient(actor)) {
             return Attribution.UNKNOWN;

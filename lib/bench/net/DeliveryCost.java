@@ -60,20 +60,23 @@ public final class DeliveryCost implements Journal {
         finalTraffic.add(event);
     }
 
-    /** Whether a final operation has failed, and there were enough requests to services for the cost to be to blame. */
+    /**
+     * Whether a final operation has failed, and services got so many requests that the delivery cost may have caused
+     * the failure.
+     */
     public boolean mayHaveCausedFailure() {
         return finalTraffic.hasFailure() && finalTraffic.serviceRequests() > MANY_REQUESTS && normalNanos > 0;
     }
 
     /**
-     * From now on, a receiver takes messages faster while many wait. At the normal cost, the acknowledgements of a
+     * Lowers the cost from now on for any receiver whose inbox is long. At the normal cost, the acknowledgements of a
      * large backlog all come after their timeouts, and a correct node's retries never end.
      */
     public void drainLongInboxes() {
         drainsLongInboxes = true;
     }
 
-    /** Returns the cost of a message behind which this many others wait in the inbox. */
+    /** Returns the cost of a message, given how many other messages wait behind it in the inbox. */
     long nanos(Message message, int waitingMessages) {
         if (drainsLongInboxes && waitingMessages > LONG_INBOX_MESSAGES) {
             return normalNanos / CATCH_UP_SPEEDUP;

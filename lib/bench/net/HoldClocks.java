@@ -3,7 +3,7 @@ package bench.net;
 import module java.base;
 
 /**
- * Keeps a stopwatch for each server, which stands still while the network holds back a message from it or to it.
+ * Keeps a stopwatch for each server. The stopwatch stops while the network holds back a message from or to that server.
  *
  * <p>A timeout that is measured on such a stopwatch does not blame a node for a delay that the bench has injected. For
  * example, a node may need a reply from a service before it can answer {@code init}.

@@ -71,7 +71,10 @@ public final class ReplyLinker implements Journal {
         return requestId == null ? reply : reply.answering(requestId);
     }
 
-    /** Of several requests with the same {@code msg_id}, chooses the one being handled, or else the latest. */
+    /**
+     * Links a reply to a server's request. If several requests have the same {@code msg_id}, chooses the one that the
+     * replying node is handling, or else the latest.
+     */
     private Event.Send linkReplyToServer(Event.Send reply, String inReplyTo) {
         ServerCall call = new ServerCall(reply.dest(), reply.src(), inReplyTo);
         List<Long> requestIds = serverRequests.getOrDefault(call, List.of());

@@ -9,11 +9,11 @@ import tools.jackson.databind.node.ObjectNode;
  * A workload's part in the audits: the requests that the bench itself sends after the clients' last operation, to find
  * lost or diverged data. Upstream Maelstrom has no audits.
  *
- * @param backlogs finds in the history what each node's final reads lack. The bench then waits for those nodes
- * @param commits  begins the audit of committed offsets, and returns the commits that each node must now list
- * @param replicas makes the audit that compares the nodes' final states; empty if the workload has none
- * @param renewal  changes a failed request before the bench sends it again: it replaces the values that the request
- *                 writes with unused ones, from the supplier. That is for workloads that never write a value twice
+ * @param backlogFinder finds in the history what each node's final reads lack. The bench then waits for those nodes
+ * @param beginCommitAudit begins the audit of committed offsets, and returns the commits that each node must now list
+ * @param replicaAuditFactory makes the audit that compares the nodes' final states; empty if the workload has none
+ * @param valueRefresher changes a failed request before the bench sends it again: it replaces the values that the
+ *     request writes with unused ones, from the supplier. That is for workloads that never write a value twice
  */
 public record Audits(
         Function<History, List<Backlog>> backlogs,
@@ -21,7 +21,7 @@ public record Audits(
         Optional<Function<History, ReplicaAudit>> replicas,
         BiConsumer<ObjectNode, LongSupplier> renewal) {
 
-    /** The renewal that leaves a request as it is. */
+    /** A value refresher that leaves a request unchanged. */
     static final BiConsumer<ObjectNode, LongSupplier> NO_RENEWAL = (_, _) -> {};
 
     static final Audits NONE = ofBacklogs(_ -> List.of(), NO_RENEWAL);
@@ -32,7 +32,7 @@ public record Audits(
         return new Audits(backlogs, noCommits, Optional.empty(), renewal);
     }
 
-    /** Returns the renewal that puts an unused value into this field, in each request that has the field. */
+    /** Returns a value refresher that puts an unused value into this field, in each request that has the field. */
     static BiConsumer<ObjectNode, LongSupplier> renewing(String field) {
         return (request, unusedValues) -> {
             if (request.has(field)) {

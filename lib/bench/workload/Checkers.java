@@ -8,18 +8,18 @@ import bench.finding.Finding;
 import bench.history.History;
 
 /**
- * The checkers of one workload, together with the demands that are fair to make of its nodes. Begin with {@link #of},
- * and add the optional parts. Availability and the number of messages are checked elsewhere, in the same way for all
- * workloads.
+ * The checkers of one workload, together with the further properties that a correct node of that workload has. Begin
+ * with {@link #of}, and add the optional parts. Availability and the number of messages are checked elsewhere, in the
+ * same way for all workloads.
  *
- * @param official       gives the verdict that upstream Maelstrom would give
- * @param safety         finds the wrong replies that upstream Maelstrom accepts
- * @param oddReply       finds a reply that deserves a warning, but never fails a test
+ * @param official gives the verdict that upstream Maelstrom would give
+ * @param safety finds the wrong replies that upstream Maelstrom accepts
+ * @param oddReplyFinder finds a reply that deserves a warning, but never fails a test
  * @param upstreamCaveat says why upstream Maelstrom would give no verdict on a history, if it would give none
- * @param mayAlwaysFail  the exceptions to the rule that each kind of operation must succeed at least once
- * @param expects        the further demands that are fair for this workload
- * @param beyondFlyIo    what the bench's levels check, but fly.io's challenge does not. Empty if there is no such
- *                       challenge, or if it requires as much as the levels do
+ * @param mayAlwaysFail the exceptions to the rule that each kind of operation must succeed at least once
+ * @param expectations the further properties that the bench may expect of this workload's nodes
+ * @param checksBeyondFlyIo what the bench's levels check, but fly.io's challenge does not. Empty if there is no such
+ *     challenge, or if it requires as much as the levels do
  */
 public record Checkers(
         Checker official,
@@ -30,7 +30,7 @@ public record Checkers(
         Set<Expectation> expects,
         Optional<AddedChecks> beyondFlyIo) {
 
-    /** A demand that is fair for the nodes of some workloads, but not of all. */
+    /** A property that correct nodes have in some workloads, but not in all. */
     public enum Expectation {
         /**
          * A majority of nodes keeps serving requests, and gets a warning if it does not. Leave this out if solutions

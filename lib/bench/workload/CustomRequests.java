@@ -24,7 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>The bench cannot know what a scenario's own request does. So it checks only the replies that the scenario says to
  * expect, and nothing else.
  *
- * @param named   the workload that {@code -w} names, whose operations a scenario may use, too; empty if there is none
+ * @param baseWorkload the workload that {@code -w} names, whose operations a scenario may use, too; empty if there is
+ *     none
  * @param isQuiet whether the requests are those of a quiet run, which the model of the named workload checks instead
  */
 public record CustomRequests(Optional<Workload> named, boolean isQuiet) implements Workload {

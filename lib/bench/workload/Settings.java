@@ -20,7 +20,8 @@ import bench.rules.Rule;
  * @param maxTxnLength      the largest number of micro-operations in a transaction
  * @param maxWritesPerKey   the number of writes to a key before another key replaces it
  * @param consistencyModels the models that a transactional history must satisfy, by Elle's names
- * @param addedClients      how many threads come on top of those of {@code --concurrency}; they are the last ones
+ * @param addedClients      the number of client threads beyond those that {@code --concurrency} asks for. They have the
+ *     highest thread numbers
  * @param rules             the rules that the run follows
  */
 public record Settings(

@@ -5,8 +5,9 @@ import bench.check.kafka.Commits.Commit;
 import bench.check.kafka.CommittedOffsetsChecker.MissingCommit;
 
 /**
- * Tracks which acknowledged commits each node does not list, while the bench asks it again and again after a Kafka
- * test. For example, n1 has acknowledged a commit of offset 7, but lists 4. The commit is missing until n1 lists 7.
+ * Tracks the acknowledged commits that each node fails to list during the <i>audit</i>. The audit follows a Kafka test,
+ * and repeatedly asks each node for its committed offsets. For example, n1 has acknowledged a commit of offset 7, but
+ * lists 4. The commit is missing until n1 lists 7.
  */
 final class CommitAudit {
 
@@ -33,7 +34,7 @@ final class CommitAudit {
             if (current.isEmpty()) {
                 missing.remove(key);
             } else if (earlier == null || earlier.listed() != current.get().listed()) {
-                // Of equal listings only the first is kept, so that a trace ends before the audit's retries.
+                // A repeated offset keeps its first listing, so that a trace ends before the audit's retries.
                 missing.put(key, current.get());
             }
         }

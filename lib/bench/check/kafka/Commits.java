@@ -58,6 +58,8 @@ final class Commits {
      * last one. Such a commit is higher, and was sent after all commits of the listed offset had been acknowledged.
      */
     Stream<Commit> superseding(String node, String key, long listed) {
+        // This is MIN_VALUE if nobody committed the listed offset, so that every higher commit supersedes it. It is
+        // MAX_VALUE if a commit of that offset is still unacknowledged, so that none does.
         long lastAcknowledgedNanos =
                 of(key, listed).mapToLong(commit -> commit.request.acknowledgedNanos()).max().orElse(Long.MIN_VALUE);
         return of(key).stream()

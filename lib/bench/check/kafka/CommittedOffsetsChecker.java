@@ -109,8 +109,8 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     // ---- The audit ----
 
     /**
-     * Counts all further listings as part of the audit, and returns the keys to ask each node for. There is no audit,
-     * and the result is empty, after a fault, or if the clients' own listings have already failed the run.
+     * Counts all further listings as part of the audit, and returns the keys to ask each node for. Skips the audit and
+     * returns an empty map if there was a fault, or if the clients' own listings have already failed the run.
      */
     public SortedMap<String, Set<String>> beginAudit() {
         boolean needsAudit = !hadFault && violations().isEmpty();

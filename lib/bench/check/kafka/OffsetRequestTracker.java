@@ -55,6 +55,7 @@ final class OffsetRequestTracker {
         String client = send.dest();
         OffsetRequest request = awaitingReply.get(client);
         JsonNode reply = Json.tree(send.body());
+        // The message may be a late reply to an earlier request of this client.
         if (!reply.path("in_reply_to").equals(request.body.path("msg_id"))) {
             return Optional.empty();
         }
@@ -72,7 +73,7 @@ final class OffsetRequestTracker {
         return Optional.empty();
     }
 
-    /** Notes the end of a client's operation, to which the client's last successful request belongs. */
+    /** Links the client's last successful request to the operation that has just ended. */
     void onCompletion(String client, Op end) {
         OffsetRequest request = awaitingCompletion.remove(client);
         if (request != null) {

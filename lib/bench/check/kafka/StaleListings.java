@@ -32,7 +32,7 @@ final class StaleListings {
 
     /**
      * The listings that decide the verdict: the first {@link #MIN_STALE_LISTINGS} stale ones, and the first that has an
-     * offset. A shrunk run must reproduce them all; see {@link #premises}.
+     * offset. A shrunk run must reproduce them all; see {@link #operationsToReproduce}.
      */
     private final List<Comparison> decidingComparisons = new ArrayList<>();
 

@@ -27,7 +27,7 @@ final class Contradiction {
     /**
      * @param ops      all operations on the key
      * @param observer the end of the operation that no order explains
-     * @param proof    the operations that are shown anyway, and are therefore the best to name
+     * @param proof    the operations that the report already shows. The explanation prefers to mention these
      */
     Contradiction(History history, List<Op> ops, Op observer, List<Op> proof) {
         this.history = history;
@@ -40,7 +40,7 @@ final class Contradiction {
         return RegisterCall.of(history, history.invocationOf(op));
     }
 
-    /** Returns the writes that the {@link #lines} name. */
+    /** Returns the writes that the lines of {@link #explain} mention. */
     Stream<Op> writes() {
         List<Op> named = new ArrayList<>();
         relevant.refused().ifPresent(named::add);

@@ -30,7 +30,7 @@ record RelevantWrites(List<Op> sources, Optional<Op> overwrite, Optional<Op> ref
          * Returns the relevant writes.
          *
          * @param ops   all operations on the key
-         * @param proof the operations that are shown anyway, and are therefore the best to name
+         * @param proof the operations that the report already shows. An overwrite among them is preferred
          */
         RelevantWrites find(List<Op> ops, List<Op> proof) {
             List<Op> writes = writesBegunInTime(ops);

@@ -33,8 +33,9 @@ record Attempt(String node, Op begin, Op end) {
             Set.of(RegisterCall.NO_SUCH_KEY, KEY_ALREADY_EXISTS, RegisterCall.PRECONDITION_FAILED);
 
     /**
-     * Returns the attempts of a history, in the order of their completions. Left out are the types of operation that
-     * never succeeded, which {@link Stats} reports, and a Kafka client's seek to the beginning, which sends no request.
+     * Returns the attempts of a history, in the order of their completions. Skips the types of operation that never
+     * succeeded, because {@link Stats} reports those. Also skips a Kafka client's seek to the beginning, which sends no
+     * request.
      */
     static List<Attempt> in(History history, Function<Op, String> nodeOf) {
         Set<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).collect(Collectors.toSet());

@@ -4,8 +4,8 @@ import module java.base;
 import bench.history.History;
 
 /**
- * Decides which requests a correct node need not have served: those that a fault hindered and, where nodes elect a
- * leader, those during the first election and those that a follower refused.
+ * Decides which requests a correct node may fail. A request is <i>excused</i> if a fault hindered it. Where nodes elect
+ * a leader, a request is also excused if it began during the first election, or if a follower refused it.
  */
 record Excuses(History history, List<FaultPeriod> faults, Coordination coordination) {
 

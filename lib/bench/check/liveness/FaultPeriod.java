@@ -37,7 +37,9 @@ public record FaultPeriod(FaultType fault, Op start, long endNanos) {
         return fault.type() == FaultType.PARTITION && Partition.of(start.value()).isEmpty();
     }
 
-    /** Returns the types of operation that never succeeded, and that a fault {@link #hinders} each time. */
+    /**
+     * Returns the types of operation for which every attempt failed while a fault {@linkplain #hinders hindered} it.
+     */
     public static Set<String> alwaysHindered(History history) {
         List<FaultPeriod> faults = in(history);
         Set<String> types = history.clientOps().map(Op::f).collect(Collectors.toCollection(HashSet::new));
@@ -53,8 +55,9 @@ public record FaultPeriod(FaultType fault, Op start, long endNanos) {
     }
 
     /**
-     * Whether an operation overlaps this fault, or the time that nodes get to recover from it. A node with exponential
-     * backoff may need as long again as the fault has lasted. Final reads get only the fixed recovery time.
+     * Whether an operation overlaps this fault, or the time that nodes get to recover from it. The recovery time is at
+     * least as long as the fault, because a node with exponential backoff may wait that long. Final reads get only the
+     * fixed recovery time.
      */
     boolean hinders(Op begin, Op end) {
         long backoffNanos = end.isFinal() ? 0 : durationNanos();

@@ -164,7 +164,10 @@ public final class LivenessChecker {
         return Optional.of(violationFrom(first, claim));
     }
 
-    /** Whether several of these requests timed out, over as long a time as they would take one after another. */
+    /**
+     * Whether at least {@link #MIN_TIMEOUTS} of these requests timed out, and they span as much time as that many
+     * consecutive timeouts. One stall can make concurrent requests time out together, so a count alone is not enough.
+     */
     private static boolean staysSilent(List<Attempt> failed) {
         List<Attempt> silent = failed.stream().filter(Attempt::isSilent).toList();
         return silent.size() >= MIN_TIMEOUTS && Attempt.spanNanos(silent) >= MIN_TIMEOUTS * OUTAGE_NANOS;

@@ -57,7 +57,10 @@ public final class MajorityChecker {
                 .toList();
     }
 
-    /** Whether nothing was served, although every node was asked for some time. Any node may be the leader. */
+    /**
+     * Whether the majority served no request. Each of its nodes must have received enough requests over a long enough
+     * time, because any of them may be the leader.
+     */
     private static boolean hasStalled(List<String> majority, List<Attempt> attempts) {
         long askedNodes =
                 Attempt.groupBy(attempts, Attempt::node).stream()

@@ -9,7 +9,8 @@ import bench.history.Op;
  * Decides whether faults can explain <i>starvation</i>: a kind of operation that never succeeded in a run. The answer
  * only adds a note to the report, and changes no verdict.
  *
- * <p>This test is stricter than {@link FaultPeriod#alwaysHindered}, whose recovery time may cover a whole run.
+ * <p>This test is stricter than {@link FaultPeriod#alwaysHinderedOperationTypes}, whose recovery time may cover a whole
+ * run.
  */
 public final class Starvation {
 

@@ -9,9 +9,10 @@ import bench.history.Event.Send;
 /**
  * Grades the leader election of a Raft that does not serve clients yet, from a run without clients and latency.
  *
- * <p>There are four stages, and each may be asked for only if those before it hold: a candidate gets a
- * {@link #majority}, it sends {@link #heartbeats}, it stays the leader ({@link #stability}), and another node takes
- * over when it is isolated ({@link #replacement}). The deadlines leave room for election timeouts of several seconds.
+ * <p>There are four stages: a candidate gets a majority ({@link #gradeMajority}), it sends heartbeats
+ * ({@link #gradeHeartbeats}), it stays the leader ({@link #gradeStability}), and another node takes over when it is
+ * isolated ({@link #gradeReplacement}). Grade a stage only if the nodes have passed all earlier stages. The deadlines
+ * leave room for election timeouts of several seconds.
  */
 public record ElectionGrader(ElectionLog log) {
 
@@ -23,7 +24,7 @@ public record ElectionGrader(ElectionLog log) {
     /** How long after the first win the first heartbeat may come. */
     public static final Duration TIME_TO_LEAD = Duration.ofSeconds(10);
 
-    /** How long after the first heartbeat further elections are counted. */
+    /** How long the first leader should stay in office. Deposals count for this long after the first heartbeat. */
     public static final Duration TIME_TO_STAY = Duration.ofSeconds(20);
 
     /** The result of one stage. */
@@ -88,18 +89,18 @@ public record ElectionGrader(ElectionLog log) {
         return firstLeadership().map(leadership -> new Holds("from " + Times.seconds(leadership.startNanos())));
     }
 
-    /** Returns the first leadership, if it began within {@link #TIME_TO_LEAD} of the first win. */
+    /** Returns the first leadership, if it began within {@link #FIRST_HEARTBEAT_DEADLINE} of the first win. */
     private Optional<Leadership> firstLeadership() {
         long deadlineNanos = firstWin().orElseThrow().nanos + TIME_TO_LEAD.toNanos();
         return log.leaderships().stream().findFirst().filter(first -> first.startNanos() <= deadlineNanos);
     }
 
-    /** Returns the moment at which {@link #TIME_TO_STAY} has passed since the first heartbeat. */
+    /** Returns the moment at which {@link #STABILITY_PERIOD} has passed since the first heartbeat. */
     private long endOfStayNanos() {
         return firstLeadership().orElseThrow().startNanos() + TIME_TO_STAY.toNanos();
     }
 
-    /** Grades whether leaders stay in office. Call this only if there are {@link #heartbeats}. */
+    /** Grades whether leaders stay in office. Call this only if {@link #gradeHeartbeats} found heartbeats. */
     public Grade stability() {
         List<Deposal> deposals =
                 log.deposals().stream().filter(deposal -> deposal.request().nanos() <= endOfStayNanos()).toList();
@@ -116,8 +117,8 @@ public record ElectionGrader(ElectionLog log) {
     }
 
     /**
-     * Returns the node that leads when {@link #TIME_TO_STAY} is over. A second run, which is identical until then,
-     * isolates that node to test its {@link #replacement}.
+     * Returns the node that leads when {@link #STABILITY_PERIOD} is over. A second run, which is identical until then,
+     * isolates that node for {@link #gradeReplacement}.
      */
     public Isolation isolationAfterStay() {
         long nanos = endOfStayNanos();

@@ -9,8 +9,8 @@ import tools.jackson.databind.node.JsonNodeType;
  * Finds the fields of Raft's messages that the check cannot read, because a node gives them other names or JSON types.
  * The user then gets a warning such as "request_vote has term and last_idx, but needs last_log_index".
  *
- * <p>That no message has had a field proves nothing, because many encoders leave out zeros. So a missing field counts
- * as <i>unread</i> only with further evidence in the messages of its kind:
+ * <p>A correct node may never send a field, because many encoders leave out zeros. So a missing field counts as
+ * <i>unread</i> only with further evidence in the messages of its kind:
  *
  * <ul>
  * <li>They have a field of that name, but of another JSON type.
@@ -20,7 +20,9 @@ import tools.jackson.databind.node.JsonNodeType;
  */
 final class FieldCensus {
 
-    /** A sample stops growing at this many names. More than that are data, such as keys, rather than fields. */
+    /**
+     * A sample stops growing at this many names. An object with more names probably uses them as data, such as keys.
+     */
     private static final int MAX_SAMPLED_FIELDS = 100;
 
     /** A warning lists at most this many names, to stay readable. */

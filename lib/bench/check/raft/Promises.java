@@ -23,6 +23,7 @@ final class Promises {
     /** The obligation to refuse all requests of terms before this one, with the messages that created it. */
     record Promise(long term, List<Send> evidence) {}
 
+    /** Starts as a promise for term 0, which obliges the node to nothing. */
     private Promise latest = new Promise(0, List.of());
     private Promise latestDurable = latest;
 

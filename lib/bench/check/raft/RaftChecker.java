@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
  * Checks Raft's safety rules on the messages between the nodes of one run. Pass it all events of the run, and then ask
  * for the {@link #violation}.
  *
- * <p>Three principles decide what a message proves. It obliges its sender from the moment at which it is sent, but
- * counts for its receiver only once it is delivered. A reply that accepts a request means what that request has asked,
+ * <p>Three principles decide what a message proves. A message binds its sender as soon as it is sent, but counts for
+ * its receiver only once it is delivered. A reply that accepts a request confirms exactly what the request asked for,
  * whatever else the reply says. And where the messages leave any doubt, the node is taken to be correct.
  *
  * <p>This class follows the messages, and keeps a {@link Server} for each node. Most rules are in {@link Elections},

@@ -14,7 +14,10 @@ sealed interface RaftMessage {
     /** A message that its receiver accepts or refuses. */
     sealed interface Request extends RaftMessage {
 
-        /** Returns the last log position that this request names. To accept the request is a promise about it. */
+        /**
+         * Returns the last log position that this request names. For a leader's request, a node that accepts it
+         * promises to keep its log up to that position.
+         */
         Position end();
 
         default boolean isPreVote() {

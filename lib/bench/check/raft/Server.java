@@ -31,7 +31,7 @@ final class Server {
 
     final PossibleEntries possibleEntries = new PossibleEntries();
 
-    /** The id of the last message that any node sent before this node was last killed. */
+    /** The id of the last message that any node sent before this node was last killed, or {@link #NEVER_KILLED}. */
     private long lastMessageIdBeforeKill = NEVER_KILLED;
 
     /** The highest term that the node has sent. Its messages of older terms do not move {@link #logEnd}. */

@@ -20,7 +20,10 @@ final class Term {
     /** By follower, the highest acknowledgement that has reached the leader. This is Raft's {@code matchIndex}. */
     private final Map<String, Ack> acks = new TreeMap<>();
 
-    /** The highest index that the leader had named when the latest acknowledgement reached it. */
+    /**
+     * The highest index that the leader had named when the latest acknowledgement reached it. {@link Long#MIN_VALUE}
+     * until the first acknowledgement.
+     */
     private long lastIndexAtLatestAck = Long.MIN_VALUE;
 
     /** The highest commit index that the leader has announced. */

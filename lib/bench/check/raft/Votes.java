@@ -3,7 +3,7 @@ package bench.check.raft;
 import module java.base;
 import bench.history.Event.Send;
 
-/** The votes that one Raft node has cast, by term. To ask for votes is to vote for oneself. */
+/** The votes that one Raft node has cast, by term. A node that asks for votes has voted for itself. */
 final class Votes {
 
     /** A vote, with the messages that show it. */

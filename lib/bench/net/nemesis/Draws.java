@@ -2,7 +2,10 @@ package bench.net.nemesis;
 
 import module java.base;
 
-/** Two common random choices. Released seeds depend on exactly which numbers these methods draw. */
+/**
+ * Two common random choices. These methods must keep drawing the same numbers, or a seed from a released version would
+ * produce a different run.
+ */
 final class Draws {
 
     private Draws() {}

@@ -8,8 +8,8 @@ import bench.net.EventLoop;
  * Counts how often each node passes each place where it can be killed, such as "before send", within one instant of
  * virtual time.
  *
- * <p>The clock stands still while a node works, so a time alone does not say where a kill has landed. Together with
- * the count it does: "at 1.5 s, before the second send" is enough to repeat the kill.
+ * <p>The clock stands still while a node works, so a time alone does not say where a kill has landed. The time and the
+ * count together identify the point: "at 1.5 s, before the second send" is enough to repeat the kill.
  */
 final class StepPlaces {
 
@@ -35,7 +35,7 @@ final class StepPlaces {
         return new KillPoint(node, place, occurrence);
     }
 
-    /** Whether a node has passed this place in the instant of the latest {@link #pass}. */
+    /** Whether a node has passed this place in the instant of the latest {@link #recordPass}. */
     boolean hasPassed(String node, String place) {
         return passes.containsKey(List.of(node, place));
     }

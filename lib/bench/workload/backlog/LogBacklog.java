@@ -76,7 +76,7 @@ public final class LogBacklog implements Backlog {
                 .toList();
     }
 
-    /** Whether this is a successful operation, or any end of one that is flagged as final. */
+    /** Whether this completes an operation that succeeded, or one that is flagged as final. */
     private static boolean isRelevantCompletion(Op op) {
         return op.isOk() || (op.isFinal() && !op.isInvoke());
     }

@@ -50,8 +50,9 @@ public final class SetBacklog implements Backlog {
     }
 
     /**
-     * Returns the backlog of each node whose final read lacks an element, sorted by node. Of several final reads of a
-     * node, the first that lacks most counts. If the run tolerates lag, a failed read counts as an empty one.
+     * Returns the backlog of each node whose final read lacks an element, sorted by node. If a node has several final
+     * reads, uses the one that lacks the most elements, and the earliest in a tie. If the run tolerates lag, a failed
+     * read counts as an empty one.
      *
      * @param readField the field of a read's reply that has the elements
      */

@@ -30,8 +30,8 @@ public final class SumBacklog implements Backlog {
     }
 
     /**
-     * Returns the backlog of each node that has a wrong value in the last round of final reads, sorted by node. Of
-     * several wrong reads of one node, the earliest counts.
+     * Returns the backlog of each node that has a wrong value in the last round of final reads, sorted by node. If a
+     * node has several wrong reads, uses the earliest.
      */
     public static List<Backlog> in(History history, Settings settings) {
         List<Op> ops = history.clientOps().toList();

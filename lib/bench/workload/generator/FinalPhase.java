@@ -8,12 +8,12 @@ import bench.workload.Settings;
  * What a workload's clients do at the end of a run, after the faults are healed and the nodes have had time to recover.
  * Usually they read everything once more, so that the checker can see what was lost.
  *
- * @param official   makes the generator of Maelstrom's own final operations
- * @param strict     makes the generator for a run under stress, in which the order of the final operations must not
- *                   hide what a node lacks
- * @param ofScenario given the operations of a scenario, returns the final operations with which one client sees all
- *                   that a correct node has kept
- * @param beginsWith recognizes the first operation of the phase, for a workload that does not flag them as final
+ * @param official makes the generator of Maelstrom's own final operations
+ * @param strict makes the generator for a run under stress, in which the order of the final operations must not hide
+ *     what a node lacks
+ * @param finalOperationsForScenario given the operations of a scenario, returns the final operations with which one
+ *     client sees all that a correct node has kept
+ * @param isFirstOperation recognizes the first operation of the phase, for a workload that does not flag them as final
  */
 public record FinalPhase(
         Supplier<Generator> official,

@@ -9,16 +9,16 @@ import bench.workload.larger.Ranges;
  * The generators of a workload, one for each kind of run. Begin with {@link #of}, which uses the same generator for all
  * kinds, and replace those that differ.
  *
- * @param official      generates Maelstrom's own operations, until the time limit
- * @param brief         generates those of a short run under stress, which has no time for a slow start
- * @param chaos         generates those of {@code --chaos}, where a lost write must not hide among writes that time out
+ * @param official generates Maelstrom's own operations, until the time limit
+ * @param shortRun generates those of a short run under stress, which has no time for a slow start
+ * @param chaos generates those of {@code --chaos}, where a lost write must not hide among writes that time out
  * @param singleUseKeys generates operations on {@link SingleUseKeys}. It is present if a later write could otherwise
- *                      hide a lost one from the audit
- * @param finalPhase    what clients do after the faults are healed; empty if they do nothing more
- * @param ranges        the sizes up to which a search tests the nodes in larger runs, such as the number of keys
- * @param larger        makes the operations of such a larger run
- * @param renamer       gives an operation other keys and values, for the shrinker. That is only possible where they are
- *                      mere names: a counter's deltas are not
+ *     hide a lost one from the audit
+ * @param finalPhase what clients do after the faults are healed; empty if they do nothing more
+ * @param ranges the sizes up to which a search tests the nodes in larger runs, such as the number of keys
+ * @param largerRunFactory makes the operations of such a larger run
+ * @param renamer gives an operation other keys and values, for the shrinker. That is only possible where they are mere
+ *     names: a counter's deltas are not
  */
 public record Requests(
         Generator.Factory official,
@@ -40,7 +40,10 @@ public record Requests(
                 generator, generator, generator, noSingleUseKeys, noFinalPhase, Ranges.NONE, larger, noRenaming);
     }
 
-    /** Lets a larger run take both its reads and its writes from a generator, for which the time then stays 0. */
+    /**
+     * Adapts a generator so that it supplies both the reads and the writes of a larger run. {@link Operations} has no
+     * clock, so the generator always gets the time 0.
+     */
     private static Operations asOperations(Generator generator) {
         return thread -> generator.next(thread, 0);
     }

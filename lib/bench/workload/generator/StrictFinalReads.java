@@ -66,7 +66,7 @@ public final class StrictFinalReads implements Generator {
         return Set.copyOf(elementCounts.values()).size() > 1;
     }
 
-    /** Returns the thread that has read the fewest elements; of several, the lowest. */
+    /** Returns the thread that has read the fewest elements. In a tie, returns the lowest thread number. */
     private int threadWithFewestElements() {
         return Collections.min(elementCounts.keySet(), Comparator.comparing(elementCounts::get));
     }

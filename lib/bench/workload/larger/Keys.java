@@ -31,7 +31,7 @@ public final class Keys {
     /** For each thread, the keys that its current operation is the first to write. */
     private final Map<Integer, List<Integer>> firstWritesByThread = new HashMap<>();
 
-    /** The thread for which {@link #write} chooses keys at the moment. */
+    /** The thread for which {@link #nextWrite} chooses keys at the moment. */
     private int writingThread;
 
     private long begunWrites;
@@ -43,7 +43,7 @@ public final class Keys {
         this.writesUntilAllInUse = writes - writes / RESERVE_DIVISOR;
     }
 
-    /** Begins a writing operation of this thread. The operation may then call {@link #write} several times. */
+    /** Begins a writing operation of this thread. The operation may then call {@link #nextWrite} several times. */
     void beginWrite(int thread) {
         begunWrites++;
         writingThread = thread;

@@ -7,9 +7,9 @@ import bench.base.text.Nouns;
  * How large a search may make the runs of one workload, in each {@link Dimension}. It also has the workload's words for
  * describing such sizes to the user, as in "logs of 1,100 messages".
  *
- * @param ends      the largest size in each dimension; 0 for a dimension that the workload lacks
+ * @param maxSizes the largest size in each dimension; 0 for a dimension that the workload lacks
  * @param container the noun for what one key holds, such as "log"
- * @param item      the noun for what one write adds to it, such as "message"
+ * @param item the noun for what one write adds to it, such as "message"
  */
 public record Ranges(Sizes ends, String container, String item) {
 

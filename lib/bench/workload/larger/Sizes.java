@@ -11,7 +11,10 @@ public record Sizes(Map<Dimension, Integer> values) {
 
     public static final Sizes NONE = new Sizes(Map.of());
 
-    /** Any run has this many writes, keys, and micro-operations in a transaction, so they explain no failure. */
+    /**
+     * Even an ordinary run has this many writes, keys, or micro-operations in a transaction. A size up to this count
+     * therefore does not explain a failure.
+     */
     private static final int ORDINARY_COUNT = 4;
 
     /** Returns the size in this dimension, or 0 if there is none. */

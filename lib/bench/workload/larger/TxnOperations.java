@@ -12,7 +12,7 @@ import bench.workload.generator.Invocation;
  * The transactions of a larger run, which goes on until {@code --writes} writes are acknowledged. Each transaction is a
  * list of micro-operations such as {@code [:r 1 nil]} or {@code [:w 1 7]}.
  *
- * @param ofLists true if transactions append to lists, and false if they write to registers
+ * @param usesLists true if transactions append to lists, and false if they write to registers
  */
 public record TxnOperations(Settings settings, Keys keys, RandomGenerator random, boolean ofLists)
         implements Operations {

@@ -7,13 +7,13 @@ import bench.history.format.Json;
  * The reply that a {@link Model} expects to a request: a reply of the right type, in which one field has an acceptable
  * value. For example, the reply to a read of a counter must be a {@code read_ok} whose {@code value} is the sum.
  *
- * @param kind      what sort of request the reply belongs to
- * @param field     the field that matters; null for a bare acknowledgement, and {@code code} for an error
- * @param shown     what a report shows as the expected value: a JSON value, or a {@link Description}
- * @param accepts   whether a value of the field is right
+ * @param kind what sort of request the reply belongs to
+ * @param field the field that matters; null for a bare acknowledgement, and {@code code} for an error
+ * @param displayValue what a report shows as the expected value: a JSON value, or a {@link Description}
+ * @param accepts whether a value of the field is right
  * @param tolerates whether a whole reply that is not right deserves only a warning
- * @param form      what the field must be like for Maelstrom's checker to give any verdict, such as an id that can be
- *                  sorted. A reply that breaks this is <em>unusable</em>. Null if any form will do
+ * @param requiredFormat what the field must be like for Maelstrom's checker to give any verdict, such as an id that can
+ *     be sorted. A reply that breaks this is <em>unusable</em>. Null if any form will do
  */
 public record Expected(
         Kind kind,
@@ -24,6 +24,7 @@ public record Expected(
         Expected form) {
 
     private static final String ERROR_CODE_FIELD = "code";
+    /** The {@link #field} of a bare acknowledgement, in which only the type of the reply matters. */
     private static final String NO_FIELD = null;
     private static final Expected ANY_FORM = null;
 

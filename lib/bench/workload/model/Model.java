@@ -43,9 +43,9 @@ public interface Model {
     List<Exchange> causes(Exchange failed, List<Exchange> changes);
 
     /**
-     * Whether a node that has served a request of this kind shows that a leader has been elected. From then on, the
-     * checker no longer waits for an election. That holds for the kind of request with which the script begins, by
-     * default a change. Other kinds may need no leader.
+     * Whether serving a request of this kind proves that the nodes have elected a leader. From then on, the checker no
+     * longer waits for an election. That holds for the kind of request with which the script begins, by default a
+     * change. Other kinds may need no leader.
      */
     default boolean provesElection(Expected served) {
         return served.isChange();

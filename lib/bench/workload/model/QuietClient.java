@@ -28,7 +28,7 @@ public final class QuietClient {
     /** The pause after a change, because a node may still hold a lock for a moment after its reply. */
     private static final Duration SETTLING_TIME = Duration.ofMillis(100);
 
-    /** A node that fails every tenth request of a kind shows it within this many. */
+    /** The minimum length of {@link #roundRobinNodes}. This many requests expose a node that fails every tenth one. */
     private static final int MIN_TURNS = 12;
 
     private final List<String> nodes;

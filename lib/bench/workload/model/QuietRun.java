@@ -13,7 +13,8 @@ import bench.workload.generator.Invocation;
 
 /**
  * The quiet run of a workload: a test without faults, which sends one request at a time, and compares each reply with
- * the workload's {@link Model}. {@link #drive} sends the requests, and {@link #check} gives the verdict on a history.
+ * the workload's {@link Model}. {@link #sendRequests} sends the requests, and {@link #check} gives the verdict on a
+ * history.
  *
  * @param isAlwaysAvailable whether the test demands availability. A node then gets no time for an election, and may not
  *                          refuse a request as a follower
@@ -34,9 +35,9 @@ public record QuietRun(Workload workload, Settings settings, boolean isAlwaysAva
      * How the nodes' replies have differed from the model.
      *
      * @param violations the mismatch that fails the run, under the requirement that it violates. There is at most one,
-     *                   because checking ends with it
-     * @param warning    the first reply that was wrong, but tolerated
-     * @param checked    how many requests were compared with the model, from the first one on
+     *     because checking ends with it
+     * @param warning the first reply that was wrong, but tolerated
+     * @param checkedRequestCount how many requests were compared with the model, from the first one on
      */
     public record Deviations(Map<Requirement, Violation> violations, Optional<Violation> warning, int checked) {}
 
@@ -59,8 +60,9 @@ public record QuietRun(Workload workload, Settings settings, boolean isAlwaysAva
     }
 
     /**
-     * Checks the history of a quiet run, or of a scenario with some of its requests. Checking ends without a violation
-     * at two requests that overlap, because either may affect the other, and at one that no client would send.
+     * Checks the history of a quiet run, or of a scenario with some of its requests. Checking stops without a violation
+     * when two requests overlap, because either may affect the other. It also stops at a request that no client would
+     * send.
      */
     public Deviations check(History history) {
         ExchangeChecker checker = newChecker(workload.model());
