@@ -11,7 +11,8 @@ import java.lang.management.ManagementFactory;
  * environment, the standard streams or a {@code bench.*} property. So several commands can run in one JVM, each with a
  * context of its own.
  *
- * @param folder the working directory. For that of this process it is the empty path, so that paths stay as typed
+ * @param folder the working directory. The empty path stands for this process's own working directory, so that relative
+ *     paths stay as the user typed them
  * @param processors how many test runs may execute in parallel
  * @param activities receives reports of what the command is busy with
  */
@@ -40,8 +41,8 @@ public record Context(
      * @param build the folder of the compiled bench; empty if JBang or an IDE has started the bench
      * @param cache the folder for downloads and builds
      * @param archive the start-up archive (AOT cache) with which this JVM runs, if any
-     * @param hugePages the JVM options for huge pages; empty if this machine has none
-     * @param inPlace the JVM options that map a start-up archive without relocating it
+     * @param hugePageOptions the JVM options for huge pages; empty if this machine has none
+     * @param archiveMappingOptions the JVM options that map a start-up archive without relocating it
      */
     public record Installation(
             Path home,
@@ -64,7 +65,8 @@ public record Context(
     /**
      * Limits on the time and disk space that a node may use.
      *
-     * @param stuckTimeout how long a node may compute, or wait for anything but input, before it counts as stuck
+     * @param patience the stuck timeout: how long a node may compute, or wait for anything but input, before it counts
+     *     as stuck
      * @param logMegabytes how much of a node's log is kept
      */
     public record NodeLimits(Duration patience, int logMegabytes) {
@@ -180,7 +182,7 @@ public record Context(
         return new Context(folder, environment, in, stream, stream, installation, processors, limits, activities);
     }
 
-    /** Returns the project's folder, and not the user's home folder. */
+    /** Returns the root folder of this project. It is unrelated to the user's home folder. */
     public Path home() {
         return installation.home;
     }

@@ -10,7 +10,7 @@ import bench.base.io.Paragraph;
  *
  * @param name  the lesson's heading in {@code levels.txt}, such as {@code 7c} or {@code 7c-raft}. {@link Progress}
  *              counts the hints that were shown under this name
- * @param asks  what the level asks for, in one sentence
+ * @param task what the level asks for, in one sentence
  * @param hints in the order in which they are shown. The last hint describes a node that passes the level;
  *              {@code CourseTest} names and runs that node
  */

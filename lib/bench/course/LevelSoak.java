@@ -106,8 +106,8 @@ public record LevelSoak(
             return variants().firstRunWithKills();
         }
 
-        // The level's own search adds no kills. It alternates with the runs that have extra faults, which get the even
-        // numbers.
+        // The soak alternates between the level's own search, which adds no kills, and the runs with extra faults. So
+        // the nth run with extra faults is run number 2n of the soak.
         OptionalInt amongExtraRuns = new Variants(runsWithExtraFaults()).firstRunWithKills();
         return amongExtraRuns.isPresent() ? OptionalInt.of(2 * amongExtraRuns.getAsInt()) : OptionalInt.empty();
     }

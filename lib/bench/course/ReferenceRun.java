@@ -14,7 +14,10 @@ public final class ReferenceRun {
 
     private ReferenceRun() {}
 
-    /** Makes the run, without a search, and returns its result. It prints nothing, and leaves no files behind. */
+    /**
+     * Runs the official test once, without randomized runs, and returns its result. It prints nothing, and leaves no
+     * files behind.
+     */
     public static TestResult of(Context context, Solution solution, long seed)
             throws IOException, InterruptedException {
         String script = context.home().resolve(solution.script()).toAbsolutePath().toString();

@@ -11,7 +11,9 @@ import bench.program.java.Sources;
  */
 public final class BinAdvice {
 
-    /** Commands that echo what they start on stdout, among a node's messages, unless they get {@code --silent}. */
+    /**
+     * Without {@code --silent}, these tools print their commands to stdout, where they mix with the node's messages.
+     */
     static final Set<String> NEED_SILENT = Set.of("npm", "pnpm", "make");
 
     private BinAdvice() {}

@@ -104,7 +104,9 @@ public final class LenientText {
         }
     }
 
-    /** Returns the {@link #head} of a file, or "" if it cannot be read: a program may be executable, but unreadable. */
+    /**
+     * Like {@link #readHead}, but returns "" if the file cannot be read. A program may be executable but unreadable.
+     */
     public static String headOrEmpty(Path file, int maxBytes) {
         try {
             return head(file, maxBytes);

@@ -12,7 +12,10 @@ import bench.base.os.ShutdownHook;
  */
 public final class TemporaryFolder implements AutoCloseable {
 
-    /** How often the shutdown hook deletes the folder: enough to outlast a thread that is creating a run's files. */
+    /**
+     * The maximum number of times that the shutdown hook tries to delete the folder. One try is not enough, because
+     * another thread may still be creating a run's files in it.
+     */
     private static final int MAX_DELETIONS = 10;
 
     private final Path path;

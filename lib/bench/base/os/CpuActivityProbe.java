@@ -21,7 +21,7 @@ public final class CpuActivityProbe {
     private final Path procFolder;
     private final String psProgram;
 
-    /** The processor time of each process at the last call of {@link #computes}. Not used on Linux. */
+    /** The processor time of each process at the last call of {@link #isComputing}. Not used on Linux. */
     private final Map<ProcessHandle, Duration> lastProcessorTimes = new ConcurrentHashMap<>();
 
     /** One observation of a process on a system without {@code /proc}. */

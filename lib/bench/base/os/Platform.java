@@ -22,7 +22,10 @@ public final class Platform {
     /** The pause between two attempts to move a file: 50 ms. */
     private static final long MOVE_PAUSE_NANOS = 50_000_000;
 
-    /** On Windows, a virus scanner blocks the move of new files while it reads them. These attempts take a minute. */
+    /**
+     * On Windows, a virus scanner blocks the move of new files while it reads them. This many attempts take one minute
+     * in total.
+     */
     private static final int MAX_MOVE_ATTEMPTS = IS_WINDOWS ? 1_200 : 1;
 
     /**
@@ -105,8 +108,8 @@ public final class Platform {
     }
 
     /**
-     * Returns the {@link #portable} path of a file relative to a folder. A file on another drive has no relative path,
-     * so it keeps its own.
+     * Returns the path of a file relative to a folder, with forward slashes. A file on another drive has no relative
+     * path, so its full path is returned.
      */
     public static String relative(Path folder, Path file) {
         boolean isOnSameDrive = Objects.equals(folder.getRoot(), file.getRoot());

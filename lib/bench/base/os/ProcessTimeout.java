@@ -11,7 +11,7 @@ public final class ProcessTimeout {
 
     /**
      * The limit on the total wait, for a process that is never idle but gets little processor time. It must be a
-     * multiple of {@link #POLL_INTERVAL}.
+     * multiple of {@link #POLL_INTERVAL}, because {@link #await} compares the elapsed time with it for equality.
      */
     private static final Duration MAX_WAIT = Duration.ofMinutes(2);
 

@@ -143,7 +143,7 @@ public final class TerminalStream extends PrintStream {
         return LineWrapper.wrap(text, indent, Math.min(columns(), READABLE_COLUMNS));
     }
 
-    /** Like {@link #fitted}, but first removes the line breaks inside sentences. Those after a sentence stay. */
+    /** Like {@link #wrapped}, but first joins lines that break inside a sentence. A break after a sentence stays. */
     public String paragraph(String text, int indent) {
         if (!isTerminal) {
             return text;

@@ -19,7 +19,9 @@ public final class LineWrapper {
     /** Splits a line into a margin and its text. A margin is {@code //}, a label, or indentation. */
     private static final Pattern MARGIN_AND_TEXT = Pattern.compile("(?<margin>// |" + LABEL + "| *)(?<text>.*)");
 
-    /** Matches what gives away code or a table: a double space, a brace, an equals sign or a final semicolon. */
+    /**
+     * Matches a sign that a line is code or a table row: a double space, a brace, an equals sign or a final semicolon.
+     */
     private static final String SIGN_OF_CODE = "(?: {2}|[{}=]|;$)";
 
     private static final String START_OF_SENTENCE = "[\\w\"(`]";

@@ -56,8 +56,8 @@ record CandidateFactory(Path home, Path top) {
         Optional<String> workload =
                 isNamedAfterItsFile(program) ? OwnTest.workload(home, file) : workloadInName(Path.of(program.name()));
 
-        // In broadcast/part5.py, the file's name alone would mean challenge 5, Kafka. The folder overrules a workload
-        // that comes from such a name, but not a different one that comes from a comment.
+        // In broadcast/part5.py, the file's name alone would mean challenge 5, Kafka. So the folder's workload takes
+        // precedence, unless a comment in the file names another workload than the file's name does.
         if (isPartOfEnclosingChallenge(file) && workload.equals(workloadInName(file))) {
             return workloadInName(file.getParent());
         }

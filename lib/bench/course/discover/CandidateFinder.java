@@ -64,8 +64,8 @@ final class CandidateFinder {
     }
 
     /**
-     * Whether a candidate has nothing but a workload from the repository's name. That is weak evidence, because a
-     * repository often keeps the name of its first challenge, such as {@code maelstrom-echo}.
+     * Whether the only evidence for a candidate is a workload in the repository's name. That is weak evidence, because
+     * a repository often keeps the name of its first challenge, such as {@code maelstrom-echo}.
      */
     private boolean isNamedOnlyByRepository(Candidate candidate) {
         return candidate.namedBy().equals(top) && candidate.evidence() != Evidence.LEVEL_IN_NAME;

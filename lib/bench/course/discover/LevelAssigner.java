@@ -145,7 +145,7 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
         return program.kind() != Kind.UNBUILT && (program.isGo() || program.name().endsWith(".java"));
     }
 
-    /** Tries to start the programs that need no build, so that {@link StartChecker#known} has their results. */
+    /** Tries to start the programs that need no build, so that {@link StartChecker#cachedResult} has their results. */
     private void checkStarts(Collection<FoundProgram> programs) throws InterruptedException {
         List<FoundProgram> readyToStart =
                 programs.stream()

@@ -91,6 +91,7 @@ final class ModuleDetector {
         };
     }
 
+    /** Starts a script that may be only a module, and classifies it by whether it answers {@code init}. */
     private Role examineByStarting(FoundProgram script) throws InterruptedException {
         if (startChecker.check(script).answers()) {
             return Role.PROGRAM;

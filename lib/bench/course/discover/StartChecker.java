@@ -31,8 +31,8 @@ final class StartChecker {
     /**
      * What happened when a program was started. Both parts are present if only the alternative command works.
      *
-     * @param working the program with the command under which it answered {@code init}; empty if it never did
-     * @param exit    how the program exited before it got any message; empty if it waited for one, or was not tried
+     * @param workingProgram the program with the command under which it answered {@code init}; empty if it never did
+     * @param earlyExit how the program exited before it got any message; empty if it waited for one, or was not tried
      */
     record Result(Optional<FoundProgram> working, Optional<EarlyExit> exit) {
 
@@ -77,7 +77,10 @@ final class StartChecker {
         return results.get(program);
     }
 
-    /** A program that fails is started again alone, because another program may have held its file or port. */
+    /**
+     * Starts the program. If it fails, starts it again while no other check runs, because another program may have held
+     * its file or port.
+     */
     private Result startAndRetryAlone(FoundProgram program) throws IOException, InterruptedException {
         Result result = startHolding(machine.readLock(), program);
         boolean hasFailed = !result.answers() && result.error().isPresent();

@@ -75,8 +75,8 @@ public final class SubmissionFinder {
     }
 
     /**
-     * Returns the programs to test. In a copy of upstream Maelstrom, these are its demos if there is no other node,
-     * whether working or broken.
+     * Returns the programs to test. If the repository is a copy of upstream Maelstrom and has no node of its own, not
+     * even a broken one, returns Maelstrom's demos.
      */
     public List<Submission> find() throws IOException, InterruptedException {
         boolean allowsDemos = true;
@@ -150,7 +150,8 @@ public final class SubmissionFinder {
         explainer.noteUnbuilt(unbuilt);
         hasUntestedNode |= !unbuilt.isEmpty();
 
-        // Creating the submissions may start further programs, and so find further commands to write a note about.
+        // The order matters: creating the submissions may start more programs and find alternative commands for them,
+        // which the notes must include.
         List<Submission> submissions = submissionFactory.create(levels);
         explainer.noteAlternativeCommands(chosen);
         return submissions;

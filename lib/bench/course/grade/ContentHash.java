@@ -14,7 +14,10 @@ final class ContentHash {
     /** Folders whose content changes although nobody has edited the programs. */
     private static final Set<String> IGNORED_FOLDERS = Set.of(".git", ".grades", ".maelstrom-progress", "__pycache__");
 
-    /** More than a project has, even with its dependencies. Without a limit, a symlink could lead to a whole disk. */
+    /**
+     * The maximum number of files to hash, which is more than a project has with its dependencies. Without a limit, a
+     * symlink could make the bench hash a whole disk.
+     */
     private static final int MAX_FILES = 50_000;
 
     private ContentHash() {}

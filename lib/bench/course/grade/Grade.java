@@ -9,8 +9,8 @@ import bench.verify.TestResult;
 /**
  * The result of testing one program on one level.
  *
- * @param tested the level whose test was actually run. It differs from {@code level} if an earlier level has the same
- *     test, as 5b has for 5c, and that level's result was reused
+ * @param testedLevel the level whose test was actually run. It differs from {@code level} if an earlier level has the
+ *     same test, as 5b has for 5c, and that level's result was reused
  */
 public record Grade(Challenge level, Submission submission, Challenge tested, TestResult result) {
 

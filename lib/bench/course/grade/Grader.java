@@ -24,8 +24,8 @@ import bench.verify.TestSpec;
 public record Grader(Context context, CommandLauncher launcher, UnaryOperator<TestSpec> settings) {
 
     /**
-     * The randomized runs of one test already use all processors. Further tests only use the time in which processors
-     * would be idle, and each test needs memory.
+     * The maximum number of concurrent tests. It is low because the randomized runs of one test already use all
+     * processors. Additional tests only fill idle time, and each of them needs memory.
      */
     private static final int MAX_TESTS_AT_ONCE = 4;
 

@@ -25,7 +25,7 @@ public record Scorecard(List<Grade> grades) {
         return grades.stream().filter(grade -> grade.level().equals(level)).min(BEST_FIRST);
     }
 
-    /** Returns null if the test has not passed, or has no message count. */
+    /** Returns the messages per operation of a passed test. Null if it has not passed, or has no message count. */
     private static Double messagesPerOperation(Grade grade) {
         return grade.result().isValid() ? grade.result().figures().msgsPerOp() : null;
     }

@@ -27,7 +27,9 @@ public final class ShippedSolutions {
     /** How much of a file is read. This is far more than any solution has. */
     private static final int MAX_BYTES = 1 << 20;
 
-    /** From lines of the form {@code FINGERPRINT broadcast.java}. */
+    /**
+     * Maps each fingerprint to its script's name. It is read from lines of the form {@code FINGERPRINT broadcast.java}.
+     */
     private static final Map<String, String> SCRIPT_BY_FINGERPRINT =
             Resource.text("bench/course/shipped.txt")
                     .lines()
@@ -37,7 +39,10 @@ public final class ShippedSolutions {
 
     private ShippedSolutions() {}
 
-    /** Whether a file has the same code as a shipped solution, unless its author may have written that code alone. */
+    /**
+     * Whether a file has the same code as a shipped solution. A trivial solution that was filled into a starter file
+     * does not count as a copy, because the student may have written it independently.
+     */
     public static boolean isCopy(Path file) {
         if (!file.toString().endsWith(".java")) {
             return false;

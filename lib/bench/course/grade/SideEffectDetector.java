@@ -23,7 +23,7 @@ final class SideEffectDetector {
     /** The builds of the program, which are shared with its tests. */
     private final BuildMemo builds;
 
-    /** The result of {@link #areRuledOut}; null before its first call. Guarded by this object's lock. */
+    /** The result of {@link #isKnownSideEffectFree}; null before its first call. Guarded by this object's lock. */
     private Boolean cachedResult;
 
     SideEffectDetector(Context context, BuildMemo builds) {

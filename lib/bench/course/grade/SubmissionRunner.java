@@ -61,7 +61,7 @@ final class SubmissionRunner {
     /**
      * A {@link Grade} whose test may still be running.
      *
-     * @param tested the level whose test is run: this level, or an earlier one with the same test
+     * @param testedLevel the level whose test is run: this level, or an earlier one with the same test
      */
     record PendingGrade(Challenge level, Submission submission, Challenge tested, Future<TestResult> test) {
 

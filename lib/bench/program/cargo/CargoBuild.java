@@ -25,7 +25,10 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
     /** The start of the JSON message with which Cargo reports a library or an executable that it has built. */
     private static final String ARTIFACT_MESSAGE = "{\"reason\":\"compiler-artifact\"";
 
-    /** Enough for a first build with tokio on a small machine. A hanging build must not block a teacher's grading. */
+    /**
+     * The timeout of a build, long enough for a first build with tokio on a small machine. A hanging build must not
+     * block a teacher's grading.
+     */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** Matches {@code error: ...} from Cargo, and {@code src/main.rs:3:5: error[E0425]: ...} from the compiler. */

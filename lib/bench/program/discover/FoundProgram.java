@@ -7,7 +7,7 @@ import module java.base;
  *
  * @param name   the name of its file, or the name that the project's manifest gives it
  * @param file   its file, the folder of a Go package, or the manifest that declares it
- * @param words  the command that starts it, with absolute paths
+ * @param commandLine the command that starts it, with absolute paths
  * @param source the file with its source code, if that is known; otherwise the same as {@code file}
  */
 public record FoundProgram(String name, Path file, List<String> words, Kind kind, Path source) {
@@ -46,8 +46,8 @@ public record FoundProgram(String name, Path file, List<String> words, Kind kind
     }
 
     /**
-     * Whether one of the programs runs the code of this source file from another file, as an entry point in a manifest
-     * does. This source file then need not run by itself.
+     * Whether one of the given programs is another file that runs this source file, such as a manifest that declares it
+     * as an entry point. This source file then need not run by itself.
      */
     public boolean isStartedThroughAny(Collection<FoundProgram> programs) {
         return programs.stream().anyMatch(other -> other.source.equals(file) && !other.file.equals(file));

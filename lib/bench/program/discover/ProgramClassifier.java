@@ -48,7 +48,7 @@ record ProgramClassifier(Path searchedFolder, Context context) {
         return name.endsWith(".java") ? classifyJava(file) : classifyOther(file);
     }
 
-    /** Classifies a Go file or a folder. Below the top, only a file with {@code func main} stands for its program. */
+    /** Classifies a Go file or a folder. In a subfolder, only the file with {@code func main} counts as a program. */
     private Optional<FoundProgram> classifyGo(Path fileOrFolder) {
         // Go leaves some files out of a build, such as tests.
         boolean isIgnoredByGo = Files.isRegularFile(fileOrFolder) && !GoPackage.isInPackage(fileOrFolder);
@@ -103,7 +103,10 @@ record ProgramClassifier(Path searchedFolder, Context context) {
                 && Files.isRegularFile(Path.of(file.toString().replaceFirst("\\.dll$", "")));
     }
 
-    /** Whether a script runs {@code maelstrom test}. A node that quotes this command also mentions the protocol. */
+    /**
+     * Whether a script runs {@code maelstrom test}. A script that also mentions the protocol does not count: it is
+     * probably a node that only quotes this command.
+     */
     private static boolean isTestScript(Path file) {
         String head = LenientText.headOrEmpty(file, HEAD_BYTES);
         return MAELSTROM_TEST.matcher(head).find() && !NodeRecognizer.mentionsProtocol(head);

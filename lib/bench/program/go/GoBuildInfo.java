@@ -17,7 +17,7 @@ import bench.program.ShellWords;
  *                      the source is not on this machine
  * @param flags         the flags of {@code go build} that affect the program's behaviour
  * @param isCurrent     whether building the source with these flags would give the same program
- * @param looksForRaces whether the binary contains Go's race detector
+ * @param hasRaceDetector whether the binary contains Go's race detector
  * @param files         the user's own source files that the binary was built from
  */
 public record GoBuildInfo(

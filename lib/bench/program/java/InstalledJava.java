@@ -60,7 +60,7 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
         if (isInJdk) {
             return parseVersion(Build.Jdk.at(real.resolveSibling("..")).version());
         }
-        // The launcher of macOS or of a version manager lies in no JDK, so it must be asked.
+        // The launcher of macOS or of a version manager is outside any JDK, so only running it reveals the version.
         return parseVersion(askForVersion(java));
     }
 
@@ -77,6 +77,7 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
         return output.toString(StandardCharsets.UTF_8);
     }
 
+    /** Returns the feature version in the text, such as 21, or {@link #UNKNOWN_VERSION} if the text has none. */
     private static int parseVersion(String text) {
         Matcher version = VERSION.matcher(text);
         return version.find() ? Integer.parseInt(version.group("feature")) : UNKNOWN_VERSION;

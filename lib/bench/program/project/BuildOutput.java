@@ -15,7 +15,10 @@ import bench.base.text.Printable;
  */
 record BuildOutput(String tool, OptionalInt status, List<String> lines) {
 
-    /** Enough for a first build with its downloads. A hanging build must not block a teacher's grading. */
+    /**
+     * The timeout of a build command, long enough for a first build with its downloads. A hanging build must not block
+     * a teacher's grading.
+     */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** Matches {@code main.c:3:5: error: ...}, Maven's {@code [ERROR] Main.java:...}, and Kotlin's {@code e: ...}. */

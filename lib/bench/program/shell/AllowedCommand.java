@@ -7,7 +7,7 @@ import module java.base;
  * and other scripts that keep to this list.
  *
  * <p>Each constant has two or three regular expressions: for the command's names, for each allowed option, and
- * optionally for the form of all its arguments together (see {@link #haveForm}).
+ * optionally for the form of all its arguments together (see {@link #argumentsMatch}).
  */
 enum AllowedCommand {
 
@@ -33,7 +33,7 @@ enum AllowedCommand {
 
     // Checking conditions, and reporting errors.
     SILENT(":|true|false|test|\\[|hash|set|shopt|shift", "-.*"),
-    /** Not with {@code -v}, with which printf sets a variable. */
+    /** The option {@code -v} is not allowed, because it makes printf set a variable. */
     ECHO("echo|printf", "-(?!v).*"),
     DATE("date", "-u|-R|-I\\w*"),
     EXIT("exit", "-\\d+"),
@@ -107,7 +107,7 @@ enum AllowedCommand {
         return lines.allMatch("(?s)" + form);
     }
 
-    /** Writes one value of an argument in the form that {@link #haveForm} describes. */
+    /** Writes one value of an argument in the form that {@link #argumentsMatch} describes. */
     private static String asPartOfLine(String value) {
         return Values.fields(value.replaceAll("\\s", "_")).map(field -> field + " ").collect(Collectors.joining());
     }

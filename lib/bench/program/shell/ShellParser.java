@@ -157,14 +157,17 @@ final class ShellParser {
         return sequence(condition, new Choice(List.of(thenBranch, elseBranch)));
     }
 
-    /** The condition runs once at the start, and again after each iteration. */
+    /** Parses a while or until loop. The condition runs once at the start, and again after each iteration. */
     private Command whileOrUntilClause() {
         Command condition = listUntil(keyword("do"));
         Command body = listUntil("done");
         return sequence(condition, new Loop(sequence(body, condition)));
     }
 
-    /** The items are expanded once, and each iteration then assigns an unknown value to the loop's variable. */
+    /**
+     * Parses a for loop. The items are expanded once, and each iteration then assigns an unknown value to the loop's
+     * variable.
+     */
     private Command forClause() {
         String variable = in.skipBlanks().expect("\\w+");
         Word assignment = Word.assignment(new Text(variable + "="), Unknown.WITHOUT_INPUTS);
@@ -175,7 +178,7 @@ final class ShellParser {
         return sequence(items, new Loop(sequence(assignVariable, body)));
     }
 
-    /** The subject and all patterns are expanded, and then at most one branch runs. */
+    /** Parses a case statement. The subject and all patterns are expanded, and then at most one branch runs. */
     private Command caseClause() {
         List<Command> commands = new ArrayList<>();
         commands.add(operandsUntil(keyword("in"), "\\s*"));

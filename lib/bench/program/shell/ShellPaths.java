@@ -70,7 +70,10 @@ record ShellPaths(ShellState state) {
         state.set("PWD", folders);
     }
 
-    /** If the target is missing now, {@code cd} may fail, or the script may have created the target by then. */
+    /**
+     * Returns the possible working folders after {@code cd}. If the target is missing now, both outcomes are possible:
+     * {@code cd} fails, or the script has created the target by then.
+     */
     private Values foldersAfterCd(String target) {
         Values ifSuccessful = Values.of(target);
         return new File(target).isDirectory() ? ifSuccessful : ifSuccessful.union(state.get(Slot.FOLDER));

@@ -105,7 +105,10 @@ final class ShellState {
         } while (!current.equals(before));
     }
 
-    /** Ends the current path with a jump. Without a target, as for {@code return} outside a function, it goes on. */
+    /**
+     * Ends the current path with a jump. If the jump has no target, like a {@code return} outside a function, the path
+     * continues.
+     */
     void jump(Jump jump) {
         if (jumpTargets.containsKey(jump)) {
             saveIfReachable(jumpTargets.get(jump));

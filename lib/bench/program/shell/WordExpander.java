@@ -69,8 +69,8 @@ record WordExpander(ShellState state, Function<Command, Values> outputOf, Consum
     }
 
     /**
-     * Expands a parameter such as <code>${name:-operand}</code>. The state does not tell an empty variable from an
-     * unset one, so the operators that do, which are those without a colon, get both results.
+     * Expands a parameter such as <code>${name:-operand}</code>. An operator without a colon treats an empty variable
+     * differently from an unset one. The state cannot distinguish the two, so such an operator gets both results.
      */
     private Values expandParameter(Parameter parameter) {
         onRead.accept(parameter.name());
