@@ -19,8 +19,9 @@ import bench.verify.steps.Investigation;
  * Investigates one failing run on the simulator, and prints what it finds. The run is replayed, turned into a scenario
  * (an editable text file that repeats the run), and on request shrunk to a smaller scenario that fails in the same way.
  *
- * <p>Each public method serves one option: {@link #shrink} serves {@code --shrink}, {@link #show} serves
- * {@code --seeds} with a scenario, and {@link #store} serves {@code --exhaustive}.
+ * <p>Each public method serves one option: {@link #shrinkAndPrint} serves {@code --shrink}, {@link
+ * #printAndSaveScenario} serves {@code --seeds} with a scenario, and {@link #replayAndStore} serves {@code
+ * --exhaustive}.
  */
 public final class FailingRun {
 

@@ -33,13 +33,13 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     /**
      * What one person has reached.
      *
-     * @param endings the verdict by level, only for levels that the person has a program for
-     * @param figures the metrics of the official run, by level
-     * @param failed  the first level that fails; empty if none does, or if no program could be run
-     * @param story   a sentence on what went wrong there, or else a warning; empty if there is neither
-     * @param run     the folder of the failing run, if there is one
-     * @param waiting the levels that the person has a program for, but which are not judged yet
-     * @param copies  the files that do not count, because they are this project's own solutions
+     * @param verdictsByLevel  the verdict by level, only for levels that the person has a program for
+     * @param metricsByLevel   the metrics of the official run, by level
+     * @param firstFailedLevel the first level that fails; empty if none does, or if no program could be run
+     * @param explanation      a sentence on what went wrong there, or else a warning; empty if there is neither
+     * @param failingRunFolder the folder of the failing run, if there is one
+     * @param pendingLevels    the levels that the person has a program for, but which are not judged yet
+     * @param copiedSolutions  the files that do not count, because they are this project's own solutions
      */
     public record Person(
             String name,

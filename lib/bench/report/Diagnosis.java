@@ -51,7 +51,10 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         return collected.stream().sorted(Finding.BY_RANK).toList();
     }
 
-    /** Whether a caveat applies. That power failures lost no data weakens a pass, but says nothing about a failure. */
+    /**
+     * Whether a caveat applies to this run. One caveat says that the power failures have lost no data. It makes a pass
+     * less convincing, but does not matter if the run has failed.
+     */
     private boolean isRelevantCaveat(Finding caveat) {
         return !caveat.is(Code.NOTHING_LOST) || !run.ending().isFailure();
     }

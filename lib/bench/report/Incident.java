@@ -20,7 +20,7 @@ record Incident(Finding finding, List<Occurrence> occurrences) {
         return new Incident(finding, List.of());
     }
 
-    /** Returns when the incident of a finding began. A misuse of the helper is in the code from the start. */
+    /** Returns when the incident began. That is 0 for a misuse of the helper, which is in the code from the start. */
     static long beginNanos(Finding finding) {
         return finding.kind() == Finding.Kind.MISUSE ? 0 : finding.nanos().orElseThrow();
     }
@@ -41,8 +41,8 @@ record Incident(Finding finding, List<Occurrence> occurrences) {
     }
 
     /**
-     * Returns the occurrences up to and including this time. A misuse counts whenever the helper objected to it,
-     * because it is logged only once, but is in the code all the time.
+     * Returns the occurrences up to and including this time. A misuse of the helper is included even if it was logged
+     * later, because the helper logs it only once, but the mistake is in the code all the time.
      */
     Stream<Occurrence> occurrencesUntil(long nanos) {
         return occurrences.stream()

@@ -43,7 +43,10 @@ record MisreadReplies(Run run, String recordName) {
         return run.history.ops().stream().allMatch(Op::isClient);
     }
 
-    /** Whether some type of request between nodes has got both the misread reply and another one, errors aside. */
+    /**
+     * Whether the nodes answer some type of request sometimes with the misread reply, and sometimes with another reply.
+     * The type of the reply then carries information. Error replies do not count.
+     */
     private boolean isOneOfSeveralAnswers() {
         Set<String> typesWithMisreadReply = new HashSet<>();
         Set<String> typesWithOtherReply = new HashSet<>();

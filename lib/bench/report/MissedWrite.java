@@ -16,12 +16,13 @@ import bench.run.log.Occurrence.Effect;
  */
 final class MissedWrite {
 
-    /** The nodes that may have known of the missed write, each with the time since which it may have. */
+    /** The nodes that may have known of the missed write. The map gives the earliest such time for each node. */
     record Holders(Map<String, Long> sinceNanos) {
 
         static final Holders NONE = new Holders(Map.of());
 
         boolean includes(String node, long nanos) {
+            // A node that is not in the map never knew of the write, so its time is MAX_VALUE.
             return sinceNanos.getOrDefault(node, Long.MAX_VALUE) <= nanos;
         }
 
@@ -52,9 +53,11 @@ final class MissedWrite {
     }
 
     /**
-     * Returns the holders, which takes a pass over the journal. A message whose handler the incident has ended has
-     * taught its receiver nothing. There are none if the write may have reached the reader, because the bug then lies
-     * elsewhere.
+     * Returns the nodes that may have known of the write. This reads the whole journal. A message does not pass the
+     * write on if the incident has ended its handler.
+     *
+     * <p>Returns {@link Holders#NONE} if no write was found. It also does so if the write may have reached the reader,
+     * because the bug then lies elsewhere.
      */
     Holders findHolders(Incident incident) {
         Optional<Op> write = invocation();

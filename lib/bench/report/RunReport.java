@@ -34,7 +34,7 @@ import bench.run.result.RunResult;
  * @param explainer has read the run's journal, and can make further traces from it
  * @param level     the level whose official run this is; empty for any other run
  * @param profile   where the messages and the time went; it is computed when it is first needed
- * @param pass      the trace of a short scenario that has passed; empty for any other run
+ * @param passTrace the trace of a short scenario that has passed; empty for any other run
  */
 public record RunReport(
         RunResult run,
@@ -145,8 +145,9 @@ public record RunReport(
     /**
      * Returns this report of a shrunk run without the findings that only the shrinking has caused.
      *
-     * <p>A shrunk run may try a kind of operation only once, and in vain, or leave a checker too little to judge. Such
-     * findings are dropped, unless the original run has them, too, or no other error would remain.
+     * <p>A shrunk run may have only one operation of some kind, which fails, so that this kind never succeeds. It may
+     * also leave a checker too little to judge. Such findings are dropped, unless the original run has them, too, or no
+     * other error would remain.
      */
     public RunReport asPartOf(RunResult original) {
         Set<String> artifacts = new HashSet<>(Set.of(Stats.NEVER_SUCCEEDED, Violation.UNKNOWN));

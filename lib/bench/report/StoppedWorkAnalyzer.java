@@ -87,7 +87,10 @@ final class StoppedWorkAnalyzer {
                 .anyMatch(occurrence -> explainsWrongAnswer(occurrence, holders));
     }
 
-    /** Whether a script has read a needed reply as the wrong record, or has thrown a harmful exception over that. */
+    /**
+     * Whether a script has read a needed reply as the wrong record type. It also counts if the misread reply has caused
+     * an exception, and that exception has stopped needed work.
+     */
     private boolean hasMisreadNeededReply(Incident misuse, String recordName, List<Incident> suspects) {
         if (!detail.mayFollowFromStop()) {
             return false;
@@ -127,7 +130,10 @@ final class StoppedWorkAnalyzer {
         };
     }
 
-    /** Whether the last operation failed by the form of its request or reply, and not for lack of other work. */
+    /**
+     * Whether the last operation failed because its request was unsupported or malformed, or its reply was malformed.
+     * Stopped work cannot explain such a failure.
+     */
     private boolean wasRefused() {
         return switch (lastOperation().error()) {
             case OpError.Malformed _ -> true;

@@ -27,6 +27,7 @@ final class IdeJars {
 
         for (Path jar : jars) {
             Path copy = target.resolve(jar.getFileName());
+            // Files.mismatch returns -1 if both files have the same content.
             boolean isMissingOrStale = Files.notExists(copy) || Files.mismatch(jar, copy) >= 0;
             if (isMissingOrStale) {
                 AtomicFile.write(copy, Files.readAllBytes(jar));

@@ -48,7 +48,7 @@ public final class WorkshopFolder {
         return Files.exists(folder.resolve(MARKER));
     }
 
-    /** Returns how many files {@link #write} has left alone because they already existed. */
+    /** Returns how many files {@link #writeMissingFiles} has left alone because they already existed. */
     int keptFiles() {
         return files.keptFiles();
     }

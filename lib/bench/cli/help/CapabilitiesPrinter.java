@@ -19,7 +19,7 @@ import bench.program.NotSimulatableException;
  * <p>To find out, this class tries what a test would try, except that it compiles no Go. The <i>preloaded library</i>
  * is the C library with which the simulator controls the clock and the threads of a separate process.
  *
- * @param maelstrom the command of upstream Maelstrom, if that is installed
+ * @param upstreamCommand the command of upstream Maelstrom, if that is installed
  */
 public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
 

@@ -13,7 +13,7 @@ import bench.search.pool.WorkerMessage.Output;
  * the protocol. So it has no stdin, and its stdout and stderr go to the parent as messages.
  *
  * @param processContext the context of the worker process
- * @param parent         sends a message to the parent process
+ * @param sendToParent   sends a message to the parent process
  */
 record JobContexts(Context processContext, Consumer<WorkerMessage> parent) {
 

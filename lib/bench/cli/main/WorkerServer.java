@@ -38,7 +38,7 @@ public final class WorkerServer {
      */
     private static final long IDLE_MILLIS_BEFORE_WARM_UP = 300;
 
-    /** The last element of the queue of jobs. It is never run. */
+    /** A sentinel that the reader thread queues when stdin ends. It stops the main loop, and is never run. */
     private static final FutureTask<String> END_OF_INPUT = new FutureTask<>(() -> "");
 
     /** The context with the real stdin and stdout, which carry the protocol. Each job gets a context of its own. */

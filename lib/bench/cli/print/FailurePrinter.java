@@ -138,7 +138,10 @@ public final class FailurePrinter {
         summary.unchecked(result.findings());
     }
 
-    /** Whether the findings are the whole explanation, so that it has neither a data race nor a profile of costs. */
+    /**
+     * Whether the findings alone explain the failure. This is false if the explanation also needs a data race, or a
+     * profile of the costs.
+     */
     public boolean needsOnlyFindings() {
         if (origin.searchHasFound(Code.MAP_RACE) || origin.searchHasFound(Code.HARMFUL_RACE)) {
             return false;

@@ -29,7 +29,7 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
     /** The most lines for the findings after the first. The report lists all findings. */
     private static final int MAX_FURTHER_LINES = 3;
 
-    /** In a wider trace, it is hard to follow a row from its step to its source line. */
+    /** The maximum width of a trace. A wider row would be hard to follow from its step to its source line. */
     private static final int MAX_TRACE_COLUMNS = 120;
 
     /** The columns by which the continuation lines of a wrapped sentence are indented. */
@@ -53,8 +53,8 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
     /**
      * What has been printed, for the footer below it.
      *
-     * @param layout the explanation as it was laid out; empty if no trace was printed
-     * @param isLong whether an error has filled the screen, so that the command above it has scrolled away
+     * @param layout      the explanation as it was laid out; empty if no trace was printed
+     * @param fillsScreen whether an error has filled the screen, so that the command above it has scrolled away
      */
     public record Printed(Optional<ExplanationLayout> layout, boolean isLong) {
         static final Printed NOTHING = new Printed(Optional.empty(), false);

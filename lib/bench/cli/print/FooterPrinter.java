@@ -29,8 +29,8 @@ public record FooterPrinter(Context context, Supplier<TraceFile> traceFile) {
     }
 
     /**
-     * Prints the footer when the command, if there is one, already stands above the trace. The command is repeated only
-     * if it has scrolled away, or if the footer names a trace file.
+     * Prints the footer for a caller that has already printed the command, if there is one, above the trace. The footer
+     * repeats the command only if it has scrolled away, or if the footer names a trace file.
      */
     public void printAfter(Printed above, Optional<String> command) {
         Optional<String> traceLine = traceLine(above);

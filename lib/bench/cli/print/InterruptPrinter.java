@@ -22,7 +22,7 @@ import bench.verify.TestSpec;
  */
 final class InterruptPrinter implements TestListener {
 
-    /** The scenario of a run with more operations is not printed: it would push the failure off a small screen. */
+    /** The most operations in a scenario that is printed. A longer one would push the failure off a small screen. */
     private static final int MAX_SCENARIO_OPERATIONS = 10;
 
     private static final int SCENARIO_INDENT = 4;

@@ -123,6 +123,7 @@ public record JUnitFile(Path file) {
      * because GitLab drops a second test of the same name.
      */
     private static String testName(TestResult test) {
+        // The name of a level, such as 3c, begins with a digit.
         boolean isLevel = Character.isDigit(test.test().charAt(0));
         return isLevel ? "level " + test.test() : test.test();
     }

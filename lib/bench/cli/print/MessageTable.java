@@ -21,7 +21,7 @@ record MessageTable(Profile profile, int maxRows) {
     /** The table begins with this many columns of numbers. */
     private static final int NUMBER_COLUMNS = 3;
 
-    /** A percentage of a smaller sample of messages says too little to be printed. */
+    /** The smallest sample of messages for which a percentage is printed. A smaller sample says too little. */
     private static final int MIN_SAMPLE_SIZE = 10;
 
     /** Returns the rows that the table shows individually. */

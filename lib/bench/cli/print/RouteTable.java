@@ -13,10 +13,10 @@ record RouteTable(Route route) {
     /** The table begins with this many columns of numbers. */
     private static final int NUMBER_COLUMNS = 3;
 
-    /** Of a longer route, only this many of the slowest hops are printed. */
+    /** The most hops to print. If a route has more, the table shows only the slowest ones. */
     private static final int MAX_HOPS = 12;
 
-    /** Prints the hops in their order. Of a long route, prints only the slowest hops. */
+    /** Prints the hops in their order. If the route is long, this prints only its slowest hops. */
     void print(TerminalStream out) {
         Comparator<Route.Hop> slowestFirst =
                 Comparator.comparingLong(hop -> -(hop.waitedNanos() + hop.travelledNanos()));

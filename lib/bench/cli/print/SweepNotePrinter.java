@@ -16,7 +16,7 @@ import bench.search.seeds.Tally;
 /**
  * Prints the notes that help to understand the failures among a range of seeds. Most come from the stored runs.
  *
- * @param stored the folders of the first failing runs, by seed
+ * @param storedRunsBySeed the folders of the first failing runs, by seed
  */
 record SweepNotePrinter(Context context, Tally tally, Map<Long, Path> stored) {
 

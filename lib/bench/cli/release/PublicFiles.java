@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.os.Children;
 import bench.base.os.Platform;
 
-/** Copies files into a package, but none that somebody only happens to keep in a clone of the project. */
+/** Copies the project's files into a package. It leaves out the private files that somebody keeps in a clone. */
 final class PublicFiles {
 
     private PublicFiles() {}

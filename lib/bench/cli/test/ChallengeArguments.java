@@ -12,8 +12,8 @@ import bench.run.TestOptions;
  * The arguments of {@code maelstrom challenge LEVEL FILE OPTIONS}, which this class turns into those of {@code
  * maelstrom test}.
  *
- * @param typed all arguments after {@code challenge}
- * @param file  the operand FILE, or null if there is none
+ * @param typedArguments all arguments after {@code challenge}
+ * @param file           the operand FILE, or null if there is none
  */
 record ChallengeArguments(Arguments typed, String file, TestFlags flags, Validation validation) {
 

@@ -51,7 +51,8 @@ public final class ChallengeCommand extends Subcommand {
     @Mixin private TestFlags flags;
 
     /**
-     * The level that a valid test passes. Empty if the user's options change the level's test, or are not checked yet.
+     * The level that the user passes if the test is valid. It is empty if the user's options change the level's test,
+     * and also until {@link #runLevel} has checked those options.
      */
     private Optional<String> levelToPass = Optional.empty();
 

@@ -40,7 +40,7 @@ final class CompletedCommand {
         this.name = name;
     }
 
-    /** Whether the user has asked for {@code --debug}, and no debugger can attach to this JVM. */
+    /** Whether the user has asked for {@code --debug}, but this JVM was started without the debug agent. */
     boolean needsJvmForDebugger(TestPlan plan) {
         return plan.spec().policy() == Policy.DEBUG && !context.isDebugged();
     }

@@ -32,8 +32,8 @@ import bench.verify.steps.Investigation;
  *   <li>{@code --check-determinism} runs one seed in two JVMs, and compares the events.
  * </ul>
  *
- * @param search  the options, which say which of the three the user has asked for
- * @param command the arguments that repeat one of the runs, once a seed is added
+ * @param searchOptions the options, which say which of the three the user has asked for
+ * @param command       the arguments that repeat one of the runs, once a seed is added
  */
 record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments command) {
 

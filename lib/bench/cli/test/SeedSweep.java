@@ -30,9 +30,9 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions search, Arguments c
     /**
      * The result of a sweep.
      *
-     * @param tally        how many seeds ran, and which of them failed
-     * @param stored       the folders of the first failing runs, by seed
-     * @param firstFailure the plan that repeats the first failing run; empty if all runs were valid
+     * @param tally            how many seeds ran, and which of them failed
+     * @param storedRunsBySeed the folders of the first failing runs, by seed
+     * @param firstFailurePlan the plan that repeats the first failing run; empty if all runs were valid
      */
     record SweepResult(Tally tally, SequencedMap<Long, Path> stored, Optional<TestPlan> firstFailure) {}
 

@@ -26,8 +26,8 @@ import picocli.CommandLine.Spec;
  * the fields. An option without a default value is null if it was not given.
  *
  * <p>Options can also come from a file: from the command at the top of a scenario, or from a {@code // test:} line in a
- * program. These are {@linkplain #parse parsed} into a second instance, which {@linkplain #fillFrom fills in} what the
- * user has not typed.
+ * program. {@link #parse} reads them into a second instance. {@link #fillMissingFrom} then copies those that the user
+ * has not typed.
  */
 final class TestFlags {
 

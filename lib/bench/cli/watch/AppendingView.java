@@ -42,7 +42,10 @@ final class AppendingView implements CourseView {
     private Exercise exercise;
     private Progress progress;
 
-    /** Whether the current test prints only its result. A level's first test does, so the statement stays in view. */
+    /**
+     * Whether the current test prints only its result. This is true for a level's first test, so that the level's
+     * statement stays in view.
+     */
     private boolean isBrief;
 
     /** The latest result at this level. */

@@ -26,7 +26,10 @@ record Exercise(Context context, Challenge challenge, String fileName) {
     /** The supported languages. If a level has files in several of them, the earliest in this list is used. */
     private static final List<String> EXTENSIONS = List.of(".java", ".go", ".py", ".js");
 
-    /** Finds a level's file. A missing file is expected in the language of the other levels' files, or in Java. */
+    /**
+     * Returns the exercise for a level. If the level's file does not exist yet, its name gets the extension of another
+     * level's file, or {@code .java} if there is no such file.
+     */
     static Exercise of(Context context, Challenge challenge) {
         String extension =
                 extensionOfExistingFile(context, challenge)

@@ -10,7 +10,7 @@ import bench.run.storage.Store;
 /** Prints the first lines of the nodes' logs from a stored run, limited to about one screen. */
 record NodeLogPrinter(Context context) {
 
-    /** With more logs on one screen, each would get too few lines. */
+    /** The most logs to print. With more logs on one screen, each would get too few lines. */
     private static final int MAX_LOGS = 5;
 
     /** About one screen. These lines are divided evenly among the logs. */

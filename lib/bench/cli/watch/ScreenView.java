@@ -65,7 +65,7 @@ final class ScreenView implements CourseView {
     /** The page about the last save: its result, or what is known while its test is running. */
     private Screen.Page savePage = BLANK_PAGE;
 
-    /** A page that is shown instead of {@link #savePage}, such as the level's statement. */
+    /** A page that is shown instead of {@link #latestSavePage}, such as the level's statement. */
     private Optional<Screen.Page> chosenPage = Optional.empty();
 
     /** The latest result, which stays in the terminal when the user quits. A new test does not clear it. */

@@ -40,7 +40,10 @@ public final class WarmUp {
         this.context = process.printingAllTo(discarded).with(ActivityListener.NONE);
     }
 
-    /** Chooses the level for the following rounds from a test that the next save will probably run again. */
+    /**
+     * Chooses the level that the following rounds test. That is the level of the user's latest test, or else the first
+     * level with the same workload, because the next save will probably run that test again.
+     */
     public void expect(TestSpec spec) {
         Optional<Challenge> ownLevel = spec.level().flatMap(Catalogue::named);
         expectedLevel = ownLevel.or(() -> firstLevelOf(spec.options().workload()));

@@ -55,7 +55,10 @@ final class BodyField {
         isRefuted = true;
     }
 
-    /** Whether a pass has taken something in this field for a value that its receiver lacked. */
+    /**
+     * Whether a pass has assumed that this field delivered a new value to a node. If the field is refuted later, that
+     * pass must be repeated.
+     */
     boolean isReliedOn() {
         return isReliedOn;
     }

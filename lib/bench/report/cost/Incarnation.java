@@ -25,7 +25,7 @@ final class Incarnation {
     /** When the node started. */
     final long beginNanos;
 
-    /** The values that seemed to have arrived, but that the node's last read lacked. */
+    /** The values that a message seemed to have brought, but that the node's last read did not return. */
     final Set<TrackedValue> doubted = new HashSet<>();
 
     /** The arrival of each value by its index, or null. It grows as needed. */
@@ -53,8 +53,8 @@ final class Incarnation {
     }
 
     /**
-     * Whether a value has not arrived, or is doubted. This is asked for each value in each message, so it allocates
-     * nothing, and rarely hashes.
+     * Whether a value has not arrived, or was missing from the node's last read. This method runs for each value in
+     * each message, so it allocates nothing, and skips the hash lookup if the set is empty.
      */
     boolean mayLack(TrackedValue value) {
         return !hasArrived(value) || (!doubted.isEmpty() && doubted.contains(value));

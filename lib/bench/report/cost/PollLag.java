@@ -37,6 +37,7 @@ final class PollLag {
             return;
         }
         if (reply.header.type().equals("send_ok")) {
+            // A reply without an offset gets -1, which is below all real offsets.
             long offset = Json.tree(body).path("offset").asLong(-1);
             ackNanosByOffset(request.header.key()).putIfAbsent(offset, reply.sentNanos);
         } else if (reply.header.type().equals("poll_ok")) {

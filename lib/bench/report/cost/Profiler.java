@@ -11,10 +11,11 @@ import bench.report.graph.MessageGraph;
 /**
  * Makes the {@link Profile} of a run, which says where its messages and its time went.
  *
- * <p>All counts come from the journal, and are exact. Source lines take a replay that records stacks, which would be
- * too slow for a whole run. So the messages are sorted into <em>flows</em>, groups that are sent for the same reason,
- * and {@link #examples} chooses a message of each flow. The caller replays the run that far, and passes what it has
- * recorded to {@link #profile} as a {@link Sample}. The line of a sampled message then stands for its whole flow.
+ * <p>All counts come from the journal, and are exact. Finding the source lines needs a replay that records stacks,
+ * which would be too slow for a whole run. So the messages are sorted into <em>flows</em>, groups that are sent for the
+ * same reason, and {@link #exampleMessageIds} chooses a message of each flow. The caller replays the run up to those
+ * messages, and passes what it has recorded to {@link #buildProfile} as a {@link Sample}. The line of a sampled message
+ * then stands for its whole flow.
  */
 public final class Profiler {
 

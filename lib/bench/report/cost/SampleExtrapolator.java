@@ -47,7 +47,10 @@ final class SampleExtrapolator {
         }
     }
 
-    /** Returns the lines that send a flow. One that was not sampled gets those of flows that differ only in cause. */
+    /**
+     * Returns the source lines that send the messages of a flow. If the sample has no message of this flow, this
+     * returns the lines of the flows that differ from it only in their cause.
+     */
     List<SourceLine> linesOf(Flow flow) {
         if (!getsLines.test(flow)) {
             return List.of();

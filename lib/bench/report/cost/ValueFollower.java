@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
  * message has brought it, or a read shows it.
  *
  * <p>The nodes' protocol is unknown, so a {@link ValueRecognizer} guesses which fields of their messages carry values.
- * If a guess turns out wrong after this pass has relied on it, the pass {@linkplain #isMisled is misled}, and must be
- * repeated.
+ * If a guess turns out wrong after this pass has relied on it, {@link #hasReliedOnRefutedField} returns true, and the
+ * caller must repeat the pass.
  */
 final class ValueFollower implements Journal {
 
@@ -58,7 +58,7 @@ final class ValueFollower implements Journal {
         this.recognizer = new ValueRecognizer(rootField, values::get);
     }
 
-    /** Whether this pass has taken something for a value that was none. Its results are then worthless. */
+    /** Whether this pass has mistaken other data, such as a counter, for a value. Its results are then invalid. */
     boolean isMisled() {
         return recognizer.isMisled();
     }
@@ -173,8 +173,8 @@ final class ValueFollower implements Journal {
     }
 
     /**
-     * Gives a node the values that a read shows. A value that the read lacks, although it seemed to have arrived before
-     * the read began, becomes <em>doubted</em>: the message may only have mentioned it.
+     * Gives a node the values that a read shows. The read may lack a value that seemed to have arrived before the read
+     * began. Such a value is marked as missing, because the message may only have mentioned it.
      */
     private void noteRead(List<?> elements, Incarnation reader, long beginNanos, long endNanos) {
         reader.doubted.clear();
@@ -209,6 +209,7 @@ final class ValueFollower implements Journal {
 
     /** Returns a server's latest incarnation. One without a recorded start, such as a service, has always been up. */
     private Incarnation currentIncarnation(String server) {
+        // MIN_VALUE puts the start before every event of the run.
         List<Incarnation> ofServer =
                 incarnations.computeIfAbsent(server, _ -> new ArrayList<>(List.of(new Incarnation(Long.MIN_VALUE))));
         return ofServer.getLast();

@@ -49,8 +49,8 @@ public final class ValuePropagation {
     }
 
     /**
-     * Repeats the pass over the journal until it has not mistaken any other number for a value. Each misled pass rules
-     * out a field of the messages for all later passes, so this ends.
+     * Repeats the pass over the journal until a pass mistakes no other data for a value. The loop ends, because each
+     * pass that makes such a mistake rules out a field of the messages for all later passes.
      */
     private static ValueFollower followValues(Consumer<Journal> events) {
         BodyField fields = new BodyField();
@@ -147,7 +147,10 @@ public final class ValuePropagation {
                 Optional.empty());
     }
 
-    /** Returns the routes of the worst few values, missing ones first, and in any case {@link #slowestKnown}. */
+    /**
+     * Returns the routes of the few worst values, beginning with those that some node lacks. The list always includes
+     * the route of {@link #slowestCompleteRoute}, if there is one.
+     */
     List<Route> slowest() {
         Stream<Route> worst = ranking.stream().limit(MAX_SLOWEST).map(this::routeWithHops);
         return Stream.concat(worst, slowestKnown().stream()).distinct().toList();

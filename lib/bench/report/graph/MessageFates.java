@@ -20,7 +20,7 @@ public final class MessageFates {
      */
     private static final long MIN_DELAY_NANOS = 1_000_000;
 
-    // The positions of the events for which isOfCopy, isFaultless and isDelay hold.
+    // The positions of the events for which isDuplicate, isLossWithoutFault and isDelay hold.
     private final BitSet copies = new BitSet();
     private final BitSet faultlessLosses = new BitSet();
     private final BitSet delays = new BitSet();
@@ -33,14 +33,17 @@ public final class MessageFates {
     }
 
     /**
-     * Whether an arrival or a loss is that of a duplicate. The first arrival counts as that of the message itself. If
-     * no copy arrives, the first loss does.
+     * Whether the arrival or loss at this position belongs to a duplicate of a message. The copy that arrives first
+     * counts as the original. If no copy arrives, the copy that is lost first counts as the original.
      */
     public boolean isOfCopy(long position) {
         return copies.get(Math.toIntExact(position));
     }
 
-    /** Whether a loss is due to no fault, and only means that the receiver had left, as all do at the end of a run. */
+    /**
+     * Whether the loss at this position has happened without a fault. The receiver had simply left, as all nodes and
+     * clients do at the end of a run.
+     */
     public boolean isFaultless(long position) {
         return faultlessLosses.get(Math.toIntExact(position));
     }

@@ -41,7 +41,7 @@ public final class MessageGraph {
         return Objects.requireNonNull(messagesById.get(id), "the run has no such message");
     }
 
-    /** Returns the message whose arrival a cause is; empty for other causes, such as a timer. */
+    /** Returns the message that has arrived, if the cause is an arrival; empty for other causes, such as a timer. */
     public Optional<LinkedMessage> find(Cause cause) {
         return cause instanceof Cause.Arrival(long id) ? Optional.ofNullable(messagesById.get(id)) : Optional.empty();
     }
