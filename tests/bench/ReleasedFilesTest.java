@@ -107,7 +107,7 @@ class ReleasedFilesTest {
     void aRunKeepsItsTraceAndItsSourceLines() throws IOException {
         StoredRun run = runs(WITH_TRACES).getFirst();
         assertEquals(Optional.of(Status.INVALID), run.ending());
-        assertEquals(6, run.findings().trace().steps().size());
+        assertEquals(6, run.findings().firstTrace().steps().size());
         String page = Files.readString(run.report(Contexts.installation()));
         assertTrue(page.contains("new News(request.message())"), "the listing is in the page");
     }
@@ -116,7 +116,7 @@ class ReleasedFilesTest {
     void aRunKeepsItsPowerFailure() throws IOException {
         StoredRun run = runs(WITH_POWER_LOSS).getFirst();
         assertEquals(Optional.of(Status.INVALID), run.ending());
-        assertEquals(7, run.findings().trace().steps().size());
+        assertEquals(7, run.findings().firstTrace().steps().size());
         String page = Files.readString(run.report(Contexts.installation()));
         assertTrue(page.contains("the file wal has lost 3 of 3 bytes"), "the loss is in the page");
     }

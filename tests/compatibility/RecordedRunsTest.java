@@ -68,9 +68,9 @@ class RecordedRunsTest {
                         SwarmPlan plan = SwarmSearch.of(official, player, costs).plan();
                         Digest commands = new Digest();
                         for (int i = 0; i < 2 * plan.size(); i++) {
-                            commands.add(CommandWriter.write(plan.run(i), true, List.of(), List.of()));
+                            commands.add(CommandWriter.write(plan.drawOptions(i), true, List.of(), List.of()));
                         }
-                        summary.add(plan.size() + "/" + plan.earlyRuns() + "/" + commands);
+                        summary.add(plan.size() + "/" + plan.earlyRunCount() + "/" + commands);
                     }
                     return summary.toString();
                 });
@@ -86,9 +86,13 @@ class RecordedRunsTest {
                     SwarmSearch search = SwarmSearch.of(official, player, CostModel.IN_JVM);
                     try (SimulationPool pool = new SimulationPool(1, () -> player)) {
                         SwarmResult result =
-                                search.play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
+                                search.runUntil(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
                         return "%d of %d runs, %d valid, %d cut short"
-                                .formatted(result.ended(), search.plan().size(), result.valid(), result.cutShort());
+                                .formatted(
+                                        result.endedRuns(),
+                                        search.plan().size(),
+                                        result.validRuns(),
+                                        result.runsStoppedForCost());
                     }
                 });
     }

@@ -44,7 +44,7 @@ class GuideTest {
         for (Catalogue.Challenge level : Catalogue.levels()) {
             Lesson lesson = Lesson.of(level.level());
             String question = lesson.statement().replaceFirst("(?s).*Afterwards:(.*)See also:.*", "$1");
-            String chapter = Files.readString(Shell.home().resolve(lesson.chapter())).replace("`", "");
+            String chapter = Files.readString(Shell.home().resolve(lesson.chapterPath())).replace("`", "");
             assertEquals(Optional.empty(), firstMissing(List.of(question, "<details>"), chapter), level.level());
         }
     }
@@ -53,7 +53,7 @@ class GuideTest {
     void theReadmeAndEachSolutionNameItsChapter() throws IOException {
         for (Catalogue.Challenge level : Catalogue.levels()) {
             for (String file : level.isFlyIos() ? List.of("README.md", level.script()) : List.of("README.md")) {
-                String chapter = Lesson.of(level.level()).chapter();
+                String chapter = Lesson.of(level.level()).chapterPath();
                 assertTrue(Files.readString(Shell.home().resolve(file)).contains(chapter), file + ": " + chapter);
             }
         }

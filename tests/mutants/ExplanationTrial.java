@@ -77,7 +77,8 @@ final class ExplanationTrial {
                 out.println(
                         trial.explain(job[0], Path.of(job[1]))
                                 .map(screen ->
-                                        (AbandonedThreads.pollRunning() ? "spoilt " : "convicted ") + screen.toJson())
+                                        (AbandonedThreads.clearAndCheckAnyRunning() ? "spoilt " : "convicted ")
+                                                + screen.toJson())
                                 .orElse("survived"));
             } catch (RuntimeException e) { // a bug of the bench
                 StringWriter stack = new StringWriter();
@@ -93,7 +94,7 @@ final class ExplanationTrial {
         Original original = original(level);
         Observer observer = new Observer(new TestPrinter(context, "", false));
         TestResult result =
-                service.carryOut(withClasses(original.plan, FileTree.children(classes).toList()), observer)
+                service.runPlan(withClasses(original.plan, FileTree.children(classes).toList()), observer)
                         .orElseThrow();
         if (!result.ending().isFailure()) {
             return Optional.empty();
@@ -107,7 +108,7 @@ final class ExplanationTrial {
         RunResult run = result.run().orElseThrow();
         List<Trace.Step> steps =
                 numbers(STEP, screen).stream()
-                        .map(number -> result.findings().trace().steps().get(number - 1))
+                        .map(number -> result.findings().firstTrace().steps().get(number - 1))
                         .toList();
         UnmutatedRun unmutated = UnmutatedRun.of(run.test(), original.player);
         return Optional.of(
@@ -123,7 +124,7 @@ final class ExplanationTrial {
                         !unmutated.result().ending().isFailure(),
                         millis,
                         new TraceOracle(run.store().orElseThrow().recording()::replay)
-                                .falseSteps(result.findings().trace())));
+                                .falseSteps(result.findings().firstTrace())));
     }
 
     private String output() {

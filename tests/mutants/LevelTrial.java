@@ -29,7 +29,7 @@ record LevelTrial(TestOptions level, String script, PrintStream out) {
         Map<String, TestOptions> runs = new LinkedHashMap<>();
         runs.put("the quiet run", official.with(TestOption.QUIET_RUN, true));
         runs.put("the official run", official);
-        IntStream.range(0, search.size()).forEach(i -> runs.put("randomized run " + (i + 1), search.run(i)));
+        IntStream.range(0, search.size()).forEach(i -> runs.put("randomized run " + (i + 1), search.drawOptions(i)));
         for (String name : runs.keySet()) {
             out.println("run " + name);
             RunResult run = player.play(runs.get(name), Journal.NOBODY);

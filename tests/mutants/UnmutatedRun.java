@@ -28,7 +28,7 @@ record UnmutatedRun(RunResult result, List<Turn> turns, Map<Long, String> kinds)
         Consumer<Journal> events = journal -> recorded.forEach(event -> event.accept(journal));
         RecordedStacks stacks = new RecordedStacks();
         ReplayPlan.Scope scope = test.hasPlan() ? ReplayPlan.Scope.WHOLE : ReplayPlan.Scope.SELECTION;
-        StackReplay.play(
+        StackReplay.replayAndCompare(
                 new ReplayPlan(events, List.of(), scope, Optional.empty(), CostModel.IN_JVM),
                 test,
                 player,

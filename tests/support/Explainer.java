@@ -44,7 +44,7 @@ record Explainer(RunExplainer stories) {
     /** A violation with these sentences. */
     static Explanation madeUp(List<String> text, List<String> hint, List<Integer> operations) {
         return new Explanation(
-                Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR).provenBy(operations, List.of()),
+                Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR).withEvidence(operations, List.of()),
                 text.getFirst(),
                 text,
                 hint);

@@ -23,7 +23,7 @@ final class InstalledUpstream {
                             .filter(entry -> !hasOtherCommand(entry))
                             .collect(Collectors.joining(File.pathSeparator)));
         }
-        Path cache = Platform.cache(System.getenv());
+        Path cache = Platform.cacheFolder(System.getenv());
         if (RealMaelstrom.inCache(Contexts.cache(cache)).isPresent()) {
             variables.put("XDG_CACHE_HOME", cache.resolve("without-upstream").toString());
         }

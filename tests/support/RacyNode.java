@@ -91,7 +91,7 @@ record RacyNode(String name, String source) {
         TestOptions official = level().test().withSeed(seed).withLatestSimVersion();
         try (SimulationPool pool = new SimulationPool(1, () -> player)) {
             return SwarmSearch.of(official, player, CostModel.THREADED_JVM)
-                    .play(runs, SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
+                    .runUntil(runs, SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
         }
     }
 }

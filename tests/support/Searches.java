@@ -18,10 +18,10 @@ final class Searches {
                 Stream.of(tests)
                         .map(test ->
                                 test.stress()
-                                        ? RunKind.near("stressed", test, official)
-                                        : RunKind.exactly("plain", test))
+                                        ? RunKind.varyingRateAndInterval("stressed", test, official)
+                                        : RunKind.varyingOnlySeed("plain", test))
                         .toList();
-        List<RunKind> repeats = Collections.nCopies(4, RunKind.exactly("official", official));
+        List<RunKind> repeats = Collections.nCopies(4, RunKind.varyingOnlySeed("official", official));
         return new SwarmSearch(
                 official,
                 List.of(

@@ -72,10 +72,11 @@ synchronized BuiltNode build(NodeAtLevel node) throws IOException {
 boolean report(NodeAtLevel node, Results all) throws IOException {
     List<SwarmResult> results = all.searches();
     long failed = results.stream()
-            .filter(result -> result.showsBug() || result.warning().isPresent() || result.excused().isPresent()
-                    || result.valid() == 0).count();
+            .filter(result -> result.showsBug() || result.firstWarning().isPresent()
+                    || result.runWithToleratedException().isPresent()
+                    || result.validRuns() == 0).count();
     IO.println("| %s | %s | %d | %d/%d |".formatted(node.file(), node.level(),
-            results.stream().mapToInt(SwarmResult::ended).sum(), failed, seeds));
+            results.stream().mapToInt(SwarmResult::endedRuns).sum(), failed, seeds));
     for (SwarmResult result : results) {
         printFailures(node, result);
     }
@@ -90,22 +91,24 @@ SwarmResult search(BuiltNode node, TestOptions official) throws InterruptedExcep
     SwarmSearch search = node.search(official);
     OptionalInt count = runs.isEmpty() ? runs : OptionalInt.of(Math.max(runs.getAsInt(), search.plan().size()));
     try (SimulationPool pool = node.pool()) {
-        return search.play(count, SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
+        return search.runUntil(count, SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
     }
 }
 
 void printFailures(NodeAtLevel node, SwarmResult result) throws IOException {
-    for (SwarmResult.Failure failure : Stream.concat(result.failures().stream(), result.warning().stream()).toList()) {
+    for (SwarmResult.Failure failure
+            : Stream.concat(result.failures().stream(), result.firstWarning().stream()).toList()) {
         printFailure(node, failure.run().result());
     }
-    if (result.excused().isPresent()) {
+    if (result.runWithToleratedException().isPresent()) {
         IO.println("Only its wording excuses an exception in this run:");
-        printFailure(node, result.excused().get());
+        printFailure(node, result.runWithToleratedException().get());
     }
-    if (result.valid() == 0) {
+    if (result.validRuns() == 0) {
         IO.println("No run of this search was valid.");
     }
-    result.shortIds().filter(IdEntropyEstimator::areProven).map(IdEntropyEstimator::odds).ifPresent(IO::println);
+    result.shortIds().filter(IdEntropyEstimator::areProvenTooShort).map(IdEntropyEstimator::odds)
+            .ifPresent(IO::println);
 }
 
 void printFailure(NodeAtLevel node, RunResult run) throws IOException {

@@ -143,9 +143,9 @@ Optional<Detection> search(String name, BuiltNode node, TestOptions official, Ki
     SwarmPlan plan = search.plan();
     kinds.addSearch(plan, node.costs());
     try (SimulationPool pool = node.pool()) {
-        SwarmResult result = search.play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
+        SwarmResult result = search.runUntil(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
         if (result.failure().isEmpty()) {
-            return result.showsBug() ? Optional.of(new Detection(result.ended(), "short ids")) : Optional.empty();
+            return result.showsBug() ? Optional.of(new Detection(result.endedRuns(), "short ids")) : Optional.empty();
         }
         SwarmResult.Failure failure = result.failure().get();
         kinds.addDetection(name, plan, failure.index());

@@ -32,7 +32,7 @@ boolean measure(RacyNode node, int seeds, int runs, Path folder) throws IOExcept
     }
     SwarmResult twin = node.search(node.twin().build(folder), 1, OptionalInt.of(runs));
     IO.println("| %s | %s | %d/%d | %s | %d | %s |".formatted(node.name(), node.level().level(), detections.size(),
-            seeds, detections.stream().sorted().toList(), twin.ended(),
+            seeds, detections.stream().sorted().toList(), twin.endedRuns(),
             twin.failures().isEmpty() ? "passes" : twin.failures().getFirst().run().result().cause()));
-    return 10 * detections.size() >= 9 * seeds && twin.failures().isEmpty() && twin.givenUp() == 0;
+    return 10 * detections.size() >= 9 * seeds && twin.failures().isEmpty() && twin.abandonedRuns() == 0;
 }

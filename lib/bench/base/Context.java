@@ -41,8 +41,8 @@ public record Context(
      * @param build the folder of the compiled bench; empty if JBang or an IDE has started the bench
      * @param cache the folder for downloads and builds
      * @param archive the start-up archive (AOT cache) with which this JVM runs, if any
-     * @param hugePageOptions the JVM options for huge pages; empty if this machine has none
-     * @param archiveMappingOptions the JVM options that map a start-up archive without relocating it
+     * @param hugePages the JVM options for huge pages; empty if this machine has none
+     * @param inPlace the JVM options that map a start-up archive without relocating it
      */
     public record Installation(
             Path home,
@@ -107,7 +107,7 @@ public record Context(
      * option is copied into {@link #JAVA_OPTIONS}, where {@link #isDebugged} finds it.
      */
     private static Map<String, String> readEnvironment() {
-        Map<String, String> environment = Platform.copyOf(System.getenv());
+        Map<String, String> environment = Platform.copyEnvironment(System.getenv());
         boolean isStartedByLauncher = System.getProperty("bench.build") != null;
         if (!isStartedByLauncher) {
             for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
@@ -130,7 +130,7 @@ public record Context(
     private static Installation readInstallation(Map<String, String> environment) {
         Path home = Path.of(System.getProperty("bench.home", "."));
         Optional<Path> build = pathProperty("bench.build");
-        Path cache = Path.of(System.getProperty("bench.cache", Platform.cache(environment).toString()));
+        Path cache = Path.of(System.getProperty("bench.cache", Platform.cacheFolder(environment).toString()));
         Optional<Path> archive = pathProperty("bench.archive");
         List<String> hugePages = optionsProperty("bench.huge-pages");
         List<String> inPlace = optionsProperty("bench.in-place");
@@ -158,7 +158,7 @@ public record Context(
 
     /** Returns a copy in which an environment variable has this value. */
     public Context with(String variable, String value) {
-        Map<String, String> newEnvironment = Platform.copyOf(environment);
+        Map<String, String> newEnvironment = Platform.copyEnvironment(environment);
         newEnvironment.put(variable, value);
         return new Context(folder, newEnvironment, in, out, err, installation, processors, limits, activities);
     }
@@ -173,12 +173,12 @@ public record Context(
     }
 
     /** Returns a copy whose stdout is this stream. */
-    public Context printingTo(TerminalStream stream) {
+    public Context withStdout(TerminalStream stream) {
         return new Context(folder, environment, in, stream, err, installation, processors, limits, activities);
     }
 
     /** Returns a copy whose stdout and stderr are both this stream. */
-    public Context printingAllTo(TerminalStream stream) {
+    public Context withStdoutAndStderr(TerminalStream stream) {
         return new Context(folder, environment, in, stream, stream, installation, processors, limits, activities);
     }
 
@@ -224,7 +224,7 @@ public record Context(
                 continue;
             }
             Path searchedFolder = resolve(entry);
-            for (String fileName : Platform.fileNames(command).toList()) {
+            for (String fileName : Platform.executableNames(command).toList()) {
                 Path file = searchedFolder.resolve(fileName);
                 if (Files.isExecutable(file) && !Files.isDirectory(file)) {
                     return Optional.of(file);

@@ -37,15 +37,15 @@ public final class UsageException extends RuntimeException {
      * @param feature how the message names the feature, such as "--language go"
      */
     public static void require(Capability needed, String feature) {
-        refuse(needed.refusal(feature));
+        throwIfPresent(needed.refusal(feature));
     }
 
     public static void requireOneOf(String option, String value, Collection<String> allowed) {
-        require(allowed.contains(value), option, value, oneOf(value, allowed));
+        require(allowed.contains(value), option, value, describeAllowedValues(value, allowed));
     }
 
     /** Returns "Must be one of a, b, c", preceded by "Did you mean b?" if the value looks like a misspelling of b. */
-    public static String oneOf(String value, Collection<String> allowed) {
+    public static String describeAllowedValues(String value, Collection<String> allowed) {
         String suggestion = Misspelling.closest(value, allowed).map("Did you mean %s? "::formatted).orElse("");
         return suggestion + "Must be one of " + String.join(", ", allowed);
     }
@@ -69,7 +69,7 @@ public final class UsageException extends RuntimeException {
     }
 
     /** Throws an exception with this message if one is present. */
-    public static void refuse(Optional<String> message) {
+    public static void throwIfPresent(Optional<String> message) {
         if (message.isPresent()) {
             throw new UsageException(message.get());
         }

@@ -7,7 +7,7 @@ public final class Version {
     public static final String PROJECT = "15";
 
     /**
-     * The current format version, which stored JSON objects carry in the field {@value #FORMAT_FIELD}. An object
+     * The current format version, which stored JSON objects carry in the field {@value #FIELD}. An object
      * without that field has the oldest format.
      */
     public static final int FILES = 1;
@@ -33,7 +33,7 @@ public final class Version {
      *
      * @param file the file's path or name, for the message
      * @param version the format version that the file states, or 0 if it states none
-     * @throws Newer if that version is later than {@link #FILE_FORMAT}
+     * @throws Newer if that version is later than {@link #FILES}
      */
     public static void check(Object file, long version) {
         if (version > FILES) {

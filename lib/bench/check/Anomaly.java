@@ -17,7 +17,8 @@ import bench.history.format.Keyword;
  * @param causes the names of other anomalies that explain this one completely. If one of them was found too, a report
  *     of this anomaly would mislead. Usually empty
  */
-public record Anomaly(String name, String noun, String inWords, String meaning, List<String> hint, Set<String> causes) {
+public record Anomaly(
+        String name, String noun, String plainDescription, String meaning, List<String> hint, Set<String> causes) {
 
     /** The name suffix of a cycle that exists only if the order of each process's transactions counts. */
     public static final String PROCESS = "-process";
@@ -102,15 +103,15 @@ public record Anomaly(String name, String noun, String inWords, String meaning, 
         String plainName = name.replace(PROCESS, "").replace(REALTIME, "");
         Anomaly plain = BY_NAME.get(plainName);
         if (plain == null) {
-            return undescribed(name);
+            return withNameOnly(name);
         }
         if (name.equals(plainName)) {
             return plain;
         }
-        return plain.meaning == null ? undescribed(name) : plain.variant(name);
+        return plain.meaning == null ? withNameOnly(name) : plain.variant(name);
     }
 
-    private static Anomaly undescribed(String name) {
+    private static Anomaly withNameOnly(String name) {
         return new Anomaly(name, name, name, /* meaning= */ null, List.of(), Set.of());
     }
 
@@ -121,7 +122,7 @@ public record Anomaly(String name, String noun, String inWords, String meaning, 
                 List.of(
                         "A transaction must take effect after those that ended before it began.",
                         "See jepsen.io/consistency/phenomena, " + variantName + ".");
-        return new Anomaly(variantName, variantName, inWords, meaning + order, variantHint, Set.of());
+        return new Anomaly(variantName, variantName, plainDescription, meaning + order, variantHint, Set.of());
     }
 
     /** Returns lines that say what to change in a node of this workload. Most anomalies have none. */

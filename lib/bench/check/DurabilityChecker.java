@@ -24,7 +24,7 @@ public final class DurabilityChecker {
     }
 
     /**
-     * Finds a read of a value that no client wrote. If {@link #findLeftoverValues} also finds a violation, returns that
+     * Finds a read of a value that no client wrote. If {@link #leftOver} also finds a violation, returns that
      * one instead, because it points to the cause: data of an earlier run.
      */
     public static Optional<Violation> unwritten(History history, KeyAccess.Reader accesses) {

@@ -61,7 +61,7 @@ final class EmptyStoreChecker {
             return Optional.empty();
         }
 
-        String claim = claim();
+        String claim = describeEmptyStore();
         return Optional.of(new Violation("nothing-read", List.of(), List.of(misses.getFirst()), _ -> List.of(claim)));
     }
 
@@ -120,7 +120,7 @@ final class EmptyStoreChecker {
         return isRegisterValue && !requestedWrites.contains(access.key(), value);
     }
 
-    private String claim() {
+    private String describeEmptyStore() {
         String qualifier = "";
         if (sawOwnWrite) {
             qualifier = " from an earlier transaction";

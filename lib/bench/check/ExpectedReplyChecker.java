@@ -46,7 +46,7 @@ public record ExpectedReplyChecker() implements Checker {
     private static boolean gotExpectedAnswer(History history, Op request, ReplyMatcher matcher) {
         RequestExpectation expectation = expectationOf(request);
         Object answer = answerTo(history, request);
-        if (!expectation.expectsTheSame()) {
+        if (!expectation.expectsSameAnswerEverywhere()) {
             return expectation.expected().stream().anyMatch(expected -> matcher.matches(expected, answer));
         }
 
@@ -66,7 +66,7 @@ public record ExpectedReplyChecker() implements Checker {
     private static Optional<Op> referenceRequest(History history, Object body) {
         for (Op request : requests(history)) {
             RequestExpectation expectation = expectationOf(request);
-            boolean isInGroup = expectation.expectsTheSame() && expectation.body().equals(body);
+            boolean isInGroup = expectation.expectsSameAnswerEverywhere() && expectation.body().equals(body);
             if (isInGroup && isSuccess(answerTo(history, request))) {
                 return Optional.of(request);
             }
@@ -117,7 +117,7 @@ public record ExpectedReplyChecker() implements Checker {
 
     private static String describeExpectation(
             History history, RequestExpectation expectation, Violation.Clients clients) {
-        if (!expectation.expectsTheSame()) {
+        if (!expectation.expectsSameAnswerEverywhere()) {
             String alternatives = expectation.expected().stream().map(Json::write).collect(Collectors.joining(" or "));
             return "The scenario expects %s.".formatted(alternatives);
         }

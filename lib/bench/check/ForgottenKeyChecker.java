@@ -19,7 +19,7 @@ final class ForgottenKeyChecker {
     private final History history;
 
     /** Whether a successful read is a witness, as an acknowledged write is. */
-    private final boolean readsProve;
+    private final boolean readsProveExistence;
 
     /** The latest acknowledged write of each key, or else the first read that found the key. */
     private final Map<Object, Op> witnessByKey = new HashMap<>();
@@ -48,7 +48,7 @@ final class ForgottenKeyChecker {
 
     ForgottenKeyChecker(History history, boolean readsProve) {
         this.history = history;
-        this.readsProve = readsProve;
+        this.readsProveExistence = readsProve;
     }
 
     /** Returns a violation that shows the first forgotten key, and names the others. */
@@ -89,7 +89,7 @@ final class ForgottenKeyChecker {
         boolean isWrite = !end.f().equals("read");
         if (isWrite) {
             witnessByKey.put(key, end);
-        } else if (readsProve && !foundNothing(end)) {
+        } else if (readsProveExistence && !foundNothing(end)) {
             witnessByKey.putIfAbsent(key, end);
         }
     }

@@ -44,7 +44,7 @@ public record KeyAccess(Object key, Object value, boolean isWrite) {
      * Whether this read found more than {@code count} distinct values. Anything but a collection counts as one value,
      * except for null and a counter's initial 0, which count as none.
      */
-    public boolean hasMoreThan(int count) {
+    public boolean hasMoreValuesThan(int count) {
         return switch (value) {
             case null -> false;
             // The first test saves building the set for almost all reads.

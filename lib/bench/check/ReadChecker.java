@@ -26,7 +26,7 @@ public final class ReadChecker {
      * Finds a read of a counter that is lower or higher than any sum of the additions that had begun. Returns empty if
      * a final read is out of range, because the workload's own checker then reports the bug.
      */
-    public static Optional<Violation> impossibleTotal(History history) {
+    public static Optional<Violation> findImpossibleTotal(History history) {
         long lowest = 0;
         long highest = 0;
         List<ImpossibleRead> impossible = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class ReadChecker {
      * Finds an element that occurs more often in a read of a set than clients added it. Sets only grow, so checking the
      * last read of each process is enough.
      */
-    public static Optional<Violation> repeatedElement(History history) {
+    public static Optional<Violation> findRepeatedElement(History history) {
         Map<Object, Integer> timesAdded = new HashMap<>();
         Map<Integer, Op> lastReadByProcess = new TreeMap<>();
         for (Op op : history.clientOps().toList()) {

@@ -41,7 +41,7 @@ public record RequestExpectation(Object body, List<?> expected, boolean isInAnyO
         return value;
     }
 
-    boolean expectsTheSame() {
+    boolean expectsSameAnswerEverywhere() {
         return expected.contains(SAME);
     }
 }

@@ -25,7 +25,7 @@ final class SurplusValues {
                     writesByKey.merge(access.key(), 1, Integer::sum);
                 } else if (op.isOk() && !access.isWrite()) {
                     int writes = writesByKey.getOrDefault(access.key(), 0);
-                    if (access.hasMoreThan(writes)) {
+                    if (access.hasMoreValuesThan(writes)) {
                         return Optional.of(leftOverViolation(op, access, writes));
                     }
                 }

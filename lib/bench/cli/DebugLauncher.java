@@ -29,7 +29,7 @@ public record DebugLauncher(Context context) {
     public int run(Arguments arguments, Path program) throws IOException, InterruptedException {
         int port = freePort();
         Context withAgent = context.with(Context.JAVA_OPTIONS, JDWP_AGENT + port);
-        ProcessBuilder jvm = OwnJvm.process(withAgent, BenchJvm.Lifetime.SHORT, arguments.all()).inheritIO();
+        ProcessBuilder jvm = OwnJvm.processBuilder(withAgent, BenchJvm.Lifetime.SHORT, arguments.all()).inheritIO();
 
         printHowToAttach(port, program);
         return Children.await(Children.start(jvm));

@@ -26,7 +26,7 @@ import bench.verify.steps.Investigation;
 public final class FailingRun {
 
     private final TestSpec spec;
-    private final ScenarioSteps scenarios;
+    private final ScenarioSteps scenarioSteps;
     private final Investigation investigation;
     private final CounterexamplePrinter counterexamplePrinter;
     private final FindingPrinter findingPrinter;
@@ -35,8 +35,8 @@ public final class FailingRun {
     public FailingRun(TestService service, TestPlan plan) {
         Context context = service.engines().context();
         this.spec = plan.spec();
-        this.scenarios = new ScenarioSteps(service, plan);
-        this.investigation = scenarios.investigation();
+        this.scenarioSteps = new ScenarioSteps(service, plan);
+        this.investigation = scenarioSteps.investigation();
         this.counterexamplePrinter = new CounterexamplePrinter(context);
         this.findingPrinter = new FindingPrinter(context.out());
     }
@@ -47,8 +47,8 @@ public final class FailingRun {
      * @param folder the run's folder in the store
      * @return whether the smaller scenario has errors. False also if the failure does not repeat at all
      */
-    public boolean shrink(Path folder) throws IOException {
-        RecordedRun run = investigation.record();
+    public boolean shrinkAndPrint(Path folder) throws IOException {
+        RecordedRun run = investigation.recordRun();
         Reason cause = run.result().cause();
         if (cause.isValid()) {
             counterexamplePrinter.printNotReproducible(Status.INVALID, cause);
@@ -56,14 +56,14 @@ public final class FailingRun {
         }
 
         boolean storesShrunkRun = false; // only its scenario is saved
-        RunReport report = investigation.explain(scenarios.shrinkAndPrintSizes(run, storesShrunkRun));
-        Scenario scenario = scenarios.printAsScenario(report, cause);
-        investigation.race(report).ifPresent(counterexamplePrinter::printRace);
+        RunReport report = investigation.explain(scenarioSteps.shrinkAndPrintSizes(run, storesShrunkRun));
+        Scenario scenario = scenarioSteps.printAsScenario(report, cause);
+        investigation.findRace(report).ifPresent(counterexamplePrinter::printRace);
 
         Path scenarioFile = folder.resolve(ScenarioSteps.SHRUNK_SCENARIO);
-        scenarios.saveScenario(scenario, scenarioFile);
+        scenarioSteps.saveScenario(scenario, scenarioFile);
         FindingPrinter.Printed errors = findingPrinter.print(report.findings());
-        scenarios.printFooter(errors, TraceFile.ofShrunkRunIn(folder), scenarioFile);
+        scenarioSteps.printFooter(errors, TraceFile.ofShrunkRunIn(folder), scenarioFile);
         return !report.findings().errors().isEmpty();
     }
 
@@ -72,11 +72,11 @@ public final class FailingRun {
      *
      * @param folder the run's folder in the store
      */
-    public void show(Path folder) throws IOException {
+    public void printAndSaveScenario(Path folder) throws IOException {
         RunReport report = investigation.explain(spec.options());
-        Reason reason = investigation.record().result().reason();
-        Scenario scenario = scenarios.printAsScenario(report, reason);
-        scenarios.saveScenario(scenario, folder.resolve(ScenarioSteps.FAILING_SCENARIO));
+        Reason reason = investigation.recordRun().result().reason();
+        Scenario scenario = scenarioSteps.printAsScenario(report, reason);
+        scenarioSteps.saveScenario(scenario, folder.resolve(ScenarioSteps.FAILING_SCENARIO));
     }
 
     /**
@@ -84,13 +84,13 @@ public final class FailingRun {
      *
      * @param reason why the run failed when it was found
      */
-    public void store(Reason reason) throws IOException, InterruptedException {
+    public void replayAndStore(Reason reason) throws IOException, InterruptedException {
         RunReport report = investigation.replay(spec.options());
-        Scenario scenario = scenarios.printAsScenario(report, reason);
-        scenarios.storeWithScenario(report, scenario, ScenarioSteps.FAILING_SCENARIO);
+        Scenario scenario = scenarioSteps.printAsScenario(report, reason);
+        scenarioSteps.storeWithScenario(report, scenario, ScenarioSteps.FAILING_SCENARIO);
 
         FindingPrinter.Printed errors = findingPrinter.print(report.findings());
         Path scenarioFile = report.folder().resolve(ScenarioSteps.FAILING_SCENARIO);
-        scenarios.printFooter(errors, TraceFile.in(report.folder()), scenarioFile);
+        scenarioSteps.printFooter(errors, TraceFile.in(report.folder()), scenarioFile);
     }
 }

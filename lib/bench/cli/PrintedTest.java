@@ -35,7 +35,7 @@ public record PrintedTest(
     public TestResult run(String preface, Publisher publisher) throws IOException, InterruptedException {
         Context context = service.engines().context();
         TestPrinter printer = new TestPrinter(context, preface, isWatched);
-        TestResult result = printer.print(service, spec);
+        TestResult result = printer.runAndPrint(service, spec);
         publisher.publish(result);
 
         if (expectedVerdict.isPresent()) {
@@ -53,13 +53,13 @@ public record PrintedTest(
     /** Shrinks the failing run, and prints the errors of the shrunk run, or else those of the whole run. */
     private void shrinkAndPrint(TestResult result, TestPrinter printer) throws IOException {
         if (Judge.exceedsOnlyLimits(result.results())) {
-            printer.printFailure(); // only the whole run has a profile that explains its cost
+            printer.printPendingErrors(); // only the whole run has a profile that explains its cost
         }
 
         TestPlan failingPlan = printer.plan().withOptions(result.run().orElseThrow().test());
-        boolean shrunkRunFails = new FailingRun(service, failingPlan).shrink(result.store().orElseThrow());
+        boolean shrunkRunFails = new FailingRun(service, failingPlan).shrinkAndPrint(result.store().orElseThrow());
         if (!shrunkRunFails) {
-            printer.printFailure();
+            printer.printPendingErrors();
         }
         printer.printNextStep(result);
     }

@@ -57,14 +57,14 @@ final class ScenarioSteps {
      */
     TestOptions shrinkAndPrintSizes(RecordedRun run, boolean storesShrunkRun) {
         ShrinkResult shrunk =
-                progressPrinter.followShrinking(run.result(), () -> investigation.shrink(run, storesShrunkRun));
-        counterexamplePrinter.printSizes(shrunk);
+                progressPrinter.runInterruptibleShrink(run.result(), () -> investigation.shrink(run, storesShrunkRun));
+        counterexamplePrinter.printShrinkSummary(shrunk);
         return shrunk.after();
     }
 
     /** Prints a replay as a scenario, and returns the scenario. Warns if the replay did not fail as expected. */
     Scenario printAsScenario(RunReport replay, Reason expected) {
-        Scenario scenario = investigation.scenario(replay);
+        Scenario scenario = investigation.toScenario(replay);
         counterexamplePrinter.printScenario(scenario, expected, replay);
         return scenario;
     }

@@ -27,7 +27,7 @@ public final class WhyInvestigation {
 
     private final Context context;
     private final TestSpec spec;
-    private final ScenarioSteps scenarios;
+    private final ScenarioSteps scenarioSteps;
     private final Investigation investigation;
     private final FindingPrinter findingPrinter;
 
@@ -35,19 +35,19 @@ public final class WhyInvestigation {
     public WhyInvestigation(TestService service, TestPlan plan) {
         this.context = service.engines().context();
         this.spec = plan.spec();
-        this.scenarios = new ScenarioSteps(service, plan);
-        this.investigation = scenarios.investigation();
+        this.scenarioSteps = new ScenarioSteps(service, plan);
+        this.investigation = scenarioSteps.investigation();
         this.findingPrinter = new FindingPrinter(context.out());
     }
 
     /** Replays the run, and explains why it fails. If the failure depends on timing, this stores a shrunk run. */
     public TestResult explain() throws IOException, InterruptedException {
-        RecordedRun run = investigation.record();
+        RecordedRun run = investigation.recordRun();
         Reason cause = run.result().cause();
         printVerdictOfReplay(run.result());
 
         Optional<RunReport> storedReport = printExplanation(run, cause);
-        return investigation.result(cause.ending(), storedReport);
+        return investigation.finalResult(cause.ending(), storedReport);
     }
 
     /** Prints the explanation that suits the kind of failure. Returns the run that was stored for it, if any. */
@@ -63,7 +63,7 @@ public final class WhyInvestigation {
         if (spec.options().isQuietRun()) {
             // A quiet run has no faults and one request at a time, so its schedule is not to blame. The run is not
             // stored, so there is no folder for a trace file, and the whole trace is printed.
-            findingPrinter.printWhole(investigation.explain(spec.options()).findings());
+            findingPrinter.printWithFullTrace(investigation.explain(spec.options()).findings());
             return Optional.empty();
         }
         return Optional.of(explainDecisiveStep(run, cause));
@@ -76,18 +76,18 @@ public final class WhyInvestigation {
     private RunReport explainDecisiveStep(RecordedRun run, Reason cause) throws IOException, InterruptedException {
         boolean isUsersScenario = spec.options().hasPlan();
         boolean storesShrunkRun = true;
-        TestOptions small = isUsersScenario ? run.scenario() : scenarios.shrinkAndPrintSizes(run, storesShrunkRun);
+        TestOptions small = isUsersScenario ? run.scenario() : scenarioSteps.shrinkAndPrintSizes(run, storesShrunkRun);
         RunReport report = investigation.replay(small);
-        Scenario scenario = isUsersScenario ? untitledScenario(small) : scenarios.printAsScenario(report, cause);
+        Scenario scenario = isUsersScenario ? untitledScenario(small) : scenarioSteps.printAsScenario(report, cause);
 
         Investigation.DecisiveStep decisive = investigation.findDecisiveStep(small, run.result());
         WhyPrinter.printAnswer(context.out(), decisive.answer(), decisive.steps());
         WhyText.write(report.folder(), decisive.answer(), decisive.steps());
-        scenarios.storeWithScenario(report, scenario, ScenarioSteps.SHRUNK_SCENARIO);
+        scenarioSteps.storeWithScenario(report, scenario, ScenarioSteps.SHRUNK_SCENARIO);
 
-        FindingPrinter.Printed errors = findingPrinter.printAllSteps(report.findings());
+        FindingPrinter.Printed errors = findingPrinter.printFirstWithAllSteps(report.findings());
         Path scenarioFile = report.folder().resolve(ScenarioSteps.SHRUNK_SCENARIO);
-        scenarios.printFooter(errors, TraceFile.in(report.folder()), scenarioFile);
+        scenarioSteps.printFooter(errors, TraceFile.in(report.folder()), scenarioFile);
         return report;
     }
 

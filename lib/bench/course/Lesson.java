@@ -10,7 +10,7 @@ import bench.base.io.Paragraph;
  *
  * @param name  the lesson's heading in {@code levels.txt}, such as {@code 7c} or {@code 7c-raft}. {@link Progress}
  *              counts the hints that were shown under this name
- * @param task what the level asks for, in one sentence
+ * @param asks what the level asks for, in one sentence
  * @param hints in the order in which they are shown. The last hint describes a node that passes the level;
  *              {@code CourseTest} names and runs that node
  */
@@ -86,7 +86,7 @@ public record Lesson(String name, String title, String asks, List<String> hints)
     }
 
     /** Returns the path of the guide's chapter about this lesson, relative to the project's root. */
-    public String chapter() {
+    public String chapterPath() {
         int challengeNumber = Character.getNumericValue(name.charAt(0));
         int chapterIndex = Math.min(challengeNumber, CHAPTERS.size()) - 1;
         String chapter = isRaft() ? "raft" : CHAPTERS.get(chapterIndex);

@@ -90,7 +90,7 @@ final class LevelHeaderReader {
 
         String value = arguments.value(INVARIANTS).orElse("");
         if (!value.equals(TestOption.RAFT)) {
-            String allowedValues = UsageException.oneOf(value, List.of(TestOption.RAFT));
+            String allowedValues = UsageException.describeAllowedValues(value, List.of(TestOption.RAFT));
             throw new BuildException(place + ": " + Arguments.invalid(INVARIANTS, value, allowedValues));
         }
         return true;

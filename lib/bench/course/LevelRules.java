@@ -68,7 +68,7 @@ record LevelRules(Challenge challenge) {
 
     /** Returns a sentence about the largest randomized runs, or empty if the search varies no size. */
     private static Optional<String> describeLargestRuns(Ranges ranges) {
-        String largestSizes = ranges.describeRuns(ranges.ends());
+        String largestSizes = ranges.describeRuns(ranges.maxSizes());
         if (largestSizes.isEmpty()) {
             return Optional.empty();
         }

@@ -151,7 +151,7 @@ public record LevelSoak(
 
     /** Returns the runs of this soak. */
     public Series series(SeriesPlanner planner) throws IOException {
-        return searchSeed.isEmpty() ? planner.soak(variants()) : planner.search(runsWithExtraFaults());
+        return searchSeed.isEmpty() ? planner.planSoak(variants()) : planner.planSearch(runsWithExtraFaults());
     }
 
     private List<TestOptions> runsWithExtraFaults() {

@@ -49,7 +49,7 @@ record LevelStatement(Challenge challenge) {
 
     /** Returns the lines that say what the bench checks beyond fly.io's own test, or "" if there is nothing to say. */
     private String stricterSection() {
-        Optional<Finding> addedChecks = BeyondFlyIo.ofTest(challenge.test());
+        Optional<Finding> addedChecks = BeyondFlyIo.noteForTest(challenge.test());
         if (addedChecks.isEmpty() || !challenge.isFlyIos()) {
             return "";
         }

@@ -18,7 +18,7 @@ public final class ReferenceRun {
      * Runs the official test once, without randomized runs, and returns its result. It prints nothing, and leaves no
      * files behind.
      */
-    public static TestResult of(Context context, Solution solution, long seed)
+    public static TestResult run(Context context, Solution solution, long seed)
             throws IOException, InterruptedException {
         String script = context.home().resolve(solution.script()).toAbsolutePath().toString();
         TestSpec spec = Catalogue.require(solution.level()).benchSpec(context, script, seed).with(Policy.ONCE);

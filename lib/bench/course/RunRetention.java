@@ -61,9 +61,9 @@ public record RunRetention(Path store) {
                 continue;
             }
             if (!isBest(run)) {
-                OwnedRun.at(run).ifPresent(OwnedRun::delete);
+                OwnedRun.ifOwned(run).ifPresent(OwnedRun::delete);
             } else if (bytes > MAX_BEST_BYTES) {
-                OwnedRun.at(run).ifPresent(OwnedRun::deleteJournalAndLogs);
+                OwnedRun.ifOwned(run).ifPresent(OwnedRun::deleteJournalAndLogs);
             }
         }
     }
@@ -78,7 +78,7 @@ public record RunRetention(Path store) {
         return StoredRun.allIn(store).stream()
                 .map(StoredRun::folder)
                 .filter(Store::isDisposable)
-                .filter(OwnedRun::isInPlace)
+                .filter(OwnedRun::isAtOriginalPath)
                 .toList();
     }
 

@@ -42,7 +42,7 @@ public record Solution(String level, String script, Optional<String> buildsOn) {
      * {@code broadcast.java}. It is offered as an alternative to the simplest solution of the challenge's last level.
      * For any other solution, or if the two scripts are the same, the result is empty.
      */
-    public Optional<Solution> full() {
+    public Optional<Solution> fullSolution() {
         String fullScript = Catalogue.require(level).script();
         List<Challenge> levelsOfChallenge =
                 Catalogue.levels().stream().filter(challenge -> challenge.script().equals(fullScript)).toList();
@@ -56,7 +56,7 @@ public record Solution(String level, String script, Optional<String> buildsOn) {
     }
 
     /** Returns the text of the script and of the files that it includes, except for the helper library. */
-    public String source(Context context) throws IOException {
+    public String readSource(Context context) throws IOException {
         Path scriptFile = context.home().resolve(script).toAbsolutePath();
         List<String> texts = new ArrayList<>();
         for (Path file : Sources.mentionedBy(scriptFile, context)) {
@@ -68,7 +68,7 @@ public record Solution(String level, String script, Optional<String> buildsOn) {
     }
 
     /** Returns the lines of a unified diff from an earlier solution to this one; none if their code is the same. */
-    public List<String> changesSince(Solution earlier, Context context) throws IOException {
+    public List<String> diffFrom(Solution earlier, Context context) throws IOException {
         List<String> before = earlier.codeLines(context);
         Patch<String> changes = DiffUtils.diff(before, codeLines(context));
         return UnifiedDiffUtils.generateUnifiedDiff(earlier.script, script, before, changes, DIFF_CONTEXT_LINES);
@@ -76,6 +76,6 @@ public record Solution(String level, String script, Optional<String> buildsOn) {
 
     /** Returns the source without its unindented comments, which include the JBang directives. */
     private List<String> codeLines(Context context) throws IOException {
-        return source(context).lines().filter(line -> !line.startsWith("//")).toList();
+        return readSource(context).lines().filter(line -> !line.startsWith("//")).toList();
     }
 }

@@ -85,9 +85,9 @@ public enum CostModel {
     /** The cost of one message of typical length. */
     private final double messageMillis;
 
-    private final double searchMillis;
-    private final double shrinkMillis;
-    private final double replayMillis;
+    private final double searchBudgetMillis;
+    private final double shrinkBudgetMillis;
+    private final double replayBudgetMillis;
 
     CostModel(
             double startMillis,
@@ -99,9 +99,9 @@ public enum CostModel {
         this.startMillis = startMillis;
         this.nodeSecondMillis = nodeSecondMillis;
         this.messageMillis = messageMillis;
-        this.searchMillis = searchMillis;
-        this.shrinkMillis = shrinkMillis;
-        this.replayMillis = replayMillis;
+        this.searchBudgetMillis = searchMillis;
+        this.shrinkBudgetMillis = shrinkMillis;
+        this.replayBudgetMillis = replayMillis;
     }
 
     /**
@@ -109,13 +109,13 @@ public enum CostModel {
      * messages decides, and not the script.
      */
     public static CostModel of(SimEngine engine, Request request) {
-        return switch (engine.runtime(request)) {
+        return switch (engine.chooseRuntime(request)) {
             case NodeRuntime.SharedJvm _ -> IN_JVM;
             case NodeRuntime.ThreadedJvm jvm ->
                     jvm.classesPerNode() < MIN_CLASSES_WITH_LIBRARIES ? THREADED_JVM : THREADED_JVM_WITH_LIBRARIES;
             case NodeRuntime.PatchedGo _ -> PATCHED_GO;
             case NodeRuntime.Preloaded process ->
-                    request.build().isPresent() ? MANAGED : ofExecutable(process.answering().program());
+                    request.build().isPresent() ? MANAGED : ofExecutable(process.answeringProcess().program());
             case NodeRuntime.Unsupported(String reason) -> throw new NotSimulatableException(reason);
         };
     }
@@ -135,21 +135,21 @@ public enum CostModel {
     }
 
     /** Returns the budget for all the short randomized runs of one search. */
-    public double searchMillis() {
-        return searchMillis;
+    public double searchBudgetMillis() {
+        return searchBudgetMillis;
     }
 
     /** Returns the budget for shrinking a failure. Meanwhile the user has the verdict, and waits for the trace. */
-    public double shrinkMillis() {
-        return shrinkMillis;
+    public double shrinkBudgetMillis() {
+        return shrinkBudgetMillis;
     }
 
     /**
      * Returns the budget for a replay that records stack traces. Together with loading the hook that records the
      * stacks, and reading them, a replay then takes about a second.
      */
-    public double replayMillis() {
-        return replayMillis;
+    public double replayBudgetMillis() {
+        return replayBudgetMillis;
     }
 
     /** Returns the cost of starting one node. */
@@ -159,7 +159,7 @@ public enum CostModel {
 
     /** Returns the cost of one message whose body has this many characters. */
     public double messageMillis(int characters) {
-        return messageMillis + sizeMillis(1, characters);
+        return messageMillis + extraSizeMillis(1, characters);
     }
 
     /**
@@ -167,7 +167,7 @@ public enum CostModel {
      *
      * @param characters the length of all their bodies together
      */
-    public static double sizeMillis(long messages, long characters) {
+    public static double extraSizeMillis(long messages, long characters) {
         return Math.max(0, characters - messages * TYPICAL_MESSAGE_CHARACTERS) * CHARACTER_MILLIS;
     }
 
@@ -183,7 +183,7 @@ public enum CostModel {
         Network.Stats traffic = run.stats();
         boolean fellBackToProcesses = ProcessFallback.reasonFor(run).isPresent();
         CostModel actual = fellBackToProcesses ? MANAGED : this;
-        return actual.millis(run.test(), traffic.sent()) + sizeMillis(traffic.sent(), traffic.characters());
+        return actual.millis(run.test(), traffic.sent()) + extraSizeMillis(traffic.sent(), traffic.characters());
     }
 
     /** Returns the cost of a run with this many messages of typical length. */

@@ -31,10 +31,10 @@ record PowerLossSupport(SimEngine engine, Request request) {
     /** Returns why the simulator cannot see the nodes' calls of fsync, or empty if it can. */
     private Optional<String> whySyncsAreUnseen() {
         String program = SimEngine.programName(request);
-        if (engine.unsimulatedDifference(request).isPresent()) {
+        if (engine.differenceNeedingRealTime(request).isPresent()) {
             return Optional.of(program + " works only in real time");
         }
-        NodeRuntime runtime = engine.runtime(request);
+        NodeRuntime runtime = engine.chooseRuntime(request);
         if (runtime instanceof Unsupported(String reason)) {
             return Optional.of(program + " " + reason);
         }

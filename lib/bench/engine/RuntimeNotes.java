@@ -20,7 +20,7 @@ import bench.node.jvm.JavaOptions;
 record RuntimeNotes(SimEngine engine, Request request) {
 
     /** Returns the notes on the runtime that the engine has chosen for the request. */
-    List<Finding> on(NodeRuntime runtime) {
+    List<Finding> notesFor(NodeRuntime runtime) {
         return switch (runtime) {
             case SharedJvm jvm -> notesOnScript(jvm);
             case ThreadedJvm jvm -> notesOnThreads(jvm);
@@ -51,7 +51,7 @@ record RuntimeNotes(SimEngine engine, Request request) {
         if (script.isPresent() && script.get() instanceof StartScript.OnlyJava onlyJava) {
             notes.addAll(onlyJava.findings());
         }
-        jvm.fallback().note().ifPresent(notes::add);
+        jvm.fallback().firstFallbackNote().ifPresent(notes::add);
         return notes;
     }
 

@@ -42,9 +42,9 @@ import bench.run.simulation.LongTurns;
  * as separate processes. Most methods here tell the user about that choice: why a program is refused, or why it runs
  * more slowly than it could. "The helper" is lib/Maelstrom.java, the library on which the JBang scripts are written.
  *
- * @param processProbe finds out how a program can be simulated as separate processes
- * @param jvmProbe finds out whether a Java program with its own threads can run in-process
- * @param scriptCache keeps the loaded classes of a script on the helper
+ * @param programs finds out how a program can be simulated as separate processes
+ * @param jvms finds out whether a Java program with its own threads can run in-process
+ * @param scripts keeps the loaded classes of a script on the helper
  * @param longTurns  remembers the endless loops that earlier runs have stopped, so that a repeated run stops sooner
  * @param invariants creates the conditions that are checked during each run
  */
@@ -80,10 +80,11 @@ public record SimEngine(
      * Decides how the nodes run. A script that needs only the helper's scheduler gets the fastest runtime, in every
      * version of the simulator. Other Java programs get simulated threads if possible. All the rest get processes.
      */
-    public NodeRuntime runtime(Request request) {
-        boolean processesAvoidDifference = request.difference().isPresent() && unsimulatedDifference(request).isEmpty();
+    public NodeRuntime chooseRuntime(Request request) {
+        boolean processesAvoidDifference =
+                request.difference().isPresent() && differenceNeedingRealTime(request).isEmpty();
         if (processesAvoidDifference) {
-            return programs.runtime(request);
+            return programs.findRuntime(request);
         }
         if (request.usesHelper() && inProcessObstacles(request).isEmpty()) {
             return new SharedJvm(request.build().orElseThrow(), Optional.empty());
@@ -91,7 +92,7 @@ public record SimEngine(
         if (jvms.probe(request) instanceof JvmProbe.Fits(ThreadedJvm jvm)) {
             return jvm;
         }
-        return request.usesHelper() ? runtimeOfScriptWithObstacles(request) : programs.runtime(request);
+        return request.usesHelper() ? runtimeOfScriptWithObstacles(request) : programs.findRuntime(request);
     }
 
     /**
@@ -103,7 +104,7 @@ public record SimEngine(
         if (context().isDebugged()) {
             return new SharedJvm(build, Optional.empty());
         }
-        NodeRuntime processes = programs.runtime(request);
+        NodeRuntime processes = programs.findRuntime(request);
         if (processes instanceof Unsupported(String reason)) {
             String why = programName(request) + " needs a process for each node, but as a process, it " + reason;
             return new SharedJvm(build, Optional.of(why));
@@ -114,21 +115,22 @@ public record SimEngine(
     /** Returns what a script on the helper does that the helper's scheduler cannot simulate in-process. */
     static List<String> inProcessObstacles(Request request) {
         Build build = request.build().orElseThrow();
-        return InJvmEligibility.reasons(build.classpath(), new JavaOptions(build.options()));
+        return InJvmEligibility.reasonsAgainst(build.classpath(), new JavaOptions(build.options()));
     }
 
     /**
      * Returns the known difference between the program's in-process nodes and its real processes, if only real time
      * avoids that difference: simulated processes have it too, or the program's processes cannot be simulated.
      */
-    public Optional<ProcessDifference> unsimulatedDifference(Request request) {
+    public Optional<ProcessDifference> differenceNeedingRealTime(Request request) {
         return request.difference()
-                .filter(difference -> difference.needsRealTime() || programs.runtime(request) instanceof Unsupported);
+                .filter(difference ->
+                        difference.needsRealTime() || programs.findRuntime(request) instanceof Unsupported);
     }
 
     /** Whether the nodes run in-process. */
-    public boolean sharesJvm(Request request) {
-        NodeRuntime runtime = runtime(request);
+    public boolean runsInProcess(Request request) {
+        NodeRuntime runtime = chooseRuntime(request);
         return runtime instanceof SharedJvm || runtime instanceof ThreadedJvm;
     }
 
@@ -139,7 +141,7 @@ public record SimEngine(
 
     /** Whether a seed determines the run. False only for a script that needs processes but runs in-process. */
     public boolean isDeterministic(Request request) {
-        return !(runtime(request) instanceof SharedJvm) || inProcessObstacles(request).isEmpty();
+        return !(chooseRuntime(request) instanceof SharedJvm) || inProcessObstacles(request).isEmpty();
     }
 
     // ---- running ----
@@ -165,7 +167,8 @@ public record SimEngine(
 
     /** Adds a finding that names the files which the nodes have left outside their disks, if there are any. */
     private static RunResult withLeftoverFiles(RunResult failed, NodeFactory nodes) {
-        List<String> files = nodes.leftovers().list().stream().map(file -> Printable.text(file.toString())).toList();
+        List<String> files =
+                nodes.leftovers().listExisting().stream().map(file -> Printable.text(file.toString())).toList();
         if (files.isEmpty()) {
             return failed;
         }
@@ -174,7 +177,7 @@ public record SimEngine(
 
     /** Returns a player, which simulates the request's program as fast as possible, and stores nothing. */
     public Player player(Request request) {
-        NodeRuntime runtime = runtime(request);
+        NodeRuntime runtime = chooseRuntime(request);
         NodeFactory nodes = nodesOf(request, runtime);
         Optional<ProcessFallback> fallback =
                 runtime instanceof ThreadedJvm jvm ? Optional.of(jvm.fallback()) : Optional.empty();
@@ -195,7 +198,7 @@ public record SimEngine(
                 yield programs.nodesOf(go, stallAt);
             }
             case ThreadedJvm jvm ->
-                    stallAt.isEmpty() ? jvm.program() : jvm.program().stallingAt(StallPlaces.of(stallAt));
+                    stallAt.isEmpty() ? jvm.program() : jvm.program().withStallStrategy(StallPlaces.of(stallAt));
             case Preloaded process -> {
                 requireNoStalls(request);
                 yield programs.nodesOf(process);
@@ -231,12 +234,12 @@ public record SimEngine(
                 return refusal;
             }
         }
-        return switch (runtime(request)) {
+        return switch (chooseRuntime(request)) {
             case Unsupported runtime ->
                     Optional.of(whyUnsupported(request, runtime) + " (--engine live runs it in real time.)");
             case SharedJvm jvm -> {
                 String secondLine = jvm.whyNoProcesses().map(why -> "\n" + why).orElse("");
-                yield refusalInProcess(request).map(refusal -> refusal + secondLine);
+                yield whyNotInProcess(request).map(refusal -> refusal + secondLine);
             }
             case ThreadedJvm _, PatchedGo _, Preloaded _ -> {
                 player(request); // throws if --stall-at is wrong, so that the user learns it before the test begins
@@ -246,7 +249,7 @@ public record SimEngine(
     }
 
     /** Returns why a script on the helper cannot run in-process at all, not even for a debugger; empty if it can. */
-    public Optional<String> refusalInProcess(Request request) {
+    public Optional<String> whyNotInProcess(Request request) {
         boolean isScriptWithObstacles = request.usesHelper() && !inProcessObstacles(request).isEmpty();
         if (!isScriptWithObstacles || jvms.probe(request) instanceof JvmProbe.Fits) {
             return Optional.empty();
@@ -266,7 +269,7 @@ public record SimEngine(
      * Returns why a command that makes thousands of runs should not begin: the program is refused, or does not answer
      * in virtual time. Empty if there is no such reason.
      */
-    public Optional<String> refusalOfManyRuns(Request request) throws IOException {
+    public Optional<String> whyUnfitForSearch(Request request) throws IOException {
         Optional<String> refusal = refusal(request);
         if (refusal.isPresent()) {
             return refusal;
@@ -279,19 +282,19 @@ public record SimEngine(
      * time. Empty if the program should be simulated.
      */
     public Optional<String> whyNotSimulated(Request request) {
-        Optional<ProcessDifference> difference = unsimulatedDifference(request);
+        Optional<ProcessDifference> difference = differenceNeedingRealTime(request);
         if (difference.isPresent()) {
             return Optional.of(difference.get().describe() + ".");
         }
-        return switch (runtime(request)) {
+        return switch (chooseRuntime(request)) {
             case Unsupported runtime -> Optional.of(whyUnsupported(request, runtime));
-            case SharedJvm jvm -> refusalInProcess(request).isPresent() ? jvm.whyNoProcesses() : Optional.empty();
+            case SharedJvm jvm -> whyNotInProcess(request).isPresent() ? jvm.whyNoProcesses() : Optional.empty();
             case ThreadedJvm _, PatchedGo _, Preloaded _ ->
-                    takeTrialFailure(request).map(failure -> describe(request, failure));
+                    takeTrialFailure(request).map(failure -> describeTrialFailure(request, failure));
         };
     }
 
-    private static String describe(Request request, NodeFailure trialFailure) {
+    private static String describeTrialFailure(Request request, NodeFailure trialFailure) {
         return "In virtual time, %s %s.".formatted(programName(request), trialFailure.firstClause());
     }
 
@@ -303,7 +306,7 @@ public record SimEngine(
      * difference has shown that a simulated process fails only as a real one does, so virtual time is not the cause.
      */
     private Optional<NodeFailure> takeTrialFailure(Request request) {
-        NodeRuntime runtime = runtime(request);
+        NodeRuntime runtime = chooseRuntime(request);
         programs.forgetIfSilent(request, runtime);
         return request.difference().isPresent() ? Optional.empty() : runtime.silence();
     }
@@ -320,20 +323,20 @@ public record SimEngine(
 
     @Override
     public List<Finding> fallbacks(Request request) {
-        return new RuntimeNotes(this, request).on(runtime(request));
+        return new RuntimeNotes(this, request).notesFor(chooseRuntime(request));
     }
 
     /**
      * Returns the note that a start script keeps a Java program from running in-process. Unlike {@link #fallbacks},
      * this starts no node, which takes long if the script first builds the program.
      */
-    public Optional<Finding> fallbackOfScript(Request request) {
-        return ProcessReasons.ofScript(request, context()).map(SimEngine::processesNote);
+    public Optional<Finding> startScriptNote(Request request) {
+        return ProcessReasons.startScriptReason(request, context()).map(SimEngine::processesNote);
     }
 
     /** Returns the note that says why a Java program is debugged as separate processes. */
     public Optional<Finding> whyNotDebuggable(Request request) {
-        return ProcessReasons.of(jvms.probe(request)).map(SimEngine::processesNote);
+        return ProcessReasons.findReason(jvms.probe(request)).map(SimEngine::processesNote);
     }
 
     /** Returns the reasons why a Java program runs as separate processes. There are none for other languages. */
@@ -350,7 +353,7 @@ public record SimEngine(
             reasons.addAll(inProcessObstacles(request));
         }
         if (!obstaclesDecide || probed instanceof JvmProbe.EarlierVersion) {
-            ProcessReasons.of(probed, runtime, request, context()).ifPresent(reasons::add);
+            ProcessReasons.findReason(probed, runtime, request, context()).ifPresent(reasons::add);
         }
         return reasons;
     }

@@ -147,7 +147,7 @@ public record Finding(
     }
 
     /** Returns a copy with these operations and messages as its evidence. */
-    public Finding provenBy(List<Integer> newOperations, List<Long> newMessages) {
+    public Finding withEvidence(List<Integer> newOperations, List<Long> newMessages) {
         return new Finding(code, kind, severity, nodes, nanos, newOperations, newMessages, stack, detail, textValues);
     }
 
@@ -182,7 +182,7 @@ public record Finding(
     }
 
     /** Whether both findings have the same stack. Packages are ignored, because the helper's log leaves them out. */
-    public boolean hasStackOf(Finding other) {
+    public boolean hasSameStackAs(Finding other) {
         return places().equals(other.places());
     }
 

@@ -50,7 +50,7 @@ public enum FaultType {
     public static final List<FaultType> OF_NEMESIS =
             Stream.of(values()).filter(fault -> !fault.has(Property.ONLY_IN_TEST_KIT)).toList();
 
-    /** The names of the types in {@link #NEMESIS_TYPES}. */
+    /** The names of the types in {@link #OF_NEMESIS}. */
     public static final List<String> NAMES = OF_NEMESIS.stream().map(FaultType::toString).toList();
 
     /** The words with which a scenario begins this fault, such as {@code cut} or {@code begin loss}. */

@@ -34,7 +34,7 @@ public record Thrown(Fate fate, String type, String text, List<Frame> stack, Str
         PERIODIC;
 
         /** Whether the simulator observed the exception directly, instead of reading it from the node's log. */
-        public boolean isHidden() {
+        public boolean isSeenOnlyBySimulator() {
             return this == CAUGHT || this == UNCAUGHT || this == FUTURE || this == PERIODIC;
         }
     }

@@ -78,7 +78,7 @@ public final class AotArchiveBuilder {
         arguments.add(AotArchiveBuilder.class.getName());
         arguments.addAll(List.of(jvm.home().toString(), build.toString(), folder.toString()));
         ProcessBuilder builder = jvm.user().forCache().javaProcess(arguments);
-        builder.command().addAll(0, Platform.lowPriority());
+        builder.command().addAll(0, Platform.lowPriorityPrefix());
         builder.directory(folder.toFile())
                 .redirectInput(Platform.NULL_FILE)
                 .redirectOutput(Platform.NULL_FILE)

@@ -69,7 +69,7 @@ public final class Launcher {
     /** Runs the bench as a child process, and returns its exit status. */
     private static int runBench(Path lib, UserOptions user, List<String> arguments)
             throws IOException, InterruptedException {
-        Path cache = Platform.cache(user.environment());
+        Path cache = Platform.cacheFolder(user.environment());
         Platform.requireEncodable(cache.toString(), "XDG_CACHE_HOME");
         BuildFolder build = BuildFolder.of(lib, cache);
 

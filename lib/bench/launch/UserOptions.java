@@ -56,7 +56,7 @@ public record UserOptions(Map<String, String> environment) {
 
     /** Returns a copy in which a variable has this value. A blank value removes the variable. */
     UserOptions with(String variable, String value) {
-        Map<String, String> changed = Platform.copyOf(environment);
+        Map<String, String> changed = Platform.copyEnvironment(environment);
         if (value.isBlank()) {
             changed.remove(variable);
         } else {

@@ -30,7 +30,7 @@ public record Exit(long nanos, int status, boolean hasPrinted, Optional<String> 
     }
 
     /** Returns the words that follow the node's name, such as "exited with status 1". They leave out the cause. */
-    public String how() {
+    public String describeWithoutCause() {
         boolean hasFailed = status != 0 || cause.isPresent();
         if (hasFailed) {
             return "exited with status " + status + SIGNAL_EXPLANATIONS.getOrDefault(status, "");
@@ -41,6 +41,6 @@ public record Exit(long nanos, int status, boolean hasPrinted, Optional<String> 
 
     @Override
     public String toString() {
-        return cause.isPresent() ? how() + ": " + cause.get() : how();
+        return cause.isPresent() ? describeWithoutCause() + ": " + cause.get() : describeWithoutCause();
     }
 }

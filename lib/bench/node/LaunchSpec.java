@@ -94,7 +94,7 @@ public record LaunchSpec(List<String> commandLine, Path folder, Map<String, Stri
     public ProcessBuilder builder(NodeContext context) {
         ProcessBuilder builder = builder(context.disk().get());
         if (context.lossyDisk().isPresent()) {
-            Path reports = context.lossyDisk().get().reports();
+            Path reports = context.lossyDisk().get().syncReportFolder();
             builder.environment().put(LossyDisk.REPORTS_VARIABLE, reports.toString());
         }
         return builder;
@@ -102,17 +102,17 @@ public record LaunchSpec(List<String> commandLine, Path folder, Map<String, Stri
 
     /** Returns a builder for the process of a node that has this folder as its disk. */
     public ProcessBuilder builder(Path disk) {
-        List<String> command = commandLine.stream().map(argument -> fillIn(argument, disk)).toList();
+        List<String> command = commandLine.stream().map(argument -> substituteDiskPath(argument, disk)).toList();
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
 
         Map<String, String> variables = builder.environment();
         variables.clear();
-        environment.forEach((name, value) -> variables.put(name, fillIn(value, disk)));
+        environment.forEach((name, value) -> variables.put(name, substituteDiskPath(value, disk)));
         variables.put(DISK, disk.toString());
         return builder;
     }
 
-    private static String fillIn(String text, Path disk) {
+    private static String substituteDiskPath(String text, Path disk) {
         return text.replace(DISK_PLACEHOLDER, disk.toString());
     }
 }

@@ -20,7 +20,7 @@ public final class LeftoverFiles {
      * ignored, because the program has not created it.
      */
     public void add(File file) {
-        if (written.contains(file) || written.size() >= MAX_FILES || NodeDisks.contains(file)) {
+        if (written.contains(file) || written.size() >= MAX_FILES || NodeDisks.isOnAnyDisk(file)) {
             return;
         }
         if (file.isFile() || !file.exists()) {
@@ -29,7 +29,7 @@ public final class LeftoverFiles {
     }
 
     /** Returns the recorded files that still exist, sorted. A path is relative if the program gave a relative one. */
-    public List<Path> list() {
+    public List<Path> listExisting() {
         return written.stream()
                 .filter(File::exists)
                 .map(file -> file.toPath().normalize())
@@ -44,7 +44,7 @@ public final class LeftoverFiles {
      * @return whether there was any file to copy
      */
     public boolean copyTo(Path folder) throws IOException {
-        List<Path> files = list().stream().filter(LeftoverFiles::isBelowWorkingDirectory).toList();
+        List<Path> files = listExisting().stream().filter(LeftoverFiles::isBelowWorkingDirectory).toList();
         for (Path file : files) {
             Path copy = folder.resolve(file);
             Files.createDirectories(copy.getParent());

@@ -10,7 +10,7 @@ import bench.net.nemesis.Fates.Dice;
  *
  * @param mayKeepAllUnsynced whether a file may keep all its unsynced bytes. If false, such a file loses them all
  */
-record LossModel(long seed, boolean sparesNames) {
+record LossModel(long seed, boolean mayKeepAllUnsynced) {
 
     /**
      * The upper bound when drawing the fraction of unsynced bytes that a file keeps. It exceeds 1 so that some files
@@ -36,6 +36,6 @@ record LossModel(long seed, boolean sparesNames) {
         }
         double fraction = dice.nextDouble(MAX_KEPT_FRACTION);
         boolean keepsAll = fraction >= 1;
-        return keepsAll && !sparesNames ? 0 : fraction;
+        return keepsAll && !mayKeepAllUnsynced ? 0 : fraction;
     }
 }

@@ -43,14 +43,14 @@ public final class LossyDisk {
     /**
      * The folder for links and reports. It lies beside the disks. The dot keeps it from clashing with a node's name.
      */
-    static final String BOOKKEEPING = ".syncs";
+    static final String BOOKKEEPING_FOLDER = ".syncs";
 
     /** Stands for the synced length of a file that syncs each write. No real length exceeds it. */
     private static final long ALWAYS_SYNCED = Long.MAX_VALUE;
 
     private final Path folder;
     private final TrackingLinks links;
-    private final Path reports;
+    private final Path syncReportFolder;
     private final LossModel lossModel;
     private final LongSupplier clock;
     private final PowerLossCoverage coverage;
@@ -80,15 +80,15 @@ public final class LossyDisk {
      * @param coverage    shared by all disks of a run
      */
     public LossyDisk(Path folder, long seed, boolean sparesNames, LongSupplier clock, PowerLossCoverage coverage) {
-        Path bookkeeping = folder.resolveSibling(BOOKKEEPING).resolve(folder.getFileName());
+        Path bookkeeping = folder.resolveSibling(BOOKKEEPING_FOLDER).resolve(folder.getFileName());
         this.folder = folder;
-        this.reports = bookkeeping.resolve("reports");
+        this.syncReportFolder = bookkeeping.resolve("reports");
         this.lossModel = new LossModel(seed, sparesNames);
         this.clock = clock;
         this.coverage = coverage;
         try {
             this.links = new TrackingLinks(bookkeeping.resolve("pins"));
-            Files.createDirectories(reports);
+            Files.createDirectories(syncReportFolder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -99,7 +99,7 @@ public final class LossyDisk {
      * from a temporary folder onto this disk. Returns empty if it is not a regular file, or if no move can bring it
      * onto this disk.
      */
-    public Optional<Path> find(Path file) throws IOException {
+    public Optional<Path> trackFile(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
@@ -120,7 +120,7 @@ public final class LossyDisk {
      * @param owner the node's process, or empty if the node runs in-process
      */
     public void releaseDeletedFiles(Optional<ProcessHandle> owner) {
-        unchecked(() -> links.releaseDeleted(owner).forEach(lastSyncs::remove));
+        runUnchecked(() -> links.releaseDeleted(owner).forEach(lastSyncs::remove));
     }
 
     /**
@@ -130,7 +130,7 @@ public final class LossyDisk {
      */
     public void sync(Path link) {
         if (Files.exists(link)) {
-            unchecked(() -> recordSync(link, Files.size(link)));
+            runUnchecked(() -> recordSync(link, Files.size(link)));
         }
     }
 
@@ -150,7 +150,7 @@ public final class LossyDisk {
 
     /** Marks the current contents of all files as durable. A node never loses what it found when it started. */
     public void markAllDurable() {
-        unchecked(() -> {
+        runUnchecked(() -> {
             for (Path file : regularFiles()) {
                 lastSyncs.put(links.getOrCreate(file), new Sync(Files.size(file), OptionalLong.empty()));
             }
@@ -158,9 +158,9 @@ public final class LossyDisk {
     }
 
     /** Syncs all files, because the node may have synced any of them just now. */
-    public void syncUnknownFile() {
+    public void assumeAllFilesSynced() {
         coverage.noteAssumedSync();
-        unchecked(() -> {
+        runUnchecked(() -> {
             for (Path file : regularFiles()) {
                 sync(links.getOrCreate(file));
             }
@@ -168,25 +168,25 @@ public final class LossyDisk {
     }
 
     /** Records that the node may sync any file at any time without a report, so its next kill loses nothing. */
-    public void distrust() {
+    public void expectUnreportedSyncs() {
         coverage.noteAssumedSync();
         areAllSyncsReported = false;
     }
 
     /** Returns the folder in which the node's process reports its syncs: see {@link #REPORTS_VARIABLE}. */
-    public Path reports() {
-        return reports;
+    public Path syncReportFolder() {
+        return syncReportFolder;
     }
 
     /** Applies and deletes the reports that the node's process has made since the last call. */
-    public void readReports() {
-        unchecked(this::applyReports);
+    public void applySyncReports() {
+        runUnchecked(this::applyAndDeleteReports);
     }
 
-    private void applyReports() throws IOException {
+    private void applyAndDeleteReports() throws IOException {
         Map<Path, Long> syncedLengths = new HashMap<>();
         boolean syncsAll = false;
-        for (Path report : FileTree.children(reports).toList()) {
+        for (Path report : FileTree.children(syncReportFolder).toList()) {
             // What follows the hyphen: a length, "always" or "all". See REPORTS_VARIABLE for the format.
             String suffix = report.getFileName().toString().replaceFirst(".*-", "");
             if (suffix.equals("all")) {
@@ -202,7 +202,7 @@ public final class LossyDisk {
 
         syncedLengths.forEach(this::recordSync);
         if (syncsAll) {
-            syncUnknownFile();
+            assumeAllFilesSynced();
         }
     }
 
@@ -213,8 +213,8 @@ public final class LossyDisk {
      */
     public List<Event.PowerLoss> powerOn(String node) {
         List<Event.PowerLoss> losses = new ArrayList<>();
-        readReports();
-        unchecked(() -> {
+        applySyncReports();
+        runUnchecked(() -> {
             if (areAllSyncsReported) {
                 for (Path file : regularFiles()) {
                     dropUnsyncedBytes(node, file).ifPresent(losses::add);
@@ -273,7 +273,7 @@ public final class LossyDisk {
         }
     }
 
-    private static void unchecked(IoAction action) {
+    private static void runUnchecked(IoAction action) {
         try {
             action.run();
         } catch (IOException e) {

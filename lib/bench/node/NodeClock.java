@@ -56,7 +56,7 @@ public final class NodeClock {
      * <p>Simulated nodes can start in the same nanosecond, which real processes never do. Many programs seed their
      * random numbers with the time of their start, and would otherwise all draw the same numbers.
      */
-    public void setApart(String node) {
+    public void applyNodeOffset(String node) {
         int nodeNumber = node.hashCode() - "n0".hashCode(); // 0 for n0, 1 for n1, and so on up to n9
         int offsetNanos = Math.floorMod(nodeNumber * OFFSET_STEP_NANOS, OFFSET_RANGE_NANOS);
         skew(offsetNanos, EXACT_PERCENT);

@@ -27,8 +27,8 @@ public record NodeContext(
         Consumer<String> log,
         Dice random,
         Supplier<Path> disk,
-        LongSupplier wallLag,
-        boolean stalls,
+        LongSupplier wallClockLagNanos,
+        boolean allowsStalls,
         Duration stuckTimeout,
         Optional<StackListener> stacks,
         Optional<LossyDisk> lossyDisk) {
@@ -41,33 +41,85 @@ public record NodeContext(
             Consumer<String> log,
             Dice random,
             Supplier<Path> disk,
-            LongSupplier wallLag,
-            boolean stalls,
+            LongSupplier wallClockLagNanos,
+            boolean allowsStalls,
             Duration stuckTimeout) {
-        this(loop, id, output, log, random, disk, wallLag, stalls, stuckTimeout, Optional.empty(), Optional.empty());
+        this(
+                loop,
+                id,
+                output,
+                log,
+                random,
+                disk,
+                wallClockLagNanos,
+                allowsStalls,
+                stuckTimeout,
+                Optional.empty(),
+                Optional.empty());
     }
 
     public NodeContext with(Node.Output newOutput) {
         return new NodeContext(
-                loop, id, newOutput, log, random, disk, wallLag, stalls, stuckTimeout, stacks, lossyDisk);
+                loop,
+                id,
+                newOutput,
+                log,
+                random,
+                disk,
+                wallClockLagNanos,
+                allowsStalls,
+                stuckTimeout,
+                stacks,
+                lossyDisk);
     }
 
     public NodeContext with(Dice newRandom) {
         return new NodeContext(
-                loop, id, output, log, newRandom, disk, wallLag, stalls, stuckTimeout, stacks, lossyDisk);
+                loop,
+                id,
+                output,
+                log,
+                newRandom,
+                disk,
+                wallClockLagNanos,
+                allowsStalls,
+                stuckTimeout,
+                stacks,
+                lossyDisk);
     }
 
     public NodeContext withoutStalls() {
-        return new NodeContext(loop, id, output, log, random, disk, wallLag, false, stuckTimeout, stacks, lossyDisk);
+        return new NodeContext(
+                loop, id, output, log, random, disk, wallClockLagNanos, false, stuckTimeout, stacks, lossyDisk);
     }
 
     public NodeContext with(StackListener listener) {
         return new NodeContext(
-                loop, id, output, log, random, disk, wallLag, stalls, stuckTimeout, Optional.of(listener), lossyDisk);
+                loop,
+                id,
+                output,
+                log,
+                random,
+                disk,
+                wallClockLagNanos,
+                allowsStalls,
+                stuckTimeout,
+                Optional.of(listener),
+                lossyDisk);
     }
 
     public NodeContext with(LossyDisk newLossyDisk) {
         return new NodeContext(
-                loop, id, output, log, random, disk, wallLag, stalls, stuckTimeout, stacks, Optional.of(newLossyDisk));
+                loop,
+                id,
+                output,
+                log,
+                random,
+                disk,
+                wallClockLagNanos,
+                allowsStalls,
+                stuckTimeout,
+                stacks,
+                Optional.of(newLossyDisk));
     }
 }

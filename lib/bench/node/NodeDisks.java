@@ -59,11 +59,11 @@ public final class NodeDisks implements AutoCloseable {
     }
 
     private static boolean isNonEmptyDisk(Path folder) {
-        return !folder.endsWith(LossyDisk.BOOKKEEPING) && FileTree.children(folder).findAny().isPresent();
+        return !folder.endsWith(LossyDisk.BOOKKEEPING_FOLDER) && FileTree.children(folder).findAny().isPresent();
     }
 
     /** Whether a file lies on the disk of a node, in any run. */
-    static boolean contains(File file) {
+    static boolean isOnAnyDisk(File file) {
         return ROOT_NAME.matcher(file.getPath()).find();
     }
 
@@ -84,7 +84,7 @@ public final class NodeDisks implements AutoCloseable {
     }
 
     /** Returns the disk of a node, or empty if the node has never asked for one. */
-    public Optional<Path> ifUsed(String node) {
+    public Optional<Path> existingDisk(String node) {
         Path disk = root.resolve(node);
         boolean exists = shutdownHook != null && Files.isDirectory(disk);
         return exists ? Optional.of(disk) : Optional.empty();

@@ -22,7 +22,7 @@ public record NodeFailure(
         Kind kind,
         String node,
         NodeError mistake,
-        boolean isUnproven,
+        boolean mayPassInRealTime,
         Optional<LaunchSpec> reader,
         Optional<Exit> exit,
         Optional<String> loopingTurn)
@@ -83,7 +83,7 @@ public record NodeFailure(
     }
 
     /** Whether the node was stopped because it caused too much traffic. */
-    public boolean isAboutTraffic() {
+    public boolean isExcessiveTraffic() {
         return kind.isRunaway()
                 || mistake.type() == NodeError.Type.MESSAGE_RATE
                 || mistake.type() == NodeError.Type.CONGESTION;
@@ -97,11 +97,11 @@ public record NodeFailure(
     }
 
     public NodeFailure withReader(Optional<LaunchSpec> newReader) {
-        return new NodeFailure(kind, node, mistake, isUnproven, newReader, exit, loopingTurn);
+        return new NodeFailure(kind, node, mistake, mayPassInRealTime, newReader, exit, loopingTurn);
     }
 
     public NodeFailure withLoopingTurn(String turn) {
-        return new NodeFailure(kind, node, mistake, isUnproven, reader, exit, Optional.of(turn));
+        return new NodeFailure(kind, node, mistake, mayPassInRealTime, reader, exit, Optional.of(turn));
     }
 
     /** Returns a copy that counts as proven. Call this if the node is known to fail in real time, too. */

@@ -50,7 +50,7 @@ public abstract class SimulatedNode implements Node {
     private Optional<Thrown> announcedException = Optional.empty();
 
     /** Decides whether the node is killed at a kill point. Empty if the node is only killed between its turns. */
-    private Optional<Predicate<String>> killSwitch = Optional.empty();
+    private Optional<Predicate<String>> killDecider = Optional.empty();
 
     private boolean isDying;
     private boolean isPaused;
@@ -193,16 +193,16 @@ public abstract class SimulatedNode implements Node {
      * turn, such as {@code before send}. Only in-process Java nodes have kill points.
      */
     public final void onKillPoint(Predicate<String> killsAt) {
-        killSwitch = Optional.of(killsAt);
+        killDecider = Optional.of(killsAt);
     }
 
     public final boolean hasKillPoints() {
-        return killSwitch.isPresent();
+        return killDecider.isPresent();
     }
 
     /** Tells the nemesis that the node has reached a kill point. Returns whether the node is killed there. */
     public final boolean diesAt(String place) {
-        isDying = killSwitch.isPresent() && killSwitch.get().test(place);
+        isDying = killDecider.isPresent() && killDecider.get().test(place);
         return isDying;
     }
 
@@ -269,7 +269,7 @@ public abstract class SimulatedNode implements Node {
     }
 
     /** Returns the exception that was last {@linkplain #announce announced}, and clears it. */
-    public final Optional<Thrown> takeAnnounced() {
+    public final Optional<Thrown> takeAnnouncedException() {
         Optional<Thrown> exception = announcedException;
         announcedException = Optional.empty();
         return exception;

@@ -14,7 +14,7 @@ public final class BinAdvice {
     /**
      * Without {@code --silent}, these tools print their commands to stdout, where they mix with the node's messages.
      */
-    static final Set<String> NEED_SILENT = Set.of("npm", "pnpm", "make");
+    static final Set<String> COMMANDS_NEEDING_SILENT = Set.of("npm", "pnpm", "make");
 
     private BinAdvice() {}
 
@@ -22,9 +22,9 @@ public final class BinAdvice {
      * Returns a hint about a program that has crashed: that {@code --silent} may have hidden its error, or that it was
      * built for another system. Empty if neither applies.
      */
-    public static Optional<String> afterCrash(Path file, Context context) {
+    public static Optional<String> hintAfterCrash(Path file, Context context) {
         String name = file.getFileName().toString();
-        if (NEED_SILENT.contains(name)) {
+        if (COMMANDS_NEEDING_SILENT.contains(name)) {
             String hint = "As a node, %s runs with --silent. Run the command without maelstrom to see what it says.";
             return Optional.of(hint.formatted(name));
         }
@@ -57,7 +57,7 @@ public final class BinAdvice {
             throw new BuildException("--bin: " + file.normalize() + " is a folder" + advice);
         }
         Optional<String> problem =
-                StartProblems.inFile(file, context).or(() -> StartProblems.interpreterNotOnPath(file, context));
+                StartProblems.findInFile(file, context).or(() -> StartProblems.interpreterNotOnPath(file, context));
         if (problem.isPresent()) {
             throw new BuildException("--bin: " + file.normalize() + problem.get());
         }

@@ -42,7 +42,7 @@ public final class BinParser {
             return ofPath(context.absoluteFolder().resolve(wholeText), List.of(), context);
         }
 
-        WindowsPaths.reject(bin);
+        WindowsPaths.rejectIfPresent(bin);
         List<String> words = ShellWords.split(bin);
         if (words.isEmpty()) {
             throw new BuildException("--bin is empty: give it a script (broadcast.java) or any executable");
@@ -75,7 +75,7 @@ public final class BinParser {
         String command = commandLine.getFirst();
         List<String> args = commandLine.subList(1, commandLine.size());
         Path path = Path.of(command);
-        if (path.endsWith("jbang") || Platform.fileNames("jbang").anyMatch(path::endsWith)) {
+        if (path.endsWith("jbang") || Platform.executableNames("jbang").anyMatch(path::endsWith)) {
             return ofJBang(args, context);
         }
 
@@ -134,7 +134,8 @@ public final class BinParser {
 
     /** Returns the typed arguments with absolute file names, after {@code --silent} if the command needs that. */
     private static List<String> nodeArguments(String command, List<String> args, Context context) {
-        Stream<String> silent = BinAdvice.NEED_SILENT.contains(command) ? Stream.of("--silent") : Stream.of();
+        Stream<String> silent =
+                BinAdvice.COMMANDS_NEEDING_SILENT.contains(command) ? Stream.of("--silent") : Stream.of();
         return Stream.concat(silent, args.stream().map(arg -> absoluteIfFile(arg, context))).toList();
     }
 

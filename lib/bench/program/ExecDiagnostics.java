@@ -41,7 +41,7 @@ public final class ExecDiagnostics {
     /** Whether a file is executable, and nothing is known that would keep the system from starting it. */
     private static boolean startsDirectly(Path file, Context context) {
         return Files.isExecutable(file)
-                && StartProblems.inFile(file, context).isEmpty()
+                && StartProblems.findInFile(file, context).isEmpty()
                 && !namesMissingVersion(file, context);
     }
 

@@ -23,7 +23,7 @@ final class StartProblems {
     private StartProblems() {}
 
     /** Returns the first problem with the file itself, or empty if none is found. The PATH is not checked. */
-    static Optional<String> inFile(Path file, Context context) {
+    static Optional<String> findInFile(Path file, Context context) {
         Path shown = context.shown(file);
         Matcher hidden = HIDDEN_EXTENSION.matcher(shown.getFileName().toString());
         if (hidden.matches()) {

@@ -29,7 +29,7 @@ final class WindowsPaths {
     private WindowsPaths() {}
 
     /** Rejects a Windows path on any other system, and suggests its equivalent under WSL. */
-    static void reject(String bin) {
+    static void rejectIfPresent(String bin) {
         if (hasWindowsPath(bin) && !Platform.IS_WINDOWS) {
             String suggestion = ShellWords.join(List.of(withWslPaths(bin)));
             throw new BuildException(

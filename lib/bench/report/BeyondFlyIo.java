@@ -26,7 +26,7 @@ public final class BeyondFlyIo {
     private BeyondFlyIo() {}
 
     /** Returns the note for a test; empty if fly.io has no such challenge, or requires the same. */
-    public static Optional<Finding> ofTest(TestOptions options) {
+    public static Optional<Finding> noteForTest(TestOptions options) {
         if (addedChecks(options).isEmpty()) {
             return Optional.empty();
         }
@@ -35,13 +35,13 @@ public final class BeyondFlyIo {
     }
 
     /** Returns the note for a run, if its primary finding is an error from one of the added checks. */
-    static Optional<Finding> ofFailure(RunResult run, Finding primary) {
+    static Optional<Finding> noteForFailure(RunResult run, Finding primary) {
         if (run.test().required().isEmpty() || primary.severity() != Finding.Severity.ERROR) {
             return Optional.empty();
         }
         Optional<AddedChecks> added = addedChecks(run.test());
         boolean applies = added.isPresent() && comesFromAddedCheck(primary, added.get(), run);
-        return applies ? ofTest(run.test()) : Optional.empty();
+        return applies ? noteForTest(run.test()) : Optional.empty();
     }
 
     /**
@@ -49,7 +49,7 @@ public final class BeyondFlyIo {
      * quiet run (the first run of a test, which has no faults) replaces that workload with one that has other checkers.
      */
     private static Optional<AddedChecks> addedChecks(TestOptions options) {
-        return options.namedWorkload().flatMap(workload -> workload.checkers().beyondFlyIo());
+        return options.namedWorkload().flatMap(workload -> workload.checkers().checksBeyondFlyIo());
     }
 
     private static boolean comesFromAddedCheck(Finding error, AddedChecks added, RunResult run) {

@@ -90,7 +90,7 @@ final class CauseRanker {
      * is that the node still fails requests once the partition has healed.
      */
     private boolean isIrrelevantToRecovery(Incident incident) {
-        if (!Recovery.hasReported(detail.violation()) || incident.finding().kind() != Finding.Kind.EXCEPTION) {
+        if (!Recovery.isRecoveryViolation(detail.violation()) || incident.finding().kind() != Finding.Kind.EXCEPTION) {
             return false;
         }
         if (incident.isPermanent() || incident.hasEffect(Effect.ENDED_TASK)) {
@@ -114,12 +114,12 @@ final class CauseRanker {
 
     /** Whether the violation ends with a failed request, during which the incident had this effect on any node. */
     private boolean occurredDuringFailedRequest(Incident incident, Effect effect) {
-        if (detail.failed().isEmpty()) {
+        if (detail.failedOp().isEmpty()) {
             return false;
         }
         Op failed = run.history.ops().get(violation.operations().getLast());
         for (Occurrence occurrence : incident.occurrences()) {
-            if (occurrence.effect() == effect && run.replies().mayHaveMadeFail(occurrence, failed)) {
+            if (occurrence.effect() == effect && run.replies().mayExplainFailure(occurrence, failed)) {
                 return true;
             }
         }

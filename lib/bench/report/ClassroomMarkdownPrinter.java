@@ -9,7 +9,7 @@ import bench.report.ClassroomTable.Person;
 record ClassroomMarkdownPrinter(ClassroomTable table) {
 
     /** Returns a table of the progress, and another of the costs if there are any. */
-    String print() {
+    String render() {
         List<String> headings = List.of("name", "passed", "levels", "fails", "why");
         String progress = markdownTable(headings, table.people().stream().map(this::markdownCells).toList());
 
@@ -23,9 +23,13 @@ record ClassroomMarkdownPrinter(ClassroomTable table) {
 
     private List<String> markdownCells(Person person) {
         List<String> passedLevels =
-                table.levels().stream().filter(level -> person.endings().get(level) == Status.VALID).toList();
+                table.levels().stream().filter(level -> person.verdictsByLevel().get(level) == Status.VALID).toList();
         return List.of(
-                person.name(), table.score(person), String.join(" ", passedLevels), person.failed(), person.why());
+                person.name(),
+                table.score(person),
+                String.join(" ", passedLevels),
+                person.firstFailedLevel(),
+                person.explanationWithCopies());
     }
 
     private static String markdownTable(List<String> headings, List<List<String>> rows) {

@@ -43,32 +43,36 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
      */
     public record Person(
             String name,
-            Map<String, Status> endings,
-            Map<String, Figures> figures,
-            String failed,
-            String story,
-            Optional<Path> run,
-            Set<String> waiting,
-            List<String> copies) {
+            Map<String, Status> verdictsByLevel,
+            Map<String, Figures> metricsByLevel,
+            String firstFailedLevel,
+            String explanation,
+            Optional<Path> failingRunFolder,
+            Set<String> pendingLevels,
+            List<String> copiedSolutions) {
 
         /** Returns what went wrong, and which files do not count. */
-        public String why() {
-            return copies.isEmpty() ? story : (story + " " + noteOnCopies()).strip();
+        public String explanationWithCopies() {
+            return copiedSolutions.isEmpty() ? explanation : (explanation + " " + noteOnCopies()).strip();
         }
 
         /** Returns the number of passed levels. */
-        public long passed() {
-            return endings.values().stream().filter(Status.VALID::equals).count();
+        public long passedLevelCount() {
+            return verdictsByLevel.values().stream().filter(Status.VALID::equals).count();
         }
 
         /** Returns a sentence that names the files that do not count. */
         String noteOnCopies() {
-            return "Not counted, because shipped with the project: " + Printable.text(String.join(", ", copies));
+            return "Not counted, because shipped with the project: "
+                    + Printable.text(String.join(", ", copiedSolutions));
         }
     }
 
     public ClassroomTable {
-        people = people.stream().sorted(Comparator.comparing(Person::passed).thenComparing(Person::name)).toList();
+        people =
+                people.stream()
+                        .sorted(Comparator.comparing(Person::passedLevelCount).thenComparing(Person::name))
+                        .toList();
     }
 
     /**
@@ -78,12 +82,12 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
      * @param good styles the line of a person who has no failure or warning
      */
     public String forTerminal(UnaryOperator<String> dim, UnaryOperator<String> good) {
-        return new ClassroomTerminalPrinter(this, dim, good).print();
+        return new ClassroomTerminalPrinter(this, dim, good).render();
     }
 
     /** Returns a text such as {@code 3 of 14}. */
     String score(Person person) {
-        return person.passed() + " of " + levels.size();
+        return person.passedLevelCount() + " of " + levels.size();
     }
 
     /** Returns a row for each person who has passed a level that is about cost. */
@@ -110,7 +114,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
 
     /** Returns a Markdown table of the progress, and another of the costs if there are any. */
     public String markdown() {
-        return new ClassroomMarkdownPrinter(this).print();
+        return new ClassroomMarkdownPrinter(this).render();
     }
 
     /** Returns the table for a spreadsheet. Add new columns at the end, because formulas and scripts count columns. */
@@ -118,7 +122,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         List<List<Object>> rows = new ArrayList<>();
         rows.add(csvHeadings());
         people.forEach(person -> rows.add(csvCells(person)));
-        return Csv.write(rows);
+        return Csv.format(rows);
     }
 
     private List<Object> csvHeadings() {
@@ -130,9 +134,9 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     }
 
     private List<Object> csvCells(Person person) {
-        List<Object> cells = new ArrayList<>(List.of(person.name, person.passed()));
-        levels.forEach(level -> cells.add(Objects.toString(person.endings.get(level), "")));
-        cells.addAll(List.of(person.failed, person.why()));
+        List<Object> cells = new ArrayList<>(List.of(person.name, person.passedLevelCount()));
+        levels.forEach(level -> cells.add(Objects.toString(person.verdictsByLevel.get(level), "")));
+        cells.addAll(List.of(person.firstFailedLevel, person.explanationWithCopies()));
         CostColumn.ALL.forEach(column -> cells.add(column.valueFor(person)));
         return cells;
     }
@@ -145,11 +149,11 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     private static Map<Keyword, Object> fieldsForScripts(Person person) {
         return Keyword.map(
                 "name", person.name(),
-                "passed", person.passed(),
-                "levels", person.endings(),
-                "fails", nullIfEmpty(person.failed()),
-                "why", nullIfEmpty(person.why()),
-                "store", person.run().map(Path::toString).orElse(null),
+                "passed", person.passedLevelCount(),
+                "levels", person.verdictsByLevel(),
+                "fails", nullIfEmpty(person.firstFailedLevel()),
+                "why", nullIfEmpty(person.explanationWithCopies()),
+                "store", person.failingRunFolder().map(Path::toString).orElse(null),
                 "costs", costsByLevel(person));
     }
 
@@ -180,11 +184,11 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     private static Map<Keyword, Object> fieldsForPage(Person person, Path store) {
         return Keyword.map(
                 "name", person.name(),
-                "endings", person.endings(),
-                "failed", person.failed(),
-                "story", person.why(),
-                "run", person.run().map(folder -> Platform.relative(store, folder)).orElse(null),
-                "waiting", person.waiting());
+                "endings", person.verdictsByLevel(),
+                "failed", person.firstFailedLevel(),
+                "story", person.explanationWithCopies(),
+                "run", person.failingRunFolder().map(folder -> Platform.relative(store, folder)).orElse(null),
+                "waiting", person.pendingLevels());
     }
 
     /** Returns what {@link #write} has stored, as plain maps and lists, or null if the file is missing or damaged. */

@@ -24,13 +24,13 @@ record ClassroomTerminalPrinter(ClassroomTable table, UnaryOperator<String> dim,
     private static final String PROGRESS_FORMAT = "%-" + NAME_WIDTH + "s %-8s %-5s %s";
 
     /** Returns a line for each person, another for any copied files, and then the costs. */
-    String print() {
+    String render() {
         List<String> lines = new ArrayList<>();
         lines.add(dim.apply(PROGRESS_FORMAT.formatted("name", "passed", "fails", "why")));
         for (Person person : table.people()) {
             String line = progressLine(person);
-            lines.add(person.story().isEmpty() ? good.apply(line) : line);
-            if (!person.copies().isEmpty()) {
+            lines.add(person.explanation().isEmpty() ? good.apply(line) : line);
+            if (!person.copiedSolutions().isEmpty()) {
                 lines.add(dim.apply(truncate("  " + person.noteOnCopies(), TERMINAL_WIDTH)));
             }
         }
@@ -48,7 +48,8 @@ record ClassroomTerminalPrinter(ClassroomTable table, UnaryOperator<String> dim,
 
     private String progressLine(Person person) {
         String name = truncate(Printable.text(person.name()), NAME_WIDTH);
-        String line = PROGRESS_FORMAT.formatted(name, table.score(person), person.failed(), person.story());
+        String line =
+                PROGRESS_FORMAT.formatted(name, table.score(person), person.firstFailedLevel(), person.explanation());
         return truncate(line.stripTrailing(), TERMINAL_WIDTH);
     }
 

@@ -35,10 +35,10 @@ record CostColumn(String level, Metric metric) {
      * loses values, or ignores one limit, would look cheap.
      */
     Double valueFor(ClassroomTable.Person person) {
-        if (person.endings().get(level) != Status.VALID) {
+        if (person.verdictsByLevel().get(level) != Status.VALID) {
             return null;
         }
-        return metric.value().apply(person.figures().getOrDefault(level, Figures.NONE));
+        return metric.value().apply(person.metricsByLevel().getOrDefault(level, Figures.NONE));
     }
 
     /** Returns a person's value as people read it, or a dash if there is none. */

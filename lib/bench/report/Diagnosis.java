@@ -26,15 +26,15 @@ import bench.run.result.StricterCheck;
 record Diagnosis(RunResult run, RunExplainer explainer) {
 
     /** Returns all findings, the most important first. Notes on how upstream's checks differ from ours come last. */
-    List<Finding> findings() {
-        List<Finding> ranked = checkFirstForStaleRead(rankedFindings());
+    List<Finding> collectFindings() {
+        List<Finding> ranked = markFirstIfStaleRead(rankedFindings());
         List<Finding> graded = isAcceptedByUpstream() ? errorsAsWarnings(ranked) : ranked;
         return concat(graded, notesOnUpstream(), noteOnFlyIo(graded));
     }
 
     /** Returns only the incidents, in the order of time, without those that are harmless by themselves. */
-    List<Finding> incidents() {
-        return findIncidents().stream().map(Incident::finding).filter(IncidentGrader::isWrongByItself).toList();
+    List<Finding> collectIncidents() {
+        return findIncidents().stream().map(Incident::finding).filter(IncidentGrader::isAlwaysReported).toList();
     }
 
     private List<Incident> findIncidents() {
@@ -69,7 +69,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         }
         if (run.ending() == Status.BROKEN) {
             // Upstream Maelstrom has left only the nodes' logs, so any incident in them may be the reason.
-            return incidents().stream().map(incident -> incident.with(Severity.ERROR)).toList();
+            return collectIncidents().stream().map(incident -> incident.with(Severity.ERROR)).toList();
         }
         return List.of();
     }
@@ -77,7 +77,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
     /** Returns the incidents of a run that a node has aborted, followed by the node's failure itself. */
     private List<Finding> findingsOfAbortedRun(NodeFailure failure) {
         List<Finding> incidents =
-                incidents().stream()
+                collectIncidents().stream()
                         .filter(incident -> incident.kind() != Kind.EXCEPTION) // the failure's text quotes these
                         .map(incident -> mayExplain(incident, failure) ? incident.with(Severity.ERROR) : incident)
                         .toList();
@@ -125,9 +125,9 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         List<Finding> notes = new ArrayList<>();
         boolean isRandomRun = !run.test().hasPlan() && !run.test().isQuietRun();
         if (isRandomRun && run.reason().ending() != Status.INVALID) {
-            FaultCoverage.gap(run.test(), run.history(), run.verdicts()).ifPresent(notes::add);
+            FaultCoverage.findGap(run.test(), run.history(), run.verdicts()).ifPresent(notes::add);
         }
-        FaultCoverage.idleSlowdown(run).ifPresent(notes::add);
+        FaultCoverage.findIneffectiveSlowdown(run).ifPresent(notes::add);
         return notes;
     }
 
@@ -135,7 +135,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
      * Returns the findings with the first one marked, if stale reads of a store account for it. The others are not
      * checked, because each check takes a pass over the journal.
      */
-    private List<Finding> checkFirstForStaleRead(List<Finding> ranked) {
+    private List<Finding> markFirstIfStaleRead(List<Finding> ranked) {
         if (ranked.isEmpty()) {
             return ranked;
         }
@@ -175,7 +175,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         if (graded.isEmpty()) {
             return List.of();
         }
-        return BeyondFlyIo.ofFailure(run, graded.getFirst()).stream().toList();
+        return BeyondFlyIo.noteForFailure(run, graded.getFirst()).stream().toList();
     }
 
     @SafeVarargs

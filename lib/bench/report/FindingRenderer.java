@@ -92,29 +92,29 @@ record FindingRenderer(
     /** Explains how a node has aborted the run. Advice on how the program was started replaces any other hint. */
     private Explanation explainNodeFailure(Finding finding, NodeFailure failure) {
         Path logFile = Store.nodeLog(run.store().orElseThrow().folder(), finding.nodes().getFirst());
-        Explanation explained = explainFromLog(failure, HelperLine.withoutCodes(LastWords.end(logFile)));
+        Explanation explained = explainFromLog(failure, HelperLine.stripTags(LastWords.readTail(logFile)));
 
-        Optional<String> advice = BinAdvice.afterCrash(program.get().file(), context);
+        Optional<String> advice = BinAdvice.hintAfterCrash(program.get().file(), context);
         return advice.isPresent() ? explained.withHint(List.of(advice.get())) : explained;
     }
 
     /** Explains a failure, and points to the first frame of the user's program, below any frames of libraries. */
     private Explanation explainFromLog(NodeFailure failure, String log) {
-        Explanation explained = CrashExplainer.explainFailure(failure, explainer.run, LastWords.of(log));
+        Explanation explained = CrashExplainer.explainFailure(failure, explainer.run, LastWords.linesToShow(log));
         boolean hasExited = CrashExplainer.hasExited(failure);
 
         List<Frame> stack = new ArrayList<>(explained.finding().stack());
         if (hasExited) {
-            stack.addAll(LastWords.stack(log)); // an exception keeps only the frames that are logged next to it
+            stack.addAll(LastWords.stackFrames(log)); // an exception keeps only the frames that are logged next to it
         }
         if (stack.isEmpty()) {
             return explained;
         }
 
-        List<SourceExcerpt> code = SourceAnnotator.ofLoggedStack(stack, sources.get());
+        List<SourceExcerpt> code = SourceAnnotator.quoteLoggedStack(stack, sources.get());
         Explanation withCode = CrashExplainer.withCode(explained, code);
         if (hasExited && !code.isEmpty()) {
-            return withCode.withLog(LastWords.withFrame(log, code.getFirst().frame()));
+            return withCode.withLog(LastWords.linesToShowWithFrame(log, code.getFirst().frame()));
         }
         return withCode;
     }
@@ -122,7 +122,9 @@ record FindingRenderer(
     /** Explains a finding with the sentences for its code. They name only the frames whose source is shown. */
     private Explanation explainByTemplate(Finding finding) {
         List<SourceExcerpt> code =
-                finding.stack().isEmpty() ? List.of() : SourceAnnotator.ofLoggedStack(finding.stack(), sources.get());
+                finding.stack().isEmpty()
+                        ? List.of()
+                        : SourceAnnotator.quoteLoggedStack(finding.stack(), sources.get());
         List<Frame> shownFrames = code.stream().map(SourceExcerpt::frame).toList();
         return FindingText.of(finding.withStack(shownFrames)).withSource(code);
     }

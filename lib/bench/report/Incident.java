@@ -31,8 +31,8 @@ record Incident(Finding finding, List<Occurrence> occurrences) {
     }
 
     /** Whether this is an exception at the source line of a misuse, as when a misread reply lacks a field. */
-    boolean isThrownBy(Incident misuse) {
-        return finding.is(Code.EXCEPTION) && finding.hasStackOf(misuse.finding);
+    boolean isExceptionAtLineOf(Incident misuse) {
+        return finding.is(Code.EXCEPTION) && finding.hasSameStackAs(misuse.finding);
     }
 
     /** Whether any occurrence had this effect on the node's work. */

@@ -39,7 +39,7 @@ record IncidentFinder(RunResult result, Run run) {
     /** Returns the exceptions and the misuses of the helper that the nodes have logged. */
     private List<Incident> loggedErrors() {
         Map<Finding, List<Occurrence>> logged = new LinkedHashMap<>();
-        run.log.withOccurrences().forEach((error, occurrences) -> logged.put(withContext(error), occurrences));
+        run.log.occurrencesByFinding().forEach((error, occurrences) -> logged.put(withContext(error), occurrences));
         return logged.keySet().stream()
                 .filter(error -> !isSleepReportedAsMisuse(error, logged.keySet()))
                 .map(error -> new Incident(error, logged.get(error)))
@@ -49,7 +49,7 @@ record IncidentFinder(RunResult result, Run run) {
     /** Whether an error is a sleep that blocks the reply that it waits for, which is also logged as a misuse. */
     private static boolean isSleepReportedAsMisuse(Finding error, Set<Finding> logged) {
         return error.is(Code.BLOCKING_SLEEP)
-                && logged.stream().anyMatch(other -> other.is(Code.MISUSE) && other.hasStackOf(error));
+                && logged.stream().anyMatch(other -> other.is(Code.MISUSE) && other.hasSameStackAs(error));
     }
 
     /** Returns one incident for each type of error that made nodes deaf. It names all nodes that made this error. */

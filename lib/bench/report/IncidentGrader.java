@@ -29,7 +29,7 @@ record IncidentGrader(RunResult run, RunExplainer explainer, List<Finding> viola
         List<Finding> reported = new ArrayList<>();
         for (Incident incident : incidents) {
             Finding finding = incident.finding();
-            boolean matters = errorsByCause.containsKey(finding) || isWrongByItself(finding);
+            boolean matters = errorsByCause.containsKey(finding) || isAlwaysReported(finding);
             if (matters && !isQuotedByViolation(finding)) {
                 reported.add(errorsByCause.getOrDefault(finding, finding));
             }
@@ -38,7 +38,7 @@ record IncidentGrader(RunResult run, RunExplainer explainer, List<Finding> viola
     }
 
     /** Whether an incident is reported even if it causes no failure. A blocking sleep is allowed until it does. */
-    static boolean isWrongByItself(Finding incident) {
+    static boolean isAlwaysReported(Finding incident) {
         return !incident.is(Code.BLOCKING_SLEEP);
     }
 

@@ -21,13 +21,13 @@ final class MissedWrite {
 
         static final Holders NONE = new Holders(Map.of());
 
-        boolean includes(String node, long nanos) {
+        boolean mayHaveKnownAt(String node, long nanos) {
             // A node that is not in the map never knew of the write, so its time is MAX_VALUE.
             return sinceNanos.getOrDefault(node, Long.MAX_VALUE) <= nanos;
         }
 
         /** Whether this node is the only holder, so that the write has never left it. */
-        boolean isOnly(String node) {
+        boolean isSoleHolder(String node) {
             return sinceNanos.keySet().equals(Set.of(node));
         }
     }
@@ -67,10 +67,10 @@ final class MissedWrite {
         Set<Cause> unhandledMessages =
                 incident.occurrencesUntil(violationNanos)
                         .filter(occurrence -> occurrence.effect() == Effect.ENDED_HANDLER)
-                        .map(occurrence -> occurrence.by().cause())
+                        .map(occurrence -> occurrence.attribution().cause())
                         .collect(Collectors.toSet());
         Map<String, Long> reached = run.reach(write.get(), violationNanos, unhandledMessages);
-        return reached.containsKey(reader()) ? Holders.NONE : new Holders(reached);
+        return reached.containsKey(readerNode()) ? Holders.NONE : new Holders(reached);
     }
 
     /** Returns the last write to a node other than the reader: among the violation's operations, or else in the run. */
@@ -81,7 +81,7 @@ final class MissedWrite {
 
     /** Returns the last invocation before the violation that has brought a value to a node other than the reader. */
     private Optional<Op> lastWriteAmong(Stream<Op> operations) {
-        String reader = reader();
+        String reader = readerNode();
         return operations
                 .map(run.history::invocationOf)
                 .filter(op -> op.value() != null && !op.isFinal() && op.time() <= violationNanos)
@@ -90,7 +90,7 @@ final class MissedWrite {
     }
 
     /** Returns the node of the violation's last operation, or null if the journal does not say. */
-    private String reader() {
+    private String readerNode() {
         return run.nodeOf(run.history.ops().get(violation.operations().getLast()));
     }
 }

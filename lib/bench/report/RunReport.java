@@ -42,7 +42,7 @@ public record RunReport(
         Explanations findings,
         Optional<String> level,
         Supplier<Profile> profile,
-        Optional<Explanation> pass) {
+        Optional<Explanation> passTrace) {
 
     /** The field of {@code results.edn} that lists the warnings of a valid run. */
     public static final String WARNING = "warning";
@@ -57,7 +57,7 @@ public record RunReport(
         RunExplainer explainer = readJournalAndLogs(run);
         advice.await();
 
-        List<Finding> findings = new Diagnosis(run, explainer).findings();
+        List<Finding> findings = new Diagnosis(run, explainer).collectFindings();
         Supplier<SourceFiles> sources = new Lazy<>(() -> SourceFiles.of(request, context));
         FindingRenderer renderer = new FindingRenderer(run, explainer, request::program, sources, context);
         return create(run, explainer, renderer.render(findings));
@@ -69,14 +69,14 @@ public record RunReport(
      */
     public static RunReport ofIncidents(
             RunResult run, RunExplainer explainer, Supplier<Program> program, Context context) {
-        List<Finding> incidents = new Diagnosis(run, explainer).incidents();
+        List<Finding> incidents = new Diagnosis(run, explainer).collectIncidents();
         Supplier<SourceFiles> sources = new Lazy<>(() -> SourceFiles.of(program.get(), context));
         FindingRenderer renderer = new FindingRenderer(run, explainer, program, sources, context);
         return create(run, explainer, renderer.render(incidents));
     }
 
     /** Explains the violations of a run that is not stored. Without its journal, they have no trace. */
-    public static Explanations violations(RunResult run) {
+    public static Explanations explainViolations(RunResult run) {
         boolean isScenario = false;
         RunExplainer explainer =
                 new RunExplainer(new Run(run.history(), run.test().newWorkload()::accesses, NO_JOURNAL, isScenario));
@@ -136,7 +136,7 @@ public record RunReport(
     /** Whether the run fails by its traffic or latency, and not by an answer. The profile then explains the failure. */
     public boolean failsByCost() {
         if (run.failure().isPresent()) {
-            return run.failure().get().isAboutTraffic();
+            return run.failure().get().isExcessiveTraffic();
         }
         List<Explanation> errors = findings.errors();
         return !errors.isEmpty() && errors.getFirst().finding().code().equals(Judge.LIMITS);
@@ -149,7 +149,7 @@ public record RunReport(
      * also leave a checker too little to judge. Such findings are dropped, unless the original run has them, too, or no
      * other error would remain.
      */
-    public RunReport asPartOf(RunResult original) {
+    public RunReport withoutShrinkArtifacts(RunResult original) {
         Set<String> artifacts = new HashSet<>(Set.of(Stats.NEVER_SUCCEEDED, Violation.UNKNOWN));
         original.reason().anomalies().forEach(artifacts::remove);
 
@@ -172,7 +172,7 @@ public record RunReport(
     }
 
     /** Adds the trace to a finding that has become the first, because those before it were dropped. */
-    public RunReport withTrace() {
+    public RunReport withTraceOnFirstFinding() {
         List<Explanation> ranked = new ArrayList<>(findings.ranked());
         Explanation first = ranked.getFirst();
         if (first.finding().detail() instanceof ViolationDetail) {
@@ -184,41 +184,43 @@ public record RunReport(
     }
 
     public RunReport with(Explanations newFindings) {
-        return new RunReport(run, explainer, newFindings, level, profile, pass);
+        return new RunReport(run, explainer, newFindings, level, profile, passTrace);
     }
 
     /**
      * Replaces the findings with the ones to which a replay has added source lines. The replay may have changed the
      * trace, so their sentences are reworded to call each client what the new trace calls it.
      */
-    public RunReport withReplayed(Explanations replayed) {
+    public RunReport withReplayedFindings(Explanations replayed) {
         List<Explanation> renamed =
-                replayed.ranked().stream().map(found -> explainer.withNamesOfTrace(found, findings.trace())).toList();
+                replayed.ranked().stream()
+                        .map(found -> explainer.withClientNamesOfTrace(found, findings.firstTrace()))
+                        .toList();
         return with(new Explanations(renamed));
     }
 
     /** Replaces the profile. The supplier is called once, when the profile is first needed. */
     public RunReport withProfile(Supplier<Profile> newProfile) {
-        return new RunReport(run, explainer, findings, level, new Lazy<>(newProfile), pass);
+        return new RunReport(run, explainer, findings, level, new Lazy<>(newProfile), passTrace);
     }
 
     /** Sets the level whose official run this is. */
-    public RunReport atLevel(Optional<String> name) {
-        return new RunReport(run, explainer, findings, name, profile, pass);
+    public RunReport withLevel(Optional<String> name) {
+        return new RunReport(run, explainer, findings, name, profile, passTrace);
     }
 
     /** Adds the trace of a scenario that has passed, unless the scenario is long, or a warning has its own trace. */
-    public RunReport withStepsOfPass() {
+    public RunReport withTraceIfScenarioPassed() {
         boolean isValidScenario = run.test().hasPlan() && run.ending() == Status.VALID;
-        if (!isValidScenario || !findings.trace().steps().isEmpty()) {
+        if (!isValidScenario || !findings.firstTrace().steps().isEmpty()) {
             return this;
         }
         Explanation traced = explainer.trace(FindingText.of(Finding.of(Code.SCENARIO_PASSES)));
-        return traced.trace().steps().isEmpty() ? this : withPass(traced);
+        return traced.trace().steps().isEmpty() ? this : withPassTrace(traced);
     }
 
     /** Sets the trace of a scenario that has passed. Its excerpts are dropped, because a pass blames no source line. */
-    public RunReport withPass(Explanation traced) {
+    public RunReport withPassTrace(Explanation traced) {
         return new RunReport(run, explainer, findings, level, profile, Optional.of(traced.withSource(List.of())));
     }
 
@@ -240,7 +242,7 @@ public record RunReport(
             return this;
         }
         List<Finding> notes = new RunReportWriter(this).writeResults();
-        return with(findings.and(Explanations.of(notes)));
+        return with(findings.mergedWith(Explanations.of(notes)));
     }
 
     /**
@@ -249,10 +251,10 @@ public record RunReport(
      * @return a note if writing fails. If an earlier file of the run could not be written either, the result is empty,
      *     because {@link #storeResults} has made such a note already
      */
-    public Optional<Finding> storePage(Context.Installation bench) {
+    public Optional<Finding> storeHtmlReport(Context.Installation bench) {
         if (!hasJournal(run)) {
             return Optional.empty();
         }
-        return new RunReportWriter(this).writePage(bench);
+        return new RunReportWriter(this).writeHtmlReport(bench);
     }
 }

@@ -37,13 +37,13 @@ record RunReportWriter(RunReport report) {
     }
 
     /** Writes the profile, the explanations and the web page. Returns a note if this is the first write that fails. */
-    Optional<Finding> writePage(Context.Installation bench) {
+    Optional<Finding> writeHtmlReport(Context.Installation bench) {
         Store store = report.run().store().orElseThrow();
         Path folder = store.folder();
         try {
             ProfileFile.write(folder, report.profile().get(), report.level());
-            if (report.pass().isPresent()) {
-                ExplanationFile.writePass(folder, report.pass().get());
+            if (report.passTrace().isPresent()) {
+                ExplanationFile.writePass(folder, report.passTrace().get());
             }
             new StoredRun(folder)
                     .report(bench, report.results(), report.findings(), store.recording(), report.explainer());

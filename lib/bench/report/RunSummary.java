@@ -115,8 +115,8 @@ public final class RunSummary {
 
     public RunSummary(StoredRun run) {
         this.run = run;
-        this.command = read("test.edn", () -> StoredCommand.read(run.folder()), Optional.empty());
-        this.subject = read("test.edn", () -> command.map(Subject::of), Optional.empty());
+        this.command = readOrFallback("test.edn", () -> StoredCommand.read(run.folder()), Optional.empty());
+        this.subject = readOrFallback("test.edn", () -> command.map(Subject::of), Optional.empty());
     }
 
     /**
@@ -161,7 +161,8 @@ public final class RunSummary {
     private Optional<EarlierCost> costOf(RunSummary earlier, String level) {
         Path folder = earlier.run.folder();
         Optional<Profile> profile =
-                earlier.read("profile.json", () -> ProfileFile.ofLevel(folder, level), Optional.empty());
+                earlier.readOrFallback(
+                        "profile.json", () -> ProfileFile.readIfOfLevel(folder, level), Optional.empty());
         if (profile.isEmpty()) {
             return Optional.empty();
         }
@@ -180,8 +181,8 @@ public final class RunSummary {
     /** Returns the summary as the fields of a JSON object. A field that is not known is null. */
     public Map<Keyword, Object> toMap(Path store, List<Level> levels) {
         EdnMap results = results();
-        Figures metrics = read("results.edn", () -> Figures.of(results), Figures.NONE);
-        String headline = read(ExplanationFile.NAME, () -> headline(results), null);
+        Figures metrics = readOrFallback("results.edn", () -> Figures.of(results), Figures.NONE);
+        String headline = readOrFallback(ExplanationFile.NAME, () -> headline(results), null);
         String trouble = readErrors.isEmpty() ? null : String.join("; ", readErrors); // after all files are read
 
         Optional<Level> level = subject.flatMap(tested -> Level.of(tested.options(), levels));
@@ -237,7 +238,7 @@ public final class RunSummary {
     private String headline(EdnMap results) throws IOException {
         List<Explanation> errors = ExplanationFile.read(run.folder()).errors();
         if (!errors.isEmpty()) {
-            return errors.getFirst().brief();
+            return errors.getFirst().oneLineSummary();
         }
         return results.get(RunReport.WARNING, String.class).map(warning -> "Warning: " + warning).orElse(null);
     }
@@ -261,11 +262,11 @@ public final class RunSummary {
     }
 
     private EdnMap results() {
-        return run.has("results.edn") ? read("results.edn", run::results, EdnMap.NONE) : EdnMap.NONE;
+        return run.has("results.edn") ? readOrFallback("results.edn", run::results, EdnMap.NONE) : EdnMap.NONE;
     }
 
     /** Returns what the reader reads from a file. If it throws, this notes the error, and returns the fallback. */
-    private <T> T read(String file, Callable<T> reader, T fallback) {
+    private <T> T readOrFallback(String file, Callable<T> reader, T fallback) {
         try {
             return reader.call();
         } catch (Exception e) { // a damaged file may break its reader in any way

@@ -49,7 +49,7 @@ final class StoppedWorkAnalyzer {
         this.hasLogTimes = hasLogTimes;
         this.violation = violation;
         this.detail = violation.detail(ViolationDetail.class).orElseThrow();
-        this.isFailedRequest = detail.failed().isPresent();
+        this.isFailedRequest = detail.failedOp().isPresent();
         this.violationNanos = violation.nanos().orElse(0);
         this.missedWrite = new MissedWrite(run, violation);
 
@@ -71,7 +71,7 @@ final class StoppedWorkAnalyzer {
             boolean mayBeHarmless = incident.hasEffect(Effect.PRINTED) || incident.hasEffect(Effect.BLOCKED);
             return incident.isPermanent() || !mayBeHarmless;
         }
-        if (!detail.mayFollowFromStop() || Incident.beginNanos(incident.finding()) > violationNanos) {
+        if (!detail.mayBeCausedByStuckNode() || Incident.beginNanos(incident.finding()) > violationNanos) {
             return false;
         }
         if (incident.isPermanent()) {
@@ -92,15 +92,15 @@ final class StoppedWorkAnalyzer {
      * an exception, and that exception has stopped needed work.
      */
     private boolean hasMisreadNeededReply(Incident misuse, String recordName, List<Incident> suspects) {
-        if (!detail.mayFollowFromStop()) {
+        if (!detail.mayBeCausedByStuckNode()) {
             return false;
         }
-        List<Long> carriers = carriers();
+        List<Long> carriers = carrierMessageIds();
         if (new MisreadReplies(run, recordName).wereNeeded(carriers)) {
             return true;
         }
         return suspects.stream()
-                .filter(suspect -> suspect.isThrownBy(misuse))
+                .filter(suspect -> suspect.isExceptionAtLineOf(misuse))
                 .anyMatch(exception -> carriers.isEmpty() || hasStoppedNeededWork(exception, suspects));
     }
 
@@ -124,7 +124,8 @@ final class StoppedWorkAnalyzer {
         return switch (occurrence.effect()) {
             case PRINTED -> false; // the node may have caught the exception, and recovered
             case BLOCKED -> blocksNodeOfViolation(occurrence);
-            case OBJECTED -> holders.get().isOnly(occurrence.node()); // a misuse of the helper has kept the write there
+            case OBJECTED ->
+                    holders.get().isSoleHolder(occurrence.node()); // a misuse of the helper has kept the write there
             case ENDED_TASK -> stopsSpreadOfWrite(occurrence, holders.get());
             case ENDED_HANDLER -> dropsMessageWithWrite(occurrence, holders.get());
         };
@@ -157,16 +158,16 @@ final class StoppedWorkAnalyzer {
 
     /** Whether an exception has ended a timer or another task that might have passed the write on. */
     private boolean stopsSpreadOfWrite(Occurrence exception, Holders holders) {
-        return holders.includes(exception.node(), exception.nanos()) || interruptsSending(exception);
+        return holders.mayHaveKnownAt(exception.node(), exception.nanos()) || interruptsSending(exception);
     }
 
     /** Whether an exception has ended the handler of a holder's message, on a node that still lacked the write. */
     private boolean dropsMessageWithWrite(Occurrence exception, Holders holders) {
-        if (holders.includes(exception.node(), exception.nanos())) {
+        if (holders.mayHaveKnownAt(exception.node(), exception.nanos())) {
             return false;
         }
-        Optional<LinkedMessage> handled = run.graph.find(exception.by().cause());
-        return handled.isPresent() && holders.includes(handled.get().src(), handled.get().nanos());
+        Optional<LinkedMessage> handled = run.graph.messageBehind(exception.attribution().cause());
+        return handled.isPresent() && holders.mayHaveKnownAt(handled.get().src(), handled.get().nanos());
     }
 
     /**
@@ -180,11 +181,11 @@ final class StoppedWorkAnalyzer {
         }
         Op write = missed.get();
         boolean followsWrite = exception.node().equals(run.nodeOf(write)) && write.time() <= exception.nanos();
-        if (!followsWrite || !carriers().isEmpty()) {
+        if (!followsWrite || !carrierMessageIds().isEmpty()) {
             return false;
         }
 
-        Optional<LinkedMessage> cause = run.graph.find(exception.by().cause());
+        Optional<LinkedMessage> cause = run.graph.messageBehind(exception.attribution().cause());
         boolean wasWokenByReply = cause.isPresent() && cause.get().request().isPresent();
         if (wasWokenByReply) {
             return true;
@@ -197,7 +198,7 @@ final class StoppedWorkAnalyzer {
     }
 
     /** Returns the ids of the messages that should have prevented the violation; empty if none are known. */
-    private List<Long> carriers() {
+    private List<Long> carrierMessageIds() {
         return explanation.get().finding().messages();
     }
 

@@ -69,7 +69,7 @@ final class CausalNemesis implements Journal {
 
     @Override
     public void record(long nanos, Event event) {
-        fingerprinter.next(nanos, event).ifPresent(message -> decideFate(nanos, message));
+        fingerprinter.noteEvent(nanos, event).ifPresent(message -> decideFate(nanos, message));
     }
 
     /** Applies the fault that is planned for a message, if any, and keeps the message behind delayed earlier ones. */

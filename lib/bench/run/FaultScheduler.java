@@ -67,7 +67,7 @@ final class FaultScheduler implements Journal {
     }
 
     /** Lets the nemesis inject random faults for as long as the clients work. */
-    void drawFaults(long workNanos, RandomGenerator random) {
+    void scheduleRandomFaults(long workNanos, RandomGenerator random) {
         long intervalNanos = (long) (options.nemesisIntervalSeconds() * 1e9);
         boolean isChaotic = options.get(TestOption.CHAOS);
         Set<FaultType> timedTypes = options.nemesis();
@@ -82,7 +82,7 @@ final class FaultScheduler implements Journal {
     }
 
     /** Schedules the faults of a scenario, and its fork: the moment from which the run goes on with another seed. */
-    void scheduleFaults(Plan plan) {
+    void schedulePlannedFaults(Plan plan) {
         plan.mishaps().forEach(fates::force);
         for (Plan.FaultChange change : plan.faults()) {
             if (!change.begins()) {

@@ -46,7 +46,7 @@ public final class Fingerprinter {
     }
 
     /** Takes the next event of the run. Returns a fingerprint if it sends a message between nodes or services. */
-    public Optional<Fingerprint> next(long nanos, Event event) {
+    public Optional<Fingerprint> noteEvent(long nanos, Event event) {
         switch (event) {
             case Event.Operation(Op op, _, String client) when op.isInvoke() ->
                     causesByClient.put(client, new Fingerprint.Operation(callIndex.applyAsInt(op)));
@@ -61,7 +61,7 @@ public final class Fingerprinter {
     }
 
     /** Returns the index in the plan of a client's latest call. Empty for the bench's own clients, as for init. */
-    public OptionalInt callOf(String client) {
+    public OptionalInt latestCallIndexOf(String client) {
         if (causesByClient.get(client) instanceof Fingerprint.Operation(int call)) {
             return OptionalInt.of(call);
         }

@@ -47,11 +47,12 @@ record OptionType<T>(
 
     /** An upper limit for a metric, such as a latency. */
     static final OptionType<Double> LIMIT =
-            DOUBLE.where(limit -> limit >= 0 && Double.isFinite(limit), "Must be a number that is not negative");
+            DOUBLE.restrictedTo(limit -> limit >= 0 && Double.isFinite(limit), "Must be a number that is not negative");
 
     /** A number from 0 to 1, or the word {@code total} for 1. */
     static final OptionType<Double> FRACTION =
-            of(OptionType::parseFraction, OptionType::writeNumber).where(OptionType::isFraction, "Must be from 0 to 1");
+            of(OptionType::parseFraction, OptionType::writeNumber)
+                    .restrictedTo(OptionType::isFraction, "Must be from 0 to 1");
 
     /** Matches a number with a unit, such as {@code 100ms}, {@code 5min} or {@code 10/s}. */
     private static final Pattern NUMBER_WITH_UNIT = Pattern.compile(".*[0-9](m?s|m|min|/s)");
@@ -66,16 +67,16 @@ record OptionType<T>(
 
     /** Returns a type that allows only the numbers from {@code min} to {@code max}, both included. */
     static <T extends Number> OptionType<T> range(OptionType<T> type, long min, long max) {
-        return type.checkedBy((flag, value) -> requireRange(flag, value.longValue(), min, max));
+        return type.withCheck((flag, value) -> requireRange(flag, value.longValue(), min, max));
     }
 
     /** Returns a copy of this type that allows only valid values, and shows the user {@code rule} for any other. */
-    OptionType<T> where(Predicate<T> isValid, String rule) {
-        return checkedBy((flag, value) -> require(isValid.test(value), flag, value, rule));
+    OptionType<T> restrictedTo(Predicate<T> isValid, String rule) {
+        return withCheck((flag, value) -> require(isValid.test(value), flag, value, rule));
     }
 
     /** Returns a copy of this type whose check is replaced. */
-    OptionType<T> checkedBy(BiConsumer<String, T> newCheck) {
+    OptionType<T> withCheck(BiConsumer<String, T> newCheck) {
         return new OptionType<>(parser, writer, newCheck);
     }
 

@@ -91,7 +91,7 @@ final class OptionsChecker {
     private static void checkHotNode(TestOptions options, String node) {
         require(options.has(TestOption.WRITES), "--hot-node needs --writes");
         Settings settings = options.settings();
-        List<String> nodesWithClients = settings.nodes().subList(0, settings.nodesWithClients());
+        List<String> nodesWithClients = settings.nodes().subList(0, settings.countNodesWithClients());
         requireOneOf("--hot-node", node, nodesWithClients);
     }
 
@@ -132,7 +132,7 @@ final class OptionsChecker {
         String name = options.workload();
         boolean hasOwnRequests = options.hasPlan() && options.plan().hasOwnRequests();
         String advice =
-                UsageException.oneOf(name, Workloads.names())
+                UsageException.describeAllowedValues(name, Workloads.names())
                         + ". A scenario can test one of your own: maelstrom help scenario";
         require(hasOwnRequests && CUSTOM_WORKLOAD_NAME.matcher(name).matches(), "--workload", name, advice);
     }

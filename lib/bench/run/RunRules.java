@@ -14,7 +14,7 @@ import bench.run.stress.Stress;
  *
  * @param driver what chooses the clients' requests
  * @param stress what {@code --stress} changes; {@link Stress#NONE} without that option
- * @param enabled the rules that the run follows
+ * @param named the rules that the run follows
  */
 public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
 

@@ -47,7 +47,7 @@ public final class TestOption<T> {
             new TestOption<>(
                     "--nodes",
                     "NODES",
-                    LIST.checkedBy(OptionsChecker::checkNodes),
+                    LIST.withCheck(OptionsChecker::checkNodes),
                     List.of("n1", "n2", "n3", "n4", "n5"),
                     "Comma-separated names of nodes. Default: n1,…,n5.");
 
@@ -56,7 +56,7 @@ public final class TestOption<T> {
                     "--concurrency",
                     "NUMBER",
                     OptionType.of(Concurrency::parse, Object::toString)
-                            .where(clients -> clients.count() > 0, "Must be at least 1"),
+                            .restrictedTo(clients -> clients.count() > 0, "Must be at least 1"),
                     new Concurrency(1, /* isPerNode= */ true),
                     "How many clients run at once; 2n means two per node. Default: {}.");
 
@@ -72,7 +72,7 @@ public final class TestOption<T> {
             new TestOption<>(
                     "--rate",
                     "RATE",
-                    DOUBLE.where(
+                    DOUBLE.restrictedTo(
                             rate -> rate == 0 || (rate >= 1e-6 && rate <= 1e6),
                             "Must be 0, or from 0.000001 to 1000000"),
                     5.0,
@@ -107,7 +107,7 @@ public final class TestOption<T> {
             new TestOption<>(
                     "--nemesis-interval",
                     "SECONDS",
-                    DOUBLE.where(seconds -> seconds >= 0.01 && seconds <= 1e6, "Must be from 0.01 to 1000000"),
+                    DOUBLE.restrictedTo(seconds -> seconds >= 0.01 && seconds <= 1e6, "Must be from 0.01 to 1000000"),
                     10.0,
                     "How many seconds until a fault begins or ends, on average. Default: {}.");
 
@@ -122,7 +122,7 @@ public final class TestOption<T> {
             new TestOption<>(
                     "--consistency-models",
                     "MODELS",
-                    LIST.checkedBy(OptionsChecker::checkModels),
+                    LIST.withCheck(OptionsChecker::checkModels),
                     List.of("strict-serializable"),
                     "Comma-separated consistency models to check. Default: {}.");
 
@@ -130,7 +130,7 @@ public final class TestOption<T> {
             new TestOption<>(
                     "--topology",
                     "SPEC",
-                    TEXT.checkedBy((flag, name) -> requireOneOf(flag, name, Topology.NAMES)),
+                    TEXT.withCheck((flag, name) -> requireOneOf(flag, name, Topology.NAMES)),
                     "grid",
                     "The topology to offer to the nodes in the broadcast workload. Default: {}.");
 
@@ -194,7 +194,7 @@ public final class TestOption<T> {
             new TestOption<>(
                     "--invariants",
                     "raft",
-                    TEXT.checkedBy((flag, name) -> requireOneOf(flag, name, List.of(RAFT))),
+                    TEXT.withCheck((flag, name) -> requireOneOf(flag, name, List.of(RAFT))),
                     "+ Also checks Raft's rules on the messages between nodes, in every run. See: maelstrom help "
                             + "raft");
 
@@ -280,7 +280,7 @@ public final class TestOption<T> {
             new TestOption<>(
                     "--stall-at",
                     "FILE:LINE",
-                    OptionType.REPEATED.checkedBy(OptionsChecker::checkSourceLines),
+                    OptionType.REPEATED.withCheck(OptionsChecker::checkSourceLines),
                     List.of(),
                     "+ With --stress, goroutines may also stall at this line of a Go program, which shows what a "
                             + "data race there can do. FILE is relative to the folder of the package main. The "

@@ -99,7 +99,7 @@ public final class Testbed {
     private final Conduct conduct = new Conduct();
 
     private final RaftCheck raft;
-    private final ClosingChecks closing;
+    private final ClosingChecks closingChecks;
 
     // These parts follow the events of the run; see recordEvent.
     private final Journal observers;
@@ -164,7 +164,7 @@ public final class Testbed {
         boolean hasMessageFaults = options.hasPlan() && !options.plan().causalMishaps().isEmpty();
         this.causalNemesis = hasMessageFaults ? new CausalNemesis(options, fates) : Journal.NOBODY;
         RecoveryPhase recovery = new RecoveryPhase(loop, options, workload, this::newClient, isSimulated);
-        this.closing =
+        this.closingChecks =
                 new ClosingChecks(
                         options, workload, loop, this::newClient, this::endTest, recovery, this::prepareRecoveryPhase);
 
@@ -212,7 +212,7 @@ public final class Testbed {
     private DeliveryCost newDeliveryCost() {
         long nanosPerMessage = isSimulated ? DeliveryCost.NORMAL_NANOS : 0;
         Predicate<Op> beginsFinalPhase =
-                workload.requests().finalPhase().map(FinalPhase::beginsWith).orElse(_ -> false);
+                workload.requests().finalPhase().map(FinalPhase::isFirstOperation).orElse(_ -> false);
         DeliveryCost cost = new DeliveryCost(nanosPerMessage, beginsFinalPhase);
         if (options.follows(Rule.DRAIN_LONG_INBOXES)) {
             cost.drainLongInboxes();
@@ -248,13 +248,13 @@ public final class Testbed {
                 this::newClient,
                 conduct,
                 this::recordEvent,
-                recovery::note);
+                recovery::noteFailedRequest);
     }
 
     private Faults newFaults(WallClocks wallClocks) {
         boolean redraws = stress.redrawsEmptyPartitions();
         return new Faults(
-                loop, nodes(), network, fates, cluster, wallClocks, this::restart, random, redraws, this::noteFault);
+                loop, nodes(), network, fates, cluster, wallClocks, this::restart, random, redraws, this::recordFault);
     }
 
     private void addService(String name, Service service) {
@@ -287,7 +287,7 @@ public final class Testbed {
         }
         serviceUse.record(nanos, event);
         startupRequests.record(nanos, event);
-        closing.journal().record(nanos, event);
+        closingChecks.journal().record(nanos, event);
     }
 
     // ---- nodes and clients ----
@@ -387,16 +387,16 @@ public final class Testbed {
 
     /** Lets the nemesis inject random faults for as long as the clients work. */
     void drawFaults(long workNanos) {
-        faultScheduler.drawFaults(workNanos, random);
+        faultScheduler.scheduleRandomFaults(workNanos, random);
     }
 
     /** Schedules the faults of a scenario. */
     void scheduleFaults(Plan plan) {
-        faultScheduler.scheduleFaults(plan);
+        faultScheduler.schedulePlannedFaults(plan);
     }
 
     /** Records in the history and the journal that a fault begins or ends. */
-    public void noteFault(Event.Fault fault) {
+    public void recordFault(Event.Fault fault) {
         String name = (fault.begins() ? "start-" : "stop-") + fault.name();
         recorder.add(loop.now(), Op.Type.INFO, Op.NEMESIS, name, fault.target().value(), /* error= */ null, List.of());
         recordEvent(loop.now(), fault);
@@ -484,7 +484,7 @@ public final class Testbed {
                     countClosingMessages();
                     next.run();
                 };
-        closing.run(recorder.history(), finish);
+        closingChecks.run(recorder.history(), finish);
     }
 
     private void countClosingMessages() {
@@ -524,7 +524,7 @@ public final class Testbed {
         }
         // A node that breaks the run in the recovery phase must not hide what was wrong before that phase.
         boolean wasAlreadyInvalid = isInRecoveryPhase && result.asVariant().ending() == Status.INVALID;
-        return raft.complete(wasAlreadyInvalid ? result : result.brokenBy(failure));
+        return raft.complete(wasAlreadyInvalid ? result : result.abortedBy(failure));
     }
 
     /** Returns the result as if no node had broken the run. Its checkers run only when they are needed. */
@@ -537,13 +537,14 @@ public final class Testbed {
                         deafNodes,
                         safety,
                         serviceUse,
-                        closing.safetyViolations(),
-                        closing.recovery());
+                        closingChecks.safetyViolations(),
+                        closingChecks.recovery());
 
         boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
-        Map<String, Verdict> closingVerdicts = new LinkedHashMap<>(auditCounts ? closing.auditVerdicts() : Map.of());
-        closingVerdicts.putAll(closing.progressVerdict());
-        Map<String, Verdict> closingAdvice = auditCounts ? Map.of() : closing.auditVerdicts();
+        Map<String, Verdict> closingVerdicts =
+                new LinkedHashMap<>(auditCounts ? closingChecks.auditVerdicts() : Map.of());
+        closingVerdicts.putAll(closingChecks.progressVerdict());
+        Map<String, Verdict> closingAdvice = auditCounts ? Map.of() : closingChecks.auditVerdicts();
 
         // The suppliers use only local variables. A field would keep this testbed and all its nodes in memory.
         TestOptions runOptions = options;
@@ -555,7 +556,7 @@ public final class Testbed {
     }
 
     private List<Finding> findings() {
-        return Stream.of(deafNodes, conduct.kinds(), closing.notes(), notes, latenessNotes())
+        return Stream.of(deafNodes, conduct.kinds(), closingChecks.notes(), notes, latenessNotes())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -76,7 +76,7 @@ public final class CommandWriter {
      * <p>A remembered failure is stored under a hash of this command. An earlier release may have written the names in
      * any order, so finding its failures means trying each one.
      */
-    public static Stream<List<String>> spellings(TestOptions options, List<String> nodeArgs) {
+    public static Stream<List<String>> equivalentCommands(TestOptions options, List<String> nodeArgs) {
         List<String> excludedNames = options.without().stream().sorted().toList();
         return permutations(excludedNames)
                 .map(names -> withValue(toArguments(options.identity()), TestOption.WITHOUT, names))

@@ -80,7 +80,7 @@ final class ScenarioReader {
             titleLines.add(TITLE_PREFIX.matcher(rawLine).replaceFirst("").strip());
             return;
         }
-        if (LenientText.isRule(line)) { // a line of dashes
+        if (LenientText.isHorizontalRule(line)) { // a line of dashes
             section = section.next();
             return;
         }
@@ -104,7 +104,7 @@ final class ScenarioReader {
         if (!isBeforeCommand || Arguments.isCommand(line)) {
             return false;
         }
-        return !line.isEmpty() && !line.startsWith(CODE_FENCE) && !LenientText.isRule(line);
+        return !line.isEmpty() && !line.startsWith(CODE_FENCE) && !LenientText.isHorizontalRule(line);
     }
 
     private void readContent(String content) {

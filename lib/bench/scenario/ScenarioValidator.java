@@ -110,7 +110,7 @@ public final class ScenarioValidator {
         Object example = Edn.read(type.example());
         boolean isMissing = example != null && value == null;
         Optional<String> problem =
-                isMissing ? Optional.of(type.name() + " needs a value") : ValueForm.mismatch(example, value);
+                isMissing ? Optional.of(type.name() + " needs a value") : ValueForm.describeMismatch(example, value);
         if (problem.isPresent()) {
             throw new IllegalArgumentException(problem.get() + ", as in " + exampleStep(type));
         }

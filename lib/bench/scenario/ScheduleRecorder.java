@@ -75,7 +75,7 @@ public final class ScheduleRecorder implements Journal {
     }
 
     /** Returns the messages that were lost, duplicated or late. */
-    public List<Mishap> mishaps() {
+    public List<Mishap> recordedMessageFaults() {
         return messageFaults;
     }
 

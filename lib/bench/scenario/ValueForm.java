@@ -16,7 +16,7 @@ final class ValueForm {
     private ValueForm() {}
 
     /** Returns a phrase that says how a value differs in form from the example, or empty if it does not. */
-    static Optional<String> mismatch(Object example, Object value) {
+    static Optional<String> describeMismatch(Object example, Object value) {
         return compare("the value", example, value);
     }
 

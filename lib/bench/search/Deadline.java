@@ -14,7 +14,7 @@ public record Deadline(long nanos) {
         return new Deadline(System.nanoTime() + time.toNanos());
     }
 
-    public boolean isOver() {
+    public boolean hasPassed() {
         return System.nanoTime() - nanos > 0; // unlike a direct comparison, this survives an overflow of nanoTime
     }
 }

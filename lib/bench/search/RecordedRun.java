@@ -53,7 +53,7 @@ public record RecordedRun(RunResult result, ScheduleRecorder schedule, LogHead l
      * Returns a finding with this code that describes the run's failure. It is used if no replay reproduces the
      * failure. The values "breakdown" and "exception" are "" if no node ended the run or logged an exception.
      */
-    public Finding describeIn(Code code) {
+    public Finding failureFinding(Code code) {
         String nodeFailure = result.failure().map(failure -> failure.node() + " " + failure.reason()).orElse("");
         return Finding.of(code)
                 .with("cause", result.cause())

@@ -49,9 +49,9 @@ record FailureReporter(
         Explanation cause = cause(failure);
         SourceLocator.Annotated annotated = addSourceLines(explainer.trace(cause), explainer);
         Explanation traced = annotated.traced();
-        Explanations otherFindings = nodeErrors.findings().and(annotated.notes());
+        Explanations otherFindings = nodeErrors.findings().mergedWith(annotated.notes());
 
-        Path folder = store(new Explanations(List.of(traced)).and(otherFindings));
+        Path folder = store(new Explanations(List.of(traced)).mergedWith(otherFindings));
 
         String findingsText = textNotIn(failure, otherFindings);
         String reportLine = "Report: " + context.shown(folder.resolve("report.html"));
@@ -82,7 +82,7 @@ record FailureReporter(
             return new SourceLocator.Annotated(traced, Explanations.NONE);
         }
         SourceLocator locator = newLocator.get().apply(explainer);
-        return locator.annotate(traced, replay::accept);
+        return locator.annotateTrace(traced, replay::accept);
     }
 
     /** Writes the run's journal, logs, history, results and HTML report to a new folder, and returns that folder. */

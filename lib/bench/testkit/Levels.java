@@ -48,7 +48,7 @@ public final class Levels {
     private static String explain(TestResult result, Context context) {
         // The trace shows these source lines at their steps, so the text above the trace leaves them out.
         List<String> excerptsInTrace =
-                result.findings().trace().steps().stream()
+                result.findings().firstTrace().steps().stream()
                         .flatMap(step -> step.execution().source().stream())
                         .map(SourceExcerpt::text)
                         .toList();
@@ -56,7 +56,7 @@ public final class Levels {
                 result.explanationLines().stream().filter(line -> !excerptsInTrace.contains(line)).toList();
         String text = String.join("\n", lines);
 
-        Optional<Explanation> traced = result.findings().traced();
+        Optional<Explanation> traced = result.findings().firstWithTrace();
         if (traced.isEmpty()) {
             return text;
         }

@@ -24,11 +24,11 @@ final class TraceMessage {
     static String of(String summary, String introduction, Explanation traced, Path folder, Context context) {
         ExplanationLayout layout = ExplanationLayout.ofFailure(traced);
         List<String> headline = summary.lines().limit(1).toList();
-        List<String> above = Stream.concat(introduction.lines(), layout.excerpts().stream()).toList();
+        List<String> above = Stream.concat(introduction.lines(), layout.excerptLines().stream()).toList();
         List<String> below = List.of();
         LastScreen screen = new LastScreen(headline, above, layout.table(TraceFile.COLUMNS), below);
 
-        String message = String.join("\n", screen.rows());
+        String message = String.join("\n", screen.rowsForConsole());
         if (layout.isAbridged()) {
             message += "\nTrace: " + TraceFile.in(folder).writeAndDescribe(traced, context);
         }

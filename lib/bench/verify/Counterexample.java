@@ -26,7 +26,7 @@ public record Counterexample(
     public static Counterexample of(TestSpec spec, RunResult run, CounterexampleSearch search) {
         Optional<ShrinkResult> shrunk = search.shrink();
         boolean isSmallEnough = shrunk.isPresent() && shrunk.get().operationsAfter() <= FEW_OPERATIONS;
-        boolean mayBeSmaller = search.isOver() && !isSmallEnough;
+        boolean mayBeSmaller = search.isBudgetUsedUp() && !isSmallEnough;
 
         // A seed must give the same stored runs in every release, and the shrunk run is one of them.
         boolean mustKeepNumbers = spec.policy() == Policy.SEEDED;
@@ -38,7 +38,7 @@ public record Counterexample(
     }
 
     /** Whether a test automatically shrinks this simulated run. This is the only place that decides it. */
-    public static boolean getsShrunk(TestSpec spec, RunResult run) {
+    public static boolean shouldShrink(TestSpec spec, RunResult run) {
         if (!run.ending().isFailure() || run.operations() == 0) {
             return false;
         }
@@ -73,12 +73,12 @@ public record Counterexample(
     }
 
     /** Returns the options of the smallest run that shows the failure. */
-    public TestOptions test() {
+    public TestOptions smallestOptions() {
         return shrunk.map(ShrinkResult::after).orElse(original.test());
     }
 
     /** Whether a replay fails in the same way as the original run. */
-    public boolean isShownBy(RunResult replay) {
+    public boolean isReproducedBy(RunResult replay) {
         return original.failsLike(replay);
     }
 }

@@ -32,7 +32,7 @@ import bench.search.shrink.ScenarioRepair;
  * @param savedFailures the failures that were on disk when the test began
  */
 public record FailureMemory(
-        Context context, Path folder, List<String> names, TestOptions options, List<Entry> recalled) {
+        Context context, Path folder, List<String> filePrefixes, TestOptions options, List<Entry> savedFailures) {
 
     private static final String ROOT_FOLDER = ".maelstrom-failures";
     private static final String COMMAND_SUFFIX = ".command";
@@ -59,29 +59,29 @@ public record FailureMemory(
         }
 
         /** Whether these options, with their seed, give the saved run. */
-        public boolean isOf(TestOptions options) {
-            return isOfAnySeed(options) && run.orElseThrow().seed() == options.seed();
+        public boolean matches(TestOptions options) {
+            return matchesIgnoringSeed(options) && run.orElseThrow().seed() == options.seed();
         }
 
         /** Whether these options give the saved run with some seed. */
-        public boolean isOfAnySeed(TestOptions options) {
+        public boolean matchesIgnoringSeed(TestOptions options) {
             return run.isPresent() && options.sharesSeedsWith(run.get());
         }
     }
 
     /** Reads the saved failures of a test. */
-    public static FailureMemory recall(Context context, TestSpec spec, Request request) throws IOException {
+    public static FailureMemory load(Context context, TestSpec spec, Request request) throws IOException {
         boolean isShellCommand = request.isCommand() && request.build().isEmpty();
         String program = isShellCommand ? spec.bin() : context.shown(request.file()).toString();
         Path folder = context.resolve(ROOT_FOLDER).resolve(folderName(program));
-        List<String> names = namesOf(spec, request);
+        List<String> names = filePrefixesOf(spec, request);
 
         FailureMemory unread = new FailureMemory(context, folder, names, request.options(), List.of());
         return new FailureMemory(context, folder, names, request.options(), unread.readEntries());
     }
 
     /** Whether a working directory has a saved failure of any program at this level. */
-    public static boolean hasAny(Path workingFolder, String level) {
+    public static boolean hasSavedFailure(Path workingFolder, String level) {
         return FileTree.children(workingFolder.resolve(ROOT_FOLDER))
                 .flatMap(FileTree::children)
                 .anyMatch(file -> file.getFileName().toString().matches(level + "[-.].*"));
@@ -91,10 +91,10 @@ public record FailureMemory(
      * Returns the {@link #filePrefixes} of a test: just the level if that identifies the test, as in {@code 3c}, and
      * otherwise the level or the workload with a hash of the command, as in {@code broadcast-1f2e3d4c}.
      */
-    private static List<String> namesOf(TestSpec spec, Request request) {
+    private static List<String> filePrefixesOf(TestSpec spec, Request request) {
         String prefix = spec.level().orElse(request.options().workload());
         boolean isPlainLevel = spec.level().isPresent() && request.args().isEmpty();
-        return CommandWriter.spellings(request.options(), request.args())
+        return CommandWriter.equivalentCommands(request.options(), request.args())
                 .map(command -> isPlainLevel ? prefix : "%s-%08x".formatted(prefix, command.hashCode()))
                 .distinct()
                 .toList();
@@ -118,7 +118,7 @@ public record FailureMemory(
     /** Returns the stems of this test's files that exist now, in the order of their numbers. */
     private List<Path> existingStems() {
         // For the name 3c, this matches 3c.command and 3c.2.scenario, whose stems are 3c and 3c.2.
-        String anyName = names.stream().map(Pattern::quote).collect(Collectors.joining("|"));
+        String anyName = filePrefixes.stream().map(Pattern::quote).collect(Collectors.joining("|"));
         String anySuffix = Pattern.quote(COMMAND_SUFFIX) + "|" + Pattern.quote(SCENARIO_SUFFIX);
         Pattern fileName = Pattern.compile("(?<stem>(?:%s)(?:\\.\\d+)?)(?:%s)".formatted(anyName, anySuffix));
 
@@ -213,11 +213,11 @@ public record FailureMemory(
 
     /** Returns the entry of a run. Reads the files again, because another test may have changed them meanwhile. */
     private Optional<Entry> find(TestOptions run) throws IOException {
-        return readEntries().stream().filter(entry -> entry.isOf(run)).findFirst();
+        return readEntries().stream().filter(entry -> entry.matches(run)).findFirst();
     }
 
     /** Saves the command of a failing run under the first free name, unless the run is saved already. */
-    public void keep(TestOptions run) throws IOException {
+    public void saveRun(TestOptions run) throws IOException {
         if (find(run).isPresent()) {
             return;
         }
@@ -231,15 +231,15 @@ public record FailureMemory(
 
     private Path firstFreeStem() {
         List<Path> taken = existingStems();
-        Path stem = folder.resolve(names.getFirst());
+        Path stem = folder.resolve(filePrefixes.getFirst());
         for (int number = 2; taken.contains(stem); number++) {
-            stem = folder.resolve(names.getFirst() + "." + number);
+            stem = folder.resolve(filePrefixes.getFirst() + "." + number);
         }
         return stem;
     }
 
     /** Saves the shrunk scenario of a run, in place of any earlier one. Does nothing unless the run is saved. */
-    public void keepScenario(TestOptions run, TestOptions scenario, List<String> nodeArgs) throws IOException {
+    public void saveScenario(TestOptions run, TestOptions scenario, List<String> nodeArgs) throws IOException {
         Optional<Entry> entry = find(run);
         if (entry.isPresent()) {
             String text = new Scenario(/* title= */ "", scenario, nodeArgs, /* expected= */ "").write();

@@ -27,7 +27,7 @@ public record RetainedRuns(
     }
 
     /** Returns a copy with this search as the {@link #finder}, provided that the search shows a bug. */
-    RetainedRuns foundBy(SearchResult searchSoFar) {
+    RetainedRuns withFinder(SearchResult searchSoFar) {
         if (!searchSoFar.showsBug()) {
             return this;
         }
@@ -35,7 +35,7 @@ public record RetainedRuns(
     }
 
     /** Returns a copy with the official run and the search as they are at the end of the test. */
-    public RetainedRuns endingWith(Optional<RunReport> officialRun, SearchResult finalSearch) {
+    public RetainedRuns withFinalState(Optional<RunReport> officialRun, SearchResult finalSearch) {
         return new RetainedRuns(deciding, shrunk, finder, officialRun, Optional.of(finalSearch));
     }
 

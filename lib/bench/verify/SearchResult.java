@@ -57,20 +57,20 @@ public record SearchResult(
 
     /** Returns a copy whose counts, evidence and failure are those of these randomized runs. */
     public SearchResult withSwarm(SwarmResult result) {
-        RunCounts newCounts = new RunCounts(result.ended(), result.judged(), result.warnings().size());
+        RunCounts newCounts = new RunCounts(result.endedRuns(), result.judgedRuns(), result.warnings().size());
         List<Finding> newEvidence = result.evidence().stream().toList();
         Optional<RecordedRun> newFailure = result.failure().map(SwarmResult.Failure::run);
         return new SearchResult(seed, newCounts, Optional.of(result), races, newEvidence, remembered, newFailure);
     }
 
     /** Returns a copy with one more finding about a saved failure, unless an equal finding is there already. */
-    public SearchResult withRemembered(Finding finding) {
+    public SearchResult withSavedFailureFinding(Finding finding) {
         List<Finding> extended = Stream.concat(remembered.stream(), Stream.of(finding)).distinct().toList();
         return new SearchResult(seed, counts, swarm, races, evidence, extended, failure);
     }
 
     /** Returns a copy without the findings that call a saved failure fixed. They mislead if the test still fails. */
-    public SearchResult withoutFixes() {
+    public SearchResult withoutFixedFindings() {
         List<Finding> notFixed =
                 remembered.stream().filter(finding -> !finding.is(Code.REMEMBERED_FAILURE_FIXED)).toList();
         return new SearchResult(seed, counts, swarm, races, evidence, notFixed, failure);

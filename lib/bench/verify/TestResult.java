@@ -82,11 +82,11 @@ public record TestResult(
         EdnMap results = report.results();
         TestResult verdict =
                 new TestResult(spec.name(), spec.bin(), engine.name(), run.ending(), report.findings(), Duration.ZERO);
-        return verdict.changed(draft -> {
+        return verdict.copyWith(draft -> {
             draft.store = run.store().map(Store::folder);
             draft.results = results;
             draft.figures = Figures.of(results);
-            draft.cases = run.cases();
+            draft.cases = run.anomalyCounts();
             draft.runs = RetainedRuns.of(Optional.of(report), Optional.empty());
         });
     }
@@ -108,59 +108,59 @@ public record TestResult(
     }
 
     /** Adds findings from outside the deciding run. If one of them is an error, they come first, and fail the test. */
-    public TestResult and(List<Finding> more) {
+    public TestResult withFindings(List<Finding> more) {
         Explanations added = Explanations.of(more);
         if (added.errors().isEmpty()) {
-            return and(added);
+            return withFindings(added);
         }
-        return ledBy(added).withEnding(Status.INVALID);
+        return withLeadingFindings(added).withEnding(Status.INVALID);
     }
 
     /** Adds findings after the existing ones of equal rank, and leaves the verdict as it is. */
-    public TestResult and(Explanations more) {
-        return changed(draft -> {
-            draft.findings = findings.and(more);
-            draft.wholeRun = wholeRun.map(whole -> whole.and(more));
+    public TestResult withFindings(Explanations more) {
+        return copyWith(draft -> {
+            draft.findings = findings.mergedWith(more);
+            draft.wholeRun = wholeRun.map(whole -> whole.withFindings(more));
         });
     }
 
     /** Adds findings before the existing ones of equal rank, and leaves the verdict as it is. */
-    public TestResult ledBy(Explanations first) {
-        return changed(draft -> {
-            draft.findings = first.and(findings);
-            draft.wholeRun = wholeRun.map(whole -> whole.ledBy(first));
+    public TestResult withLeadingFindings(Explanations first) {
+        return copyWith(draft -> {
+            draft.findings = first.mergedWith(findings);
+            draft.wholeRun = wholeRun.map(whole -> whole.withLeadingFindings(first));
         });
     }
 
     public TestResult withEnding(Status newEnding) {
-        return changed(draft -> draft.ending = newEnding);
+        return copyWith(draft -> draft.ending = newEnding);
     }
 
     /** Takes over the metrics of another result, and also its counts of anomalies if it has any. */
     public TestResult withMetricsOf(TestResult official) {
-        return changed(draft -> {
+        return copyWith(draft -> {
             draft.figures = official.figures;
             draft.cases = official.cases.isEmpty() ? cases : official.cases;
         });
     }
 
     /** Marks this result as that of a small run, which is shown in place of a whole run that has failed. */
-    public TestResult inPlaceOf(TestResult whole) {
-        return changed(draft -> draft.wholeRun = Optional.of(whole));
+    public TestResult shownInPlaceOf(TestResult whole) {
+        return copyWith(draft -> draft.wholeRun = Optional.of(whole));
     }
 
     public TestResult with(RetainedRuns newRuns) {
-        return changed(draft -> draft.runs = newRuns);
+        return copyWith(draft -> draft.runs = newRuns);
     }
 
     /** Records that this search has found the failure, provided that the search shows a bug. */
-    public TestResult foundBy(SearchResult finder) {
-        return with(runs.foundBy(finder));
+    public TestResult withFinder(SearchResult finder) {
+        return with(runs.withFinder(finder));
     }
 
     /** Adds what is known only at the end of the test: how long it took, and how many randomized runs it made. */
-    public TestResult finished(Duration totalTime, Optional<Search> finalSearch) {
-        return changed(draft -> {
+    public TestResult withTimeAndSearch(Duration totalTime, Optional<Search> finalSearch) {
+        return copyWith(draft -> {
             draft.time = totalTime;
             draft.search = finalSearch;
         });
@@ -168,7 +168,7 @@ public record TestResult(
 
     /** Reuses this result for another test, which need not run because it would end in the same way. */
     public TestResult reusedFor(String otherTest) {
-        return changed(draft -> {
+        return copyWith(draft -> {
             draft.test = otherTest;
             draft.time = Duration.ZERO;
             draft.runs = RetainedRuns.NONE;
@@ -176,8 +176,8 @@ public record TestResult(
     }
 
     /** Gives the test and the program the names that a table uses for them, and drops the runs in memory. */
-    public TestResult named(String testName, String programName) {
-        return changed(draft -> {
+    public TestResult renamed(String testName, String programName) {
+        return copyWith(draft -> {
             draft.test = testName;
             draft.program = programName;
             draft.runs = RetainedRuns.NONE;
@@ -212,7 +212,7 @@ public record TestResult(
     }
 
     private TestResult withStoredResults() {
-        return changed(draft -> {
+        return copyWith(draft -> {
             draft.results = store.map(folder -> new StoredRun(folder).readableResults()).orElse(EdnMap.NONE);
             draft.runs = RetainedRuns.NONE;
             draft.wholeRun = wholeRun.map(TestResult::withStoredResults);
@@ -301,7 +301,7 @@ public record TestResult(
         return engine.equals(kind.toString());
     }
 
-    private TestResult changed(Consumer<Draft> change) {
+    private TestResult copyWith(Consumer<Draft> change) {
         Draft draft = new Draft();
         change.accept(draft);
         return new TestResult(

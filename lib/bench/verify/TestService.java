@@ -64,7 +64,7 @@ public record TestService(Engines engines, int cores) {
             case PlanRunner.Finished(TestResult result) -> result;
             case PlanRunner.NeedsProcesses _ -> {
                 listener.on(TestEvent.Restart.PROCESSES);
-                yield run(parity.onProcesses(spec), listener);
+                yield run(parity.specForProcesses(spec), listener);
             }
             case PlanRunner.NeedsSerialRuns _ -> {
                 listener.on(TestEvent.Restart.SERIAL);
@@ -91,10 +91,10 @@ public record TestService(Engines engines, int cores) {
     public TestPlan prepareSeries(TestSpec spec) throws IOException {
         TestPlan plan = prepare(spec);
         try (ParityGate parity = ParityGate.begin(engines.sim(), plan)) {
-            if (parity.admitsAny(spec.options())) {
+            if (parity.admitsVerdictsOn(spec.options())) {
                 return plan;
             }
-            return prepare(parity.onProcesses(spec));
+            return prepare(parity.specForProcesses(spec));
         }
     }
 
@@ -113,7 +113,7 @@ public record TestService(Engines engines, int cores) {
 
     /** Whether a run is valid as long as no thread stalls, and fails with its stalls. Simulates up to two runs. */
     private boolean failsByRace(Request request, TestOptions run) {
-        boolean isValidWithoutStalls = RaceDiagnosis.of(engines.sim(), request).isPresent();
+        boolean isValidWithoutStalls = RaceDiagnosis.diagnose(engines.sim(), request).isPresent();
         if (!isValidWithoutStalls) {
             return false;
         }
@@ -125,8 +125,7 @@ public record TestService(Engines engines, int cores) {
      * Runs the steps of a plan once, without a parity check. Returns empty if there is no verdict, because a run has
      * failed only in parallel with others.
      */
-    public Optional<TestResult> carryOut(TestPlan plan, TestListener listener)
-            throws IOException, InterruptedException {
+    public Optional<TestResult> runPlan(TestPlan plan, TestListener listener) throws IOException, InterruptedException {
         ParityGate noCheck = ParityGate.withoutCheck(engines.sim(), plan);
         PlanRunner.Ending ending = new PlanRunner(engines, plan, listener, noCheck, cores).run();
         return ending instanceof PlanRunner.Finished(TestResult result) ? Optional.of(result) : Optional.empty();

@@ -128,32 +128,32 @@ public record TestSpec(
     }
 
     public TestSpec withOptions(TestOptions newOptions) {
-        return changed(draft -> draft.options = newOptions);
+        return copyWith(draft -> draft.options = newOptions);
     }
 
     public TestSpec withArgs(List<String> nodeArgs) {
-        return changed(draft -> draft.args = nodeArgs);
+        return copyWith(draft -> draft.args = nodeArgs);
     }
 
     public TestSpec withName(String newName) {
-        return changed(draft -> draft.name = newName);
+        return copyWith(draft -> draft.name = newName);
     }
 
     /** Makes this the graded test of a level such as 3c. The options must already be those of the level. */
     public TestSpec withLevel(String levelName) {
-        return changed(draft -> draft.level = Optional.of(levelName)).withName(levelName).graded();
+        return copyWith(draft -> draft.level = Optional.of(levelName)).withName(levelName).graded();
     }
 
     public TestSpec withEngine(EngineKind kind) {
-        return changed(draft -> draft.engine = Optional.of(kind));
+        return copyWith(draft -> draft.engine = Optional.of(kind));
     }
 
     public TestSpec withTestCount(int count) {
-        return changed(draft -> draft.testCount = count);
+        return copyWith(draft -> draft.testCount = count);
     }
 
     public TestSpec withRandomizedRuns(int count) {
-        return changed(draft -> draft.randomizedRuns = OptionalInt.of(count));
+        return copyWith(draft -> draft.randomizedRuns = OptionalInt.of(count));
     }
 
     public TestSpec withSeed(long seed) {
@@ -162,20 +162,20 @@ public record TestSpec(
 
     /** Limits the test to the official run on the simulator. If that run fails, the caller shrinks it. */
     public TestSpec askingForShrink() {
-        return changed(draft -> draft.asksForShrink = true);
+        return copyWith(draft -> draft.asksForShrink = true);
     }
 
     /** Limits the real time that shrinking takes. This changes neither the steps of the test nor their engines. */
     public TestSpec withShrinkTime(Duration time) {
-        return changed(draft -> draft.shrinkTime = Optional.of(time));
+        return copyWith(draft -> draft.shrinkTime = Optional.of(time));
     }
 
     public TestSpec withFlags(Set<RunFlag> newFlags) {
-        return changed(draft -> draft.flags = newFlags);
+        return copyWith(draft -> draft.flags = newFlags);
     }
 
     public TestSpec with(Policy newPolicy) {
-        return changed(draft -> draft.policy = newPolicy);
+        return copyWith(draft -> draft.policy = newPolicy);
     }
 
     /** Makes a quick search thorough, and leaves any other policy as it is. */
@@ -184,18 +184,18 @@ public record TestSpec(
     }
 
     public TestSpec graded() {
-        return changed(draft -> draft.isGraded = true);
+        return copyWith(draft -> draft.isGraded = true);
     }
 
     public TestSpec avoidingUpstream() {
-        return changed(draft -> draft.avoidsUpstream = true);
+        return copyWith(draft -> draft.avoidsUpstream = true);
     }
 
     public TestSpec withDifference(Optional<ProcessDifference> newDifference) {
-        return changed(draft -> draft.difference = newDifference);
+        return copyWith(draft -> draft.difference = newDifference);
     }
 
-    private TestSpec changed(Consumer<Draft> change) {
+    private TestSpec copyWith(Consumer<Draft> change) {
         Draft draft = new Draft();
         change.accept(draft);
         return new TestSpec(

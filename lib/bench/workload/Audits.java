@@ -11,20 +11,20 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param backlogFinder finds in the history what each node's final reads lack. The bench then waits for those nodes
  * @param beginCommitAudit begins the audit of committed offsets, and returns the commits that each node must now list
- * @param replicaAuditFactory makes the audit that compares the nodes' final states; empty if the workload has none
+ * @param replicas makes the audit that compares the nodes' final states; empty if the workload has none
  * @param valueRefresher changes a failed request before the bench sends it again: it replaces the values that the
  *     request writes with unused ones, from the supplier. That is for workloads that never write a value twice
  */
 public record Audits(
-        Function<History, List<Backlog>> backlogs,
-        Supplier<List<Backlog>> commits,
+        Function<History, List<Backlog>> backlogFinder,
+        Supplier<List<Backlog>> beginCommitAudit,
         Optional<Function<History, ReplicaAudit>> replicas,
-        BiConsumer<ObjectNode, LongSupplier> renewal) {
+        BiConsumer<ObjectNode, LongSupplier> valueRefresher) {
 
     /** A value refresher that leaves a request unchanged. */
-    static final BiConsumer<ObjectNode, LongSupplier> NO_RENEWAL = (_, _) -> {};
+    static final BiConsumer<ObjectNode, LongSupplier> KEEP_VALUES = (_, _) -> {};
 
-    static final Audits NONE = ofBacklogs(_ -> List.of(), NO_RENEWAL);
+    static final Audits NONE = ofBacklogs(_ -> List.of(), KEEP_VALUES);
 
     /** Returns the audits of a workload that has no commits, and does not compare replicas. */
     static Audits ofBacklogs(Function<History, List<Backlog>> backlogs, BiConsumer<ObjectNode, LongSupplier> renewal) {

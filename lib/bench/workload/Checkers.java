@@ -17,18 +17,18 @@ import bench.history.History;
  * @param oddReplyFinder finds a reply that deserves a warning, but never fails a test
  * @param upstreamCaveat says why upstream Maelstrom would give no verdict on a history, if it would give none
  * @param mayAlwaysFail the exceptions to the rule that each kind of operation must succeed at least once
- * @param expectations the further properties that the bench may expect of this workload's nodes
+ * @param expects the further properties that the bench may expect of this workload's nodes
  * @param checksBeyondFlyIo what the bench's levels check, but fly.io's challenge does not. Empty if there is no such
  *     challenge, or if it requires as much as the levels do
  */
 public record Checkers(
         Checker official,
         SafetyChecker safety,
-        Function<History, Optional<Violation>> oddReply,
+        Function<History, Optional<Violation>> oddReplyFinder,
         Function<History, Optional<Finding>> upstreamCaveat,
         Exemptions mayAlwaysFail,
         Set<Expectation> expects,
-        Optional<AddedChecks> beyondFlyIo) {
+        Optional<AddedChecks> checksBeyondFlyIo) {
 
     /** A property that correct nodes have in some workloads, but not in all. */
     public enum Expectation {
@@ -71,22 +71,23 @@ public record Checkers(
     }
 
     Checkers withOddReply(Function<History, Optional<Violation>> oddReply) {
-        return new Checkers(official, safety, oddReply, upstreamCaveat, mayAlwaysFail, expects, beyondFlyIo);
+        return new Checkers(official, safety, oddReply, upstreamCaveat, mayAlwaysFail, expects, checksBeyondFlyIo);
     }
 
     Checkers withUpstreamCaveat(Function<History, Optional<Finding>> upstreamCaveat) {
-        return new Checkers(official, safety, oddReply, upstreamCaveat, mayAlwaysFail, expects, beyondFlyIo);
+        return new Checkers(
+                official, safety, oddReplyFinder, upstreamCaveat, mayAlwaysFail, expects, checksBeyondFlyIo);
     }
 
     /** Returns a copy with these {@link Exemptions}. */
     Checkers exempting(Set<String> inAnyRun, Function<History, Set<String>> inScenario) {
         Exemptions exemptions = new Exemptions(inAnyRun, inScenario);
-        return new Checkers(official, safety, oddReply, upstreamCaveat, exemptions, expects, beyondFlyIo);
+        return new Checkers(official, safety, oddReplyFinder, upstreamCaveat, exemptions, expects, checksBeyondFlyIo);
     }
 
     /** Returns a copy with these {@link AddedChecks}. */
     Checkers withChecksBeyondFlyIo(Set<String> anomalies, Set<String> quietRequests) {
         Optional<AddedChecks> added = Optional.of(new AddedChecks(anomalies, quietRequests));
-        return new Checkers(official, safety, oddReply, upstreamCaveat, mayAlwaysFail, expects, added);
+        return new Checkers(official, safety, oddReplyFinder, upstreamCaveat, mayAlwaysFail, expects, added);
     }
 }

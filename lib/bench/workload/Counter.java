@@ -105,7 +105,7 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
 
     /** Finds a read, final or not, that the additions of this run cannot explain. */
     private Optional<Violation> findImpossibleRead(History history) {
-        return DurabilityChecker.leftOver(history, this::accesses).or(() -> ReadChecker.impossibleTotal(history));
+        return DurabilityChecker.leftOver(history, this::accesses).or(() -> ReadChecker.findImpossibleTotal(history));
     }
 
     /**
@@ -117,7 +117,7 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
         if (!settings.rules().contains(Rule.TOLERATE_LAG)) {
             return Audits.NONE;
         }
-        return Audits.ofBacklogs(history -> SumBacklog.in(history, settings), Audits.NO_RENEWAL);
+        return Audits.ofBacklogs(history -> SumBacklog.findAll(history, settings), Audits.KEEP_VALUES);
     }
 
     /** Checks that the final reads return the sum of the additions; see {@link CounterChecker}. */

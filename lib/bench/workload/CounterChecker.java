@@ -52,6 +52,6 @@ final class CounterChecker {
         if (wrongReads.isEmpty()) {
             return Verdict.of(details, List.of());
         }
-        return Verdict.of(details, List.of(total.violatedBy(wrongReads.getFirst())));
+        return Verdict.of(details, List.of(total.violationFor(wrongReads.getFirst())));
     }
 }

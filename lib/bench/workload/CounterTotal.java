@@ -101,7 +101,7 @@ public record CounterTotal(long sum, List<Op> undecided, List<Range> acceptable)
     }
 
     /** Returns how far a value is from the nearest acceptable one, but at most {@link Integer#MAX_VALUE}. */
-    public int distance(long value) {
+    public int distanceToAcceptable(long value) {
         return (int) acceptable.stream().mapToDouble(range -> range.distanceTo(value)).min().orElseThrow();
     }
 
@@ -111,7 +111,7 @@ public record CounterTotal(long sum, List<Op> undecided, List<Range> acceptable)
     }
 
     /** Returns the violation for a read whose value is not acceptable. */
-    public Violation violatedBy(Op read) {
+    public Violation violationFor(Op read) {
         List<Object> values = List.of(valueOf(read), sum);
         return new Violation("wrong-total", values, List.of(read), clients -> explain(read, clients));
     }

@@ -28,14 +28,14 @@ import tools.jackson.databind.node.ObjectNode;
  *     none
  * @param isQuiet whether the requests are those of a quiet run, which the model of the named workload checks instead
  */
-public record CustomRequests(Optional<Workload> named, boolean isQuiet) implements Workload {
+public record CustomRequests(Optional<Workload> baseWorkload, boolean isQuiet) implements Workload {
 
     /** Returns the operations of the named workload, and the custom request. Here, each fails on a definite error. */
     @Override
     public List<OperationType> operations() {
         List<OperationType> operations = new ArrayList<>();
-        if (named.isPresent()) {
-            for (OperationType type : named.get().operations()) {
+        if (baseWorkload.isPresent()) {
+            for (OperationType type : baseWorkload.get().operations()) {
                 operations.add(new OperationType(type.name(), type.example(), type.accesses(), FailsOn.DEFINITE_ERROR));
             }
         }
@@ -53,7 +53,7 @@ public record CustomRequests(Optional<Workload> named, boolean isQuiet) implemen
 
     @Override
     public Client client() {
-        Optional<Client> namedClient = named.map(Workload::client);
+        Optional<Client> namedClient = baseWorkload.map(Workload::client);
         return invocation -> {
             boolean isCustom = invocation.f().equals(RequestExpectation.REQUEST);
             return isCustom ? sendCustomRequest(invocation) : namedClient.orElseThrow().invoke(invocation);
@@ -74,7 +74,7 @@ public record CustomRequests(Optional<Workload> named, boolean isQuiet) implemen
 
     @Override
     public Model model() {
-        return named.orElseThrow().model();
+        return baseWorkload.orElseThrow().model();
     }
 
     /**
@@ -90,6 +90,6 @@ public record CustomRequests(Optional<Workload> named, boolean isQuiet) implemen
 
     @Override
     public Optional<ObjectNode> setup() {
-        return named.flatMap(Workload::setup);
+        return baseWorkload.flatMap(Workload::setup);
     }
 }

@@ -82,11 +82,12 @@ public abstract sealed class SetWorkload implements Workload permits Broadcast, 
     @Override
     public Checkers checkers() {
         SafetyChecker safety = SafetyChecker.of(history -> DurabilityChecker.unwritten(history, this::accesses));
-        return Checkers.of(new SetFull(addType), safety).withOddReply(ReadChecker::repeatedElement);
+        return Checkers.of(new SetFull(addType), safety).withOddReply(ReadChecker::findRepeatedElement);
     }
 
     @Override
     public Audits audits() {
-        return Audits.ofBacklogs(history -> SetBacklog.in(history, settings, readField), Audits.renewing(elementField));
+        return Audits.ofBacklogs(
+                history -> SetBacklog.findAll(history, settings, readField), Audits.renewing(elementField));
     }
 }

@@ -42,7 +42,7 @@ public record Settings(
     }
 
     /** Returns how many nodes have at least one client. */
-    public int nodesWithClients() {
+    public int countNodesWithClients() {
         return Math.min(nodes.size(), concurrency);
     }
 

@@ -77,7 +77,7 @@ class UncheckedRepliesTest {
         CommittedOffsetsChecker checker = after(events);
         checker.beginAudit();
         exchange(checker, 20 * SECOND, "n0", "list_committed_offsets", ",\"keys\":[\"k\"]", ",\"offsets\":" + listed);
-        assertEquals(isMissing, checker.missingOn("n0").containsKey("k"));
+        assertEquals(isMissing, checker.missingCommitsOn("n0").containsKey("k"));
     }
 
     private static CommittedOffsetsChecker after(String events) {
@@ -120,7 +120,7 @@ class UncheckedRepliesTest {
                 nanos,
                 new Event.Send(
                         3, "n0", client, "{\"type\":\"list_committed_offsets_ok\",\"in_reply_to\":2,\"offsets\":{}}"));
-        assertEquals(isAnother, checker.missingOn("n0").get("k").sentence().contains("Another client"));
+        assertEquals(isAnother, checker.missingCommitsOn("n0").get("k").sentence().contains("Another client"));
     }
 
     private static void exchange(
@@ -179,7 +179,7 @@ class UncheckedRepliesTest {
                     0 ok add 3 | 0 ok read 6 | 0 ok read 6 :final?;             false
                     """)
     void aCounterStaysWithinTheSumsOfItsAdditions(String history, boolean isWrong) {
-        assertEquals(isWrong, ReadChecker.impossibleTotal(Histories.of(history)).isPresent());
+        assertEquals(isWrong, ReadChecker.findImpossibleTotal(Histories.of(history)).isPresent());
     }
 
     @ParameterizedTest
@@ -193,6 +193,6 @@ class UncheckedRepliesTest {
                     0 ok broadcast 1 | 0 ok broadcast 1 | 1 ok read [1 1];      false
                     """)
     void aSetHasEachValueOnce(String history, boolean isWrong) {
-        assertEquals(isWrong, ReadChecker.repeatedElement(Histories.of(history)).isPresent());
+        assertEquals(isWrong, ReadChecker.findRepeatedElement(Histories.of(history)).isPresent());
     }
 }

@@ -88,7 +88,7 @@ class CourseTest {
     void theFullSolutionComesAfterTheLastLevelOfItsChallenge() {
         assertEquals(
                 List.of("3e broadcast.java", "5c kafka.java", "6c txn.java"),
-                levels().flatMap(level -> Solution.of(level).full().stream())
+                levels().flatMap(level -> Solution.of(level).fullSolution().stream())
                         .map(full -> full.level() + " " + full.script())
                         .toList());
     }

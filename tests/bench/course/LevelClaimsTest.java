@@ -114,7 +114,7 @@ class LevelClaimsTest {
     private static RunResult firstFailure(TestOptions official, Player player) throws InterruptedException {
         try (SimulationPool pool = new SimulationPool(1, () -> player)) {
             return SwarmSearch.of(official, player, CostModel.IN_JVM)
-                    .play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> {})
+                    .runUntil(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> {})
                     .failure()
                     .orElseThrow(() -> new AssertionError("The node passes the search"))
                     .run()

@@ -59,7 +59,7 @@ class LossyDiskTest {
     void aFileKeepsWhatWasSyncedAndAnyPartOfTheRest() throws IOException {
         SortedSet<Long> lengths =
                 lengthsAfter(disk -> {
-                    disk.sync(disk.find(append("log", 10)).orElseThrow());
+                    disk.sync(disk.trackFile(append("log", 10)).orElseThrow());
                     append("log", 90);
                 });
         assertEquals(List.of(10L, 100L), List.of(lengths.first(), lengths.last()));
@@ -71,14 +71,14 @@ class LossyDiskTest {
         assertEquals(
                 Set.of(10L),
                 lengthsAfter(disk -> {
-                    disk.sync(disk.find(append("new", 10)).orElseThrow());
+                    disk.sync(disk.trackFile(append("new", 10)).orElseThrow());
                     Files.move(folder.resolve("new"), folder.resolve("log"));
                 }));
         assertEquals(
                 0,
                 lengthsAfter(
                                 disk -> {
-                                    disk.sync(disk.find(append("log", 10)).orElseThrow());
+                                    disk.sync(disk.trackFile(append("log", 10)).orElseThrow());
                                     Files.delete(folder.resolve("log"));
                                     append("log", 10);
                                 })
@@ -89,7 +89,8 @@ class LossyDiskTest {
     void nothingIsLostOfAFileThatSyncsEachWriteOrInDoubt() throws IOException {
         for (Life life :
                 List.<Life>of(
-                        disk -> disk.syncEachWrite(disk.find(append("log", 0)).orElseThrow()), LossyDisk::distrust)) {
+                        disk -> disk.syncEachWrite(disk.trackFile(append("log", 0)).orElseThrow()),
+                        LossyDisk::expectUnreportedSyncs)) {
             assertEquals(
                     Set.of(10L),
                     lengthsAfter(disk -> {
@@ -104,7 +105,7 @@ class LossyDiskTest {
         folder = Files.createDirectory(root.resolve("n0"));
         PowerLossCoverage coverage = new PowerLossCoverage();
         LossyDisk disk = new LossyDisk(folder, 1, true, () -> 7, coverage);
-        disk.sync(disk.find(append("n1", 10)).orElseThrow());
+        disk.sync(disk.trackFile(append("n1", 10)).orElseThrow());
         Path log = Files.createLink(folder.resolve("other"), append("n1", 90));
         Files.setPosixFilePermissions(log, Set.of(PosixFilePermission.OWNER_READ));
         assertEquals(List.of(new Event.PowerLoss("n0", "n1", 90, 10, OptionalLong.of(7))), disk.powerOn("n0"));
@@ -132,8 +133,8 @@ class LossyDiskTest {
 
     @Test
     void aTornLogSaysNothingAboutAFileThatCannotBeTorn() throws IOException {
-        Life withDsync = disk -> disk.syncEachWrite(disk.find(append("state", 10)).orElseThrow());
-        Life syncingProcess = disk -> Files.createLink(disk.reports().resolve("1-10"), append("state", 10));
+        Life withDsync = disk -> disk.syncEachWrite(disk.trackFile(append("state", 10)).orElseThrow());
+        Life syncingProcess = disk -> Files.createLink(disk.syncReportFolder().resolve("1-10"), append("state", 10));
         for (Life life : List.of(withDsync, syncingProcess)) {
             SortedSet<Long> lengths =
                     lengthsAfter(disk -> {
@@ -148,7 +149,7 @@ class LossyDiskTest {
     @Test
     void aProcessThatSyncsLateCanBeTorn() throws IOException {
         lengthsAfter(disk -> {
-            Files.createLink(disk.reports().resolve("1-10"), append("log", 10));
+            Files.createLink(disk.syncReportFolder().resolve("1-10"), append("log", 10));
             append("log", 90);
         });
         for (Outcome run : outcomes) {
@@ -160,10 +161,10 @@ class LossyDiskTest {
     void replacedFilesAreReleasedAndMayStillBeSynced() throws IOException {
         folder = Files.createDirectory(root.resolve("n0"));
         LossyDisk disk = new LossyDisk(folder, 1, true, () -> 0, new PowerLossCoverage());
-        disk.sync(disk.find(append("kept", 10)).orElseThrow());
+        disk.sync(disk.trackFile(append("kept", 10)).orElseThrow());
         List<Path> pins = new ArrayList<>();
         for (int save = 0; save < 100; save++) {
-            pins.add(disk.find(append("new", 10)).orElseThrow());
+            pins.add(disk.trackFile(append("new", 10)).orElseThrow());
             disk.releaseDeletedFiles(Optional.empty());
             disk.sync(pins.getLast());
             Files.move(folder.resolve("new"), folder.resolve("state"), StandardCopyOption.ATOMIC_MOVE);
@@ -172,7 +173,7 @@ class LossyDiskTest {
         assertEquals(List.of(), disk.powerOn("n0"), "the files that still exist have kept their syncs");
 
         append("n1", 10); // with this seed, a file of that name loses all that is not synced
-        disk.find(folder.resolve("n1"));
+        disk.trackFile(folder.resolve("n1"));
         pins.forEach(disk::sync);
         assertEquals(List.of(new Event.PowerLoss("n0", "n1", 10, 0, OptionalLong.empty())), disk.powerOn("n0"));
     }

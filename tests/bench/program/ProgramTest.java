@@ -253,7 +253,7 @@ class ProgramTest {
             assertTrue(
                     assertThrows(
                                     NotSimulatableException.class,
-                                    new ShimBuild(builder.context(), builder.cache())::library)
+                                    new ShimBuild(builder.context(), builder.cache())::buildWorkingLibrary)
                             .getMessage()
                             .contains("set XDG_CACHE_HOME"));
         } finally {
@@ -268,16 +268,16 @@ class ProgramTest {
         String here = System.getProperty("os.name");
         assertEquals(
                 !here.startsWith("Mac"),
-                BinAdvice.afterCrash(mac, Contexts.in(folder)).orElse("").contains("for macOS"));
+                BinAdvice.hintAfterCrash(mac, Contexts.in(folder)).orElse("").contains("for macOS"));
         assertEquals(
                 !here.startsWith("Windows"),
-                BinAdvice.afterCrash(windows, Contexts.in(folder)).orElse("").contains("for Windows"));
+                BinAdvice.hintAfterCrash(windows, Contexts.in(folder)).orElse("").contains("for Windows"));
         assertEquals(
                 Optional.empty(),
-                BinAdvice.afterCrash(Path.of(System.getProperty("java.home"), "bin/java"), Contexts.in(folder)));
-        assertEquals(Optional.empty(), BinAdvice.afterCrash(script, Contexts.in(folder)));
+                BinAdvice.hintAfterCrash(Path.of(System.getProperty("java.home"), "bin/java"), Contexts.in(folder)));
+        assertEquals(Optional.empty(), BinAdvice.hintAfterCrash(script, Contexts.in(folder)));
         assertTrue(
-                BinAdvice.afterCrash(Path.of("/usr/bin/npm"), Contexts.in(folder))
+                BinAdvice.hintAfterCrash(Path.of("/usr/bin/npm"), Contexts.in(folder))
                         .orElse("")
                         .matches("(?s).*npm .*--silent.*"));
     }

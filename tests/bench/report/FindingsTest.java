@@ -202,10 +202,10 @@ new News(request.message())               | new BroadcastOk()                 | 
                 List.of(
                         List.of(new Frame("/app/node.py", 9), new Frame("/app/node.py", 20)),
                         List.of(new Frame("/app/node.js", 31))),
-                log.withOccurrences().keySet().stream().map(Finding::stack).toList());
+                log.occurrencesByFinding().keySet().stream().map(Finding::stack).toList());
         assertEquals(
                 List.of(Detail.Plain.ENDED_THREAD, Detail.Plain.NONE),
-                log.withOccurrences().keySet().stream().map(Finding::detail).toList());
+                log.occurrencesByFinding().keySet().stream().map(Finding::detail).toList());
     }
 
     @Tag("slow")

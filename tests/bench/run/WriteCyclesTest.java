@@ -70,7 +70,10 @@ class WriteCyclesTest {
     @Test
     void theAdviceForACycleIsThatOfItsWorkload() {
         List<String> hint =
-                RunReport.violations(run(scripts, BUGGY, CHECKED, CROSSING).outcome()).errors().getFirst().hint();
+                RunReport.explainViolations(run(scripts, BUGGY, CHECKED, CROSSING).outcome())
+                        .errors()
+                        .getFirst()
+                        .hint();
         assertEquals(Anomaly.named("G0").advice("txn-rw-register").getFirst(), hint.getFirst());
         assertTrue(Collections.disjoint(hint, Anomaly.named("G0").advice("txn-list-append")), hint::toString);
     }

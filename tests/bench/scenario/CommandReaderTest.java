@@ -65,7 +65,7 @@ class CommandReaderTest {
     @Test
     void skippedOperationsAreWrittenInOneOrderAndFoundInAny() {
         TestOptions test = read("-w lin-kv --concurrency 2n --without read,cas");
-        List<List<String>> spellings = CommandWriter.spellings(test, List.of()).toList();
+        List<List<String>> spellings = CommandWriter.equivalentCommands(test, List.of()).toList();
         assertEquals(CommandWriter.write(test, false, List.of(), List.of()), spellings.getFirst());
         assertEquals(
                 List.of("cas,read", "read,cas"),

@@ -26,7 +26,7 @@ class ShrinkingTest {
     }
 
     private Trace trace() throws IOException {
-        return ExplanationFile.read(folder.resolve("store/latest")).trace();
+        return ExplanationFile.read(folder.resolve("store/latest")).firstTrace();
     }
 
     @Test

@@ -49,7 +49,7 @@ class StuckNodesTest {
         run(0, "test --scenario small --bin fixed.java");
 
         run(1, "test --scenario small --bin stuck.java");
-        List<Trace.Step> steps = ExplanationFile.read(folder.resolve("store/latest")).trace().steps();
+        List<Trace.Step> steps = ExplanationFile.read(folder.resolve("store/latest")).firstTrace().steps();
         assertEquals(
                 1,
                 steps.stream()

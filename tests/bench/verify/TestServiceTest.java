@@ -165,7 +165,7 @@ class TestServiceTest {
                 Contexts.of(Shell.in(folder), printed, printed, 1, new Context.NodeLimits(Duration.ofSeconds(3), 1));
         TestSpec level = Catalogue.require("1").benchSpec(impatient, "loop.java", 1);
         RunResult run = new TestService(impatient).run(level, events::add).run().orElseThrow();
-        assertTrue(run.hasLooped() && run.test().isQuietRun());
+        assertTrue(run.hasEndlessLoop() && run.test().isQuietRun());
         assertFalse(events.stream().anyMatch(TestEvent.Searching.class::isInstance));
     }
 

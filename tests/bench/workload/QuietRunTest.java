@@ -189,7 +189,7 @@ class QuietRunTest {
 
     /** How many requests of a run were compared with the model. */
     private static int checked(RunResult run) {
-        return run.test().newQuietRun().check(run.history()).checked();
+        return run.test().newQuietRun().check(run.history()).checkedRequestCount();
     }
 
     @ParameterizedTest

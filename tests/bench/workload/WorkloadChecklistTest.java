@@ -52,7 +52,7 @@ class WorkloadChecklistTest {
                 checkPage(WorkloadPage.of(name).orElseThrow());
             }
             require(
-                    workload.checkers().beyondFlyIo().isEmpty()
+                    workload.checkers().checksBeyondFlyIo().isEmpty()
                             || read("lib/bench/report/explain/findings.txt").contains("{" + name + "|if}"),
                     "its sentence under beyond-fly-io in lib/bench/report/explain/findings.txt");
             require(
@@ -84,7 +84,7 @@ class WorkloadChecklistTest {
 
     private static Set<String> generatedOperations(Requests requests) {
         List<Generator.Factory> factories =
-                new ArrayList<>(List.of(requests.official(), requests.brief(), requests.chaos()));
+                new ArrayList<>(List.of(requests.official(), requests.shortRun(), requests.chaos()));
         requests.singleUseKeys().ifPresent(factories::add);
         Set<String> names = new TreeSet<>();
         for (Generator.Factory factory : factories) {

@@ -66,7 +66,7 @@ public final class FileTree {
     }
 
     /** Searches from a folder upwards, and returns the first folder that contains a file of this name. */
-    public static Optional<Path> nearestWith(String name, Path folder) {
+    public static Optional<Path> nearestFolderContaining(String name, Path folder) {
         return Stream.iterate(folder, Objects::nonNull, Path::getParent)
                 .filter(candidate -> Files.exists(candidate.resolve(name)))
                 .findFirst();

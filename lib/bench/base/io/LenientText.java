@@ -105,9 +105,9 @@ public final class LenientText {
     }
 
     /**
-     * Like {@link #readHead}, but returns "" if the file cannot be read. A program may be executable but unreadable.
+     * Like {@link #head}, but returns "" if the file cannot be read. A program may be executable but unreadable.
      */
-    public static String headOrEmpty(Path file, int maxBytes) {
+    public static String readHeadOrEmpty(Path file, int maxBytes) {
         try {
             return head(file, maxBytes);
         } catch (IOException e) {
@@ -172,8 +172,8 @@ public final class LenientText {
     }
 
     /** Whether a line is a horizontal rule, such as {@code ----}, which separates two parts of a file. */
-    public static boolean isRule(String line) {
-        return PastedLines.isRule(line);
+    public static boolean isHorizontalRule(String line) {
+        return PastedLines.isHorizontalRule(line);
     }
 
     /**

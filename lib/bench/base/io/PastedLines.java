@@ -55,7 +55,7 @@ final class PastedLines {
 
     private PastedLines() {}
 
-    static boolean isRule(String line) {
+    static boolean isHorizontalRule(String line) {
         return RULE.matcher(line).matches();
     }
 
@@ -78,7 +78,7 @@ final class PastedLines {
         if (line.chars().allMatch(c -> c <= MAX_ASCII)) {
             return line;
         }
-        if (isRule(line)) {
+        if (isHorizontalRule(line)) {
             return "----";
         }
         return SEGMENT.matcher(line).replaceAll(segment -> Matcher.quoteReplacement(plainSegment(segment.group())));

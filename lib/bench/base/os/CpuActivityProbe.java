@@ -49,7 +49,7 @@ public final class CpuActivityProbe {
      * Whether a thread of the process is running, or waits only for a processor or a disk. On systems other than Linux,
      * a process also counts as computing if it has used processor time since the last call.
      */
-    public boolean computes(ProcessHandle process) {
+    public boolean isComputing(ProcessHandle process) {
         if (hasProcFolder()) {
             return hasBusyThread(process);
         }

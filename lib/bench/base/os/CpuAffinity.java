@@ -30,7 +30,7 @@ public final class CpuAffinity {
     }
 
     /** Pins the current platform thread as {@link #pinThread} does, and the given process to the same processor. */
-    public static void shareWith(ProcessHandle process) throws IOException, InterruptedException {
+    public static void pinThreadAndProcess(ProcessHandle process) throws IOException, InterruptedException {
         Optional<String> processor = claimAndPinProcessor();
         if (processor.isPresent()) {
             pinProcess(process, processor.get());

@@ -37,7 +37,7 @@ public final class Platform {
     private Platform() {}
 
     /** Returns the file names under which a command may be installed, such as {@code go.exe} for {@code go}. */
-    public static Stream<String> fileNames(String command) {
+    public static Stream<String> executableNames(String command) {
         if (IS_WINDOWS && !command.contains(".")) {
             return Stream.of(".exe", ".cmd", ".bat").map(command::concat);
         }
@@ -55,7 +55,7 @@ public final class Platform {
     }
 
     /** Returns the bench's folder for downloads and builds, usually {@code ~/.cache/gossip-glomers}. */
-    public static Path cache(Map<String, String> environment) {
+    public static Path cacheFolder(Map<String, String> environment) {
         String defaultRoot = System.getProperty("user.home") + "/.cache";
         if (IS_WINDOWS) {
             defaultRoot = environment.getOrDefault("LOCALAPPDATA", defaultRoot);
@@ -64,7 +64,7 @@ public final class Platform {
     }
 
     /** Returns a modifiable copy of an environment. On Windows, where PATH is spelled "Path", its keys ignore case. */
-    public static Map<String, String> copyOf(Map<String, String> environment) {
+    public static Map<String, String> copyEnvironment(Map<String, String> environment) {
         Map<String, String> copy = IS_WINDOWS ? new TreeMap<>(String.CASE_INSENSITIVE_ORDER) : new HashMap<>();
         copy.putAll(environment);
         return copy;
@@ -103,7 +103,7 @@ public final class Platform {
     }
 
     /** Returns the path with forward slashes, which every system understands in a jar, a link or a script. */
-    public static String portable(Path path) {
+    public static String withForwardSlashes(Path path) {
         return path.toString().replace(File.separatorChar, '/');
     }
 
@@ -113,7 +113,7 @@ public final class Platform {
      */
     public static String relative(Path folder, Path file) {
         boolean isOnSameDrive = Objects.equals(folder.getRoot(), file.getRoot());
-        return portable(isOnSameDrive ? folder.relativize(file) : file);
+        return withForwardSlashes(isOnSameDrive ? folder.relativize(file) : file);
     }
 
     /** Creates a temporary folder that only the current user can access. */
@@ -147,7 +147,7 @@ public final class Platform {
     }
 
     /** Returns the arguments to put before a command so that it runs at the lowest priority. Empty on Windows. */
-    public static List<String> lowPriority() {
+    public static List<String> lowPriorityPrefix() {
         return IS_WINDOWS ? List.of() : List.of("nice", "-n", "19");
     }
 

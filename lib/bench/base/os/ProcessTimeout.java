@@ -65,7 +65,7 @@ public final class ProcessTimeout {
     }
 
     private boolean isAnyComputing(List<ProcessHandle> processes) {
-        return processes.stream().anyMatch(cpu::computes);
+        return processes.stream().anyMatch(cpu::isComputing);
     }
 
     private boolean isProcessorTimeUsedUp(List<ProcessHandle> processes) {

@@ -40,7 +40,7 @@ public enum UserShell {
     /** Returns the argument with the quotes and escapes that this shell needs to pass it on unchanged. */
     public String quote(String argument) {
         return switch (this) {
-            case POSIX -> ShellQuoting.word(argument);
+            case POSIX -> ShellQuoting.quoteArgument(argument);
             case POWERSHELL -> argument.matches(PLAIN_ON_WINDOWS) ? argument : quoteForPowerShell(argument);
             case CMD -> argument.matches(PLAIN_ON_WINDOWS) ? argument : quoteForCmd(argument);
         };
@@ -61,14 +61,14 @@ public enum UserShell {
     }
 
     /** Returns a program's path as the first word of a command. PowerShell runs a quoted path only after {@code &}. */
-    public String program(String path) {
+    public String quoteProgram(String path) {
         String quoted = quote(path);
         boolean needsCallOperator = this == POWERSHELL && !quoted.equals(path);
         return needsCallOperator ? "& " + quoted : quoted;
     }
 
     /** Returns the command that changes the working directory. In cmd, {@code /d} lets it change the drive, too. */
-    public String changeFolder(String path) {
+    public String cdCommand(String path) {
         return (this == CMD ? "cd /d " : "cd ") + quote(path);
     }
 }

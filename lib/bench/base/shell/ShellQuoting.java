@@ -12,11 +12,11 @@ public final class ShellQuoting {
 
     /** Returns a command line that can be pasted into a shell. */
     public static String command(List<String> arguments) {
-        return arguments.stream().map(ShellQuoting::word).collect(Collectors.joining(" "));
+        return arguments.stream().map(ShellQuoting::quoteArgument).collect(Collectors.joining(" "));
     }
 
     /** Returns one argument, in single quotes if it needs them. For example, {@code it's} becomes {@code 'it'\''s'}. */
-    public static String word(String argument) {
+    public static String quoteArgument(String argument) {
         if (NEEDS_NO_QUOTES.matcher(argument).matches()) {
             return argument;
         }

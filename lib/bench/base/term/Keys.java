@@ -106,7 +106,7 @@ public final class Keys implements AutoCloseable {
     }
 
     /** Whether the keys come from a terminal, and not from a pipe or a file. */
-    public boolean comeFromTerminal() {
+    public boolean isTerminal() {
         return terminal != null;
     }
 

@@ -37,7 +37,7 @@ public final class Pager {
                 if (key == 'q') {
                     return;
                 }
-                pager.next();
+                pager.printNextPage();
             }
         }
     }
@@ -65,7 +65,7 @@ public final class Pager {
     }
 
     /** Prints the next page. */
-    public void next() {
+    public void printNextPage() {
         printPage(OVERLAP_ROWS);
     }
 

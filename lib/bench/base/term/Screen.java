@@ -19,7 +19,7 @@ import org.jline.utils.AttributedString;
 public final class Screen implements AutoCloseable {
 
     /** The number of rows that the two status bars take from the page. */
-    public static final int BARS = 2;
+    public static final int STATUS_BAR_ROWS = 2;
 
     // ANSI escape sequences. The first two also hide and show the cursor.
     private static final String ENTER_ALTERNATE_SCREEN = "\033[?1049h\033[?25l";
@@ -111,7 +111,7 @@ public final class Screen implements AutoCloseable {
     }
 
     /** Sets the text that stays in the terminal after the screen is closed, or after the process has ended. */
-    public synchronized void leaveBehind(Page text) {
+    public synchronized void setFinalPage(Page text) {
         finalPage = text;
     }
 
@@ -155,7 +155,7 @@ public final class Screen implements AutoCloseable {
     }
 
     private int pageHeight() {
-        return Math.max(1, size.rows() - BARS);
+        return Math.max(1, size.rows() - STATUS_BAR_ROWS);
     }
 
     private synchronized void resize() {
@@ -180,7 +180,7 @@ public final class Screen implements AutoCloseable {
     /** Returns the lines that a page prints. They keep their colours, but no code that could move the cursor. */
     private List<String> linesOf(Page text) {
         ByteArrayOutputStream buffer = new ByteArrayOutputStream();
-        text.print(out.redirectedTo(buffer).in(size));
+        text.print(out.redirectedTo(buffer).withWindowSize(size));
         String printed = buffer.toString(StandardCharsets.UTF_8).stripTrailing();
         return printed.lines()
                 .dropWhile(String::isBlank)

@@ -63,7 +63,7 @@ public final class TerminalStream extends PrintStream {
     }
 
     /** Returns a stream that writes to this one, but formats for a window of the given size. */
-    public TerminalStream in(Tty.Size size) {
+    public TerminalStream withWindowSize(Tty.Size size) {
         return new TerminalStream(this, isTerminal, hasColours, () -> Optional.of(size), openedNanos);
     }
 
@@ -110,7 +110,7 @@ public final class TerminalStream extends PrintStream {
     }
 
     /** Returns a progress line with the seconds since the command began, such as {@code 12 s building}. */
-    public String timed(String activity) {
+    public String withElapsedSeconds(String activity) {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - openedNanos);
         return "%4d s  %s".formatted(seconds, activity);
     }
@@ -143,8 +143,8 @@ public final class TerminalStream extends PrintStream {
         return LineWrapper.wrap(text, indent, Math.min(columns(), READABLE_COLUMNS));
     }
 
-    /** Like {@link #wrapped}, but first joins lines that break inside a sentence. A break after a sentence stays. */
-    public String paragraph(String text, int indent) {
+    /** Like {@link #fitted}, but first joins lines that break inside a sentence. A break after a sentence stays. */
+    public String wrappedParagraph(String text, int indent) {
         if (!isTerminal) {
             return text;
         }

@@ -33,7 +33,7 @@ public final class WaitNotice implements AutoCloseable {
     }
 
     /** Starts a notice for an activity such as "building the program". */
-    public static WaitNotice of(TerminalStream out, String activity) {
+    public static WaitNotice start(TerminalStream out, String activity) {
         WaitNotice notice = new WaitNotice(out, activity);
         notice.ticker.start();
         return notice;
@@ -43,7 +43,7 @@ public final class WaitNotice implements AutoCloseable {
      * Changes the activity, and skips the next update of the terminal's status line. Call this while something else,
      * such as a progress bar, uses that line.
      */
-    public synchronized void postpone(String newActivity) {
+    public synchronized void setActivityAndSkipTick(String newActivity) {
         activity = newActivity;
         isPostponed = true;
     }
@@ -63,7 +63,7 @@ public final class WaitNotice implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        String text = out.timed(activity);
+        String text = out.withElapsedSeconds(activity);
         boolean isDueInPipe = tick % TICKS_PER_LINE_IN_PIPE == 1; // at the ticks 1, 11, 21 and so on
         if (out.isTerminal() && !isPostponed) {
             statusLine.show(() -> text);

@@ -19,7 +19,7 @@ public final class Csv {
     private Csv() {}
 
     /** Returns the text of the CSV file. A null value becomes an empty cell. */
-    public static String write(List<List<Object>> rows) {
+    public static String format(List<List<Object>> rows) {
         String text = rows.stream().map(Csv::line).collect(Collectors.joining());
         boolean isAscii = text.chars().allMatch(c -> c <= MAX_ASCII);
         return isAscii ? text : BYTE_ORDER_MARK + text;

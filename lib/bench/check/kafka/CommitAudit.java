@@ -21,7 +21,7 @@ final class CommitAudit {
     }
 
     /** Returns, by key, the commits that a node's latest listings miss. */
-    Map<String, MissingCommit> missingOn(String node) {
+    Map<String, MissingCommit> missingCommitsOn(String node) {
         return missingByNode.getOrDefault(node, Map.of());
     }
 
@@ -46,7 +46,7 @@ final class CommitAudit {
         if (commits.isUncommitted(key, offset)) {
             return Optional.empty();
         }
-        Optional<Commit> lost = commits.firstLost(listing.node(), key, offset);
+        Optional<Commit> lost = commits.firstLostCommit(listing.node(), key, offset);
         if (lost.isEmpty()) {
             return Optional.empty();
         }

@@ -41,28 +41,31 @@ final class Commits {
 
     /** Whether no client has asked to commit this listed offset. A node may list 0 or less for "no commit". */
     boolean isUncommitted(String key, long listed) {
-        return listed > 0 && of(key, listed).findAny().isEmpty();
+        return listed > 0 && commitsOf(key, listed).findAny().isEmpty();
     }
 
-    private List<Commit> of(String key) {
+    private List<Commit> commitsOf(String key) {
         return byKey.getOrDefault(key, List.of());
     }
 
     /** Returns the commits of exactly this offset, to any node, whether acknowledged or not. */
-    Stream<Commit> of(String key, long offset) {
-        return of(key).stream().filter(commit -> commit.offset == offset);
+    Stream<Commit> commitsOf(String key, long offset) {
+        return commitsOf(key).stream().filter(commit -> commit.offset == offset);
     }
 
     /**
      * Returns the commits to a node that supersede the listed offset, whether the node keeps the highest offset or the
      * last one. Such a commit is higher, and was sent after all commits of the listed offset had been acknowledged.
      */
-    Stream<Commit> superseding(String node, String key, long listed) {
+    Stream<Commit> supersedingCommits(String node, String key, long listed) {
         // This is MIN_VALUE if nobody committed the listed offset, so that every higher commit supersedes it. It is
         // MAX_VALUE if a commit of that offset is still unacknowledged, so that none does.
         long lastAcknowledgedNanos =
-                of(key, listed).mapToLong(commit -> commit.request.acknowledgedNanos()).max().orElse(Long.MIN_VALUE);
-        return of(key).stream()
+                commitsOf(key, listed)
+                        .mapToLong(commit -> commit.request.acknowledgedNanos())
+                        .max()
+                        .orElse(Long.MIN_VALUE);
+        return commitsOf(key).stream()
                 .filter(commit -> commit.isOn(node))
                 .filter(commit -> commit.offset > listed)
                 .filter(commit -> commit.request.sentNanos > lastAcknowledgedNanos);
@@ -72,12 +75,12 @@ final class Commits {
      * Returns the first acknowledged commit that a node must have lost if it keeps listing this offset. There is none
      * if the offset was committed to another node: however old that commit is, this node may have learned of it last.
      */
-    Optional<Commit> firstLost(String node, String key, long listed) {
-        boolean mayComeFromOtherNode = of(key, listed).anyMatch(commit -> !commit.isOn(node));
+    Optional<Commit> firstLostCommit(String node, String key, long listed) {
+        boolean mayComeFromOtherNode = commitsOf(key, listed).anyMatch(commit -> !commit.isOn(node));
         if (mayComeFromOtherNode) {
             return Optional.empty();
         }
-        return superseding(node, key, listed).filter(commit -> commit.request.isAcknowledged()).findFirst();
+        return supersedingCommits(node, key, listed).filter(commit -> commit.request.isAcknowledged()).findFirst();
     }
 
     /** Returns, for each node that has acknowledged any commit, the keys of those commits. */

@@ -120,8 +120,8 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     }
 
     /** Returns, by key, the commits that a node's latest listings in the audit miss. The node may still catch up. */
-    public Map<String, MissingCommit> missingOn(String node) {
-        return audit.missingOn(node);
+    public Map<String, MissingCommit> missingCommitsOn(String node) {
+        return audit.missingCommitsOn(node);
     }
 
     // ---- The result ----
@@ -141,7 +141,7 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
         uncommittedViolation().ifPresent(violations::add);
         Optional<Violation> stale = staleListings.violation();
         if (stale.isPresent()) {
-            violations.add(stale.get().withPremises(staleListings.premises(history)));
+            violations.add(stale.get().withPremises(staleListings.operationsToReproduce(history)));
         }
         return List.copyOf(violations);
     }

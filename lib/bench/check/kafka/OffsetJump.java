@@ -25,7 +25,7 @@ record OffsetJump(String key, KeyLog log, Object from, Object to, int step) {
     /** Returns the anomaly of a poll that leaves out messages between two that it returns. */
     Case skipWithin(Op poll) {
         Supplier<Map<Keyword, Object>> details =
-                () -> Keyword.map("key", key, "values", both(), "delta", step, "skipped", skipped(), "op", poll);
+                () -> Keyword.map("key", key, "values", fromAndTo(), "delta", step, "skipped", skipped(), "op", poll);
         Function<Clients, String> claim = clients -> describeSkipWithin(name(clients, poll));
         return new Case("int-poll-skip", step, key, List.of(firstSkippedSend(), poll), details, claim);
     }
@@ -38,7 +38,7 @@ record OffsetJump(String key, KeyLog log, Object from, Object to, int step) {
     /** Returns the anomaly of a poll whose messages are out of order. */
     Case backwardWithin(Op poll) {
         Supplier<Map<Keyword, Object>> details =
-                () -> Keyword.map("key", key, "values", both(), "delta", step, "op", poll);
+                () -> Keyword.map("key", key, "values", fromAndTo(), "delta", step, "op", poll);
         Function<Clients, String> claim = clients -> describeBackwardWithin(name(clients, poll));
         return new Case("int-nonmonotonic-poll", -step, key, List.of(poll), details, claim);
     }
@@ -66,7 +66,7 @@ record OffsetJump(String key, KeyLog log, Object from, Object to, int step) {
     Case backwardBetween(Op previous, Op next) {
         List<Op> operations = List.of(previous, next);
         Supplier<Map<Keyword, Object>> details =
-                () -> Keyword.map("key", key, "values", both(), "delta", step, "ops", operations);
+                () -> Keyword.map("key", key, "values", fromAndTo(), "delta", step, "ops", operations);
         Function<Clients, String> claim = clients -> describeBackwardBetween(name(clients, previous), next);
         return new Case("nonmonotonic-" + next.f(), -step, key, operations, details, claim);
     }
@@ -76,7 +76,7 @@ record OffsetJump(String key, KeyLog log, Object from, Object to, int step) {
                 .formatted(previous, withOffset(from), Times.seconds(next.time()), withOffset(to));
     }
 
-    private List<Object> both() {
+    private List<Object> fromAndTo() {
         return List.of(from, to);
     }
 

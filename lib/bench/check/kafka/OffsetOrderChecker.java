@@ -55,15 +55,15 @@ final class OffsetOrderChecker {
         Object lastMessage = messages.isEmpty() ? null : messages.getLast().value();
         Position previous = positions.put(new Cursor(op.f(), key), new Position(op, lastMessage));
 
-        checkWithin(op, key, messages);
+        checkWithinPoll(op, key, messages);
         boolean hasPreviousMessage = previous != null && previous.message() != null;
         if (hasPreviousMessage && !messages.isEmpty()) {
-            checkBetween(previous, op, key, messages.getFirst().value());
+            checkBetweenOperations(previous, op, key, messages.getFirst().value());
         }
     }
 
     /** Compares each message of one poll with the message before it. */
-    private void checkWithin(Op poll, String key, List<Message> messages) {
+    private void checkWithinPoll(Op poll, String key, List<Message> messages) {
         KeyLog log = evidence.log(key);
         for (int i = 1; i < messages.size(); i++) {
             Object from = messages.get(i - 1).value();
@@ -81,7 +81,7 @@ final class OffsetOrderChecker {
      * Compares the first message of an operation with the last message of the operation before it. Sends may skip
      * offsets, because other processes send to the same log.
      */
-    private void checkBetween(Position previous, Op op, String key, Object to) {
+    private void checkBetweenOperations(Position previous, Op op, String key, Object to) {
         KeyLog log = evidence.log(key);
         Object from = previous.message();
         int step = log.step(from, to);

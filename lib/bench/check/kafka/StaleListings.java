@@ -58,7 +58,7 @@ final class StaleListings {
             long offset = listing.offsetOf(key);
             if (offset > 0) {
                 hasListedAnOffset = true;
-                Optional<Commit> shown = commits.of(key, offset).findFirst();
+                Optional<Commit> shown = commits.commitsOf(key, offset).findFirst();
                 shown.ifPresent(commit -> decidingComparisons.add(new Comparison(listing.request(), commit)));
                 return;
             }
@@ -88,7 +88,7 @@ final class StaleListings {
                 continue;
             }
             Optional<Commit> overdue =
-                    commits.superseding(listing.node(), key, offset)
+                    commits.supersedingCommits(listing.node(), key, offset)
                             .filter(commit -> commit.request().acknowledgedNanos() < cutoffNanos)
                             .findFirst();
             if (overdue.isPresent()) {
@@ -121,7 +121,7 @@ final class StaleListings {
      * Returns the operations that shrinking must keep to reproduce the {@link #violation}. Its proof names only one
      * stale listing, but a run with only that one would pass.
      */
-    List<Op> premises(History history) {
+    List<Op> operationsToReproduce(History history) {
         List<Op> premises = new ArrayList<>();
         for (Comparison comparison : decidingComparisons) {
             premises.addAll(operationsBehind(comparison.commit, history));

@@ -40,7 +40,7 @@ final class Contradiction {
         return RegisterCall.of(history, history.invocationOf(op));
     }
 
-    /** Returns the writes that the lines of {@link #explain} mention. */
+    /** Returns the writes that the lines of {@link #lines} mention. */
     Stream<Op> writes() {
         List<Op> named = new ArrayList<>();
         relevant.refused().ifPresent(named::add);
@@ -62,7 +62,10 @@ final class Contradiction {
     private String reason() {
         if (relevant.overwrite().isPresent()) {
             return "that was overwritten: %s came between %s and this %s"
-                    .formatted(name(relevant.overwrite().get()), name(relevant.sources().getLast()), observer.f());
+                    .formatted(
+                            describeWrite(relevant.overwrite().get()),
+                            describeWrite(relevant.sources().getLast()),
+                            observer.f());
         }
         if (!relevant.sources().isEmpty() || value == null) { // a register begins with null, so that needs no write
             return "no order of the operations on its key explains that";
@@ -77,7 +80,7 @@ final class Contradiction {
     }
 
     private String describeRefusal(Op end, Clients clients) {
-        String write = name(end) + " by " + clients.at(end);
+        String write = describeWrite(end) + " by " + clients.at(end);
         if (end.error() instanceof OpError.Reply(int code, _)) {
             String promise = "Error %d promised that %s would never take effect.".formatted(code, write);
             return promise + " If it still can, reply with error 0, which means that the outcome is unknown.";
@@ -85,7 +88,7 @@ final class Contradiction {
         return "Since %s failed, it must not take effect.".formatted(write);
     }
 
-    private String name(Op write) {
+    private String describeWrite(Op write) {
         RegisterCall call = call(write);
         return call.isObserver()
                 ? "the cas from %s to %s".formatted(Json.write(call.found()), Json.write(call.left()))

@@ -10,9 +10,9 @@ import bench.history.OpError;
  * A read, write or compare-and-set on one register of a key-value store, parsed from a history.
  *
  * @param f {@code read}, {@code write} or {@code cas}
- * @param observedValue the value that the register must hold beforehand: what a read returned, or what a
+ * @param found the value that the register must hold beforehand: what a read returned, or what a
  *     compare-and-set expects. Null for a write, and for a read that has returned no value
- * @param newValue the value that the operation leaves in the register; null for a read
+ * @param left the value that the operation leaves in the register; null for a read
  */
 public record RegisterCall(String f, Object key, Object found, Object left) {
 

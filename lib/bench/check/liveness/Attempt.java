@@ -37,7 +37,7 @@ record Attempt(String node, Op begin, Op end) {
      * succeeded, because {@link Stats} reports those. Also skips a Kafka client's seek to the beginning, which sends no
      * request.
      */
-    static List<Attempt> in(History history, Function<Op, String> nodeOf) {
+    static List<Attempt> allIn(History history, Function<Op, String> nodeOf) {
         Set<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).collect(Collectors.toSet());
         return history.clientOps()
                 .filter(op -> !op.isInvoke() && succeeded.contains(op.f()) && !op.seeksToBeginning())
@@ -65,7 +65,7 @@ record Attempt(String node, Op begin, Op end) {
     }
 
     /** Whether a correct node may cause this error during a fault, unlike the error of a missing or crashed handler. */
-    static boolean isSilenceOrRefusal(OpError error) {
+    static boolean isTimeoutOrRefusal(OpError error) {
         boolean isRefusal = error instanceof OpError.Reply(int code, _) && REFUSALS.contains(code);
         return isRefusal || error instanceof OpError.Timeout;
     }
@@ -92,7 +92,7 @@ record Attempt(String node, Op begin, Op end) {
     }
 
     /** Whether the client gave up waiting for a reply. */
-    boolean isSilent() {
+    boolean isTimedOut() {
         return end.error() instanceof OpError.Timeout;
     }
 
@@ -114,7 +114,7 @@ record Attempt(String node, Op begin, Op end) {
 
     /** Returns the name of the anomaly that this attempt shows, given that it has failed. */
     String anomaly() {
-        return isSilent() ? LivenessChecker.NO_ANSWERS : LivenessChecker.FAILED_REQUESTS;
+        return isTimedOut() ? LivenessChecker.NO_ANSWERS : LivenessChecker.FAILED_REQUESTS;
     }
 
     /** Whether the node sent an error that nodes do not send on purpose, such as that of a handler which throws. */
@@ -123,7 +123,7 @@ record Attempt(String node, Op begin, Op end) {
     }
 
     /** Returns a violation that states the claim, and names this failed attempt as its first case. */
-    Violation asFirstOf(String anomaly, String claim) {
+    Violation toViolation(String anomaly, String claim) {
         return new Violation(anomaly, List.of(), List.of(end), clients -> List.of(claim, describeAsFirst(clients)));
     }
 

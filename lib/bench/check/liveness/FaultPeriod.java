@@ -16,7 +16,7 @@ import bench.history.Partition;
 public record FaultPeriod(FaultType fault, Op start, long endNanos) {
 
     /** Returns all faults of a history in the order of their starts, without partitions that separate no nodes. */
-    public static List<FaultPeriod> in(History history) {
+    public static List<FaultPeriod> allIn(History history) {
         List<Op> changes = history.ops().stream().filter(op -> op.fault().isPresent()).toList();
 
         // A fault lasts until the next change with the same name, which is already known when walking backwards.
@@ -41,7 +41,7 @@ public record FaultPeriod(FaultType fault, Op start, long endNanos) {
      * Returns the types of operation for which every attempt failed while a fault {@linkplain #hinders hindered} it.
      */
     public static Set<String> alwaysHindered(History history) {
-        List<FaultPeriod> faults = in(history);
+        List<FaultPeriod> faults = allIn(history);
         Set<String> types = history.clientOps().map(Op::f).collect(Collectors.toCollection(HashSet::new));
         List<Op> completions = history.clientOps().filter(op -> !op.isInvoke()).toList();
         for (Op end : completions) {

@@ -24,7 +24,7 @@ record FinalReadChecker(Coordination coordination, boolean isStressed) {
      * @param attempts  all attempts of the run
      * @param unexcused the attempts that neither a fault nor an election excuses
      */
-    Optional<Violation> violation(List<Attempt> attempts, List<Attempt> unexcused) {
+    Optional<Violation> findViolation(List<Attempt> attempts, List<Attempt> unexcused) {
         List<Attempt> finalAttempts = unexcused.stream().filter(attempt -> attempt.end().isFinal()).toList();
         List<Attempt> reads = attempts.stream().filter(attempt -> attempt.end().f().equals("read")).toList();
         for (List<Attempt> readsOfNode : Attempt.groupBy(reads, Attempt::node)) {
@@ -47,7 +47,7 @@ record FinalReadChecker(Coordination coordination, boolean isStressed) {
             return true;
         }
         // A search tolerates a rare error reply. Outside a search, or without any reply, a single failure counts.
-        if (!isStressed || lastRead.isSilent()) {
+        if (!isStressed || lastRead.isTimedOut()) {
             return false;
         }
         return Attempt.trailingFailures(readsOfNode).size() < MIN_FAILED_READS;

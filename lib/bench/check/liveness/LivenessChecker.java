@@ -67,8 +67,8 @@ public final class LivenessChecker {
             History history, Function<Op, String> nodeOf, Coordination coordination, boolean hasRecoveryPhase) {
         this.hasRecoveryPhase = hasRecoveryPhase;
         this.coordination = coordination;
-        this.faults = FaultPeriod.in(history);
-        this.attempts = Attempt.in(history, nodeOf);
+        this.faults = FaultPeriod.allIn(history);
+        this.attempts = Attempt.allIn(history, nodeOf);
         this.unexcused = new Excuses(history, faults, coordination).unexcusedAmong(attempts);
     }
 
@@ -80,26 +80,26 @@ public final class LivenessChecker {
     public Optional<Violation> violation(boolean isStressed) {
         List<Violation> violations = new ArrayList<>();
         for (List<Attempt> group : Attempt.groupBy(unexcused, attempt -> List.of(attempt.node(), attempt.kind()))) {
-            frequentFailures(group, isStressed).or(() -> outage(group)).ifPresent(violations::add);
+            findFrequentFailures(group, isStressed).or(() -> findOutage(group)).ifPresent(violations::add);
         }
         if (violations.isEmpty()) {
-            return new FinalReadChecker(coordination, isStressed).violation(attempts, unexcused);
+            return new FinalReadChecker(coordination, isStressed).findViolation(attempts, unexcused);
         }
         return violations.stream().min(Comparator.comparingInt(violation -> violation.operations().getFirst().index()));
     }
 
     /** Returns the failures that are too rare for a {@link #violation}, but point to a bug. */
-    public List<Violation> warnings(KeyAccess.Reader accesses) {
+    public List<Violation> findWarnings(KeyAccess.Reader accesses) {
         List<Attempt> unintendedErrors =
                 attempts.stream().filter(attempt -> attempt.isUnintendedError() && !overlapsFault(attempt)).toList();
-        List<Violation> warnings = new ArrayList<>(RareFailures.errorReplies(unintendedErrors));
+        List<Violation> warnings = new ArrayList<>(RareFailures.errorReplyWarnings(unintendedErrors));
 
-        List<Attempt> silent = unexcused.stream().filter(Attempt::isSilent).toList();
+        List<Attempt> silent = unexcused.stream().filter(Attempt::isTimedOut).toList();
         if (!silent.isEmpty()) {
             warnings.add(violationFrom(silent.getFirst(), Nouns.count(silent.size(), "request") + " got no answer."));
         }
         if (!hasRecoveryPhase) {
-            RareFailures.stuckKey(accesses, unexcused).ifPresent(warnings::add);
+            RareFailures.findStuckKey(accesses, unexcused).ifPresent(warnings::add);
         }
         return warnings;
     }
@@ -113,7 +113,7 @@ public final class LivenessChecker {
      *
      * @param group all unexcused attempts of one kind on one node
      */
-    private Optional<Violation> frequentFailures(List<Attempt> group, boolean isStressed) {
+    private Optional<Violation> findFrequentFailures(List<Attempt> group, boolean isStressed) {
         List<Attempt> failed = group.stream().filter(attempt -> !attempt.isServed()).toList();
 
         // In bursts most requests conflict, and a correct node may run out of retries or of time.
@@ -122,7 +122,7 @@ public final class LivenessChecker {
             List<Attempt> errors =
                     failed.stream().filter(attempt -> !attempt.mayBeConflictUnder(coordination)).toList();
             // Silence counts twice: it blocks a client for seconds, so a run has room for only a few such requests.
-            long weightedErrors = errors.size() + errors.stream().filter(Attempt::isSilent).count();
+            long weightedErrors = errors.size() + errors.stream().filter(Attempt::isTimedOut).count();
             if (weightedErrors >= ERROR_MARGIN + ERROR_SHARE * group.size()) {
                 return Optional.of(frequentFailuresViolation(errors, group.size()));
             }
@@ -148,12 +148,12 @@ public final class LivenessChecker {
      *
      * @param group all unexcused attempts of one kind on one node
      */
-    private Optional<Violation> outage(List<Attempt> group) {
+    private Optional<Violation> findOutage(List<Attempt> group) {
         if (hasRecoveryPhase && !faults.isEmpty()) {
             return Optional.empty();
         }
         List<Attempt> failed = Attempt.trailingFailures(group);
-        if (!isSustained(failed) && !staysSilent(failed)) {
+        if (!isSustained(failed) && !keepsTimingOut(failed)) {
             return Optional.empty();
         }
 
@@ -168,8 +168,8 @@ public final class LivenessChecker {
      * Whether at least {@link #MIN_TIMEOUTS} of these requests timed out, and they span as much time as that many
      * consecutive timeouts. One stall can make concurrent requests time out together, so a count alone is not enough.
      */
-    private static boolean staysSilent(List<Attempt> failed) {
-        List<Attempt> silent = failed.stream().filter(Attempt::isSilent).toList();
+    private static boolean keepsTimingOut(List<Attempt> failed) {
+        List<Attempt> silent = failed.stream().filter(Attempt::isTimedOut).toList();
         return silent.size() >= MIN_TIMEOUTS && Attempt.spanNanos(silent) >= MIN_TIMEOUTS * OUTAGE_NANOS;
     }
 
@@ -178,6 +178,6 @@ public final class LivenessChecker {
     }
 
     private static Violation violationFrom(Attempt firstFailure, String claim) {
-        return firstFailure.asFirstOf(firstFailure.anomaly(), claim);
+        return firstFailure.toViolation(firstFailure.anomaly(), claim);
     }
 }

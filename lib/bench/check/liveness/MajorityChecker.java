@@ -24,13 +24,14 @@ public final class MajorityChecker {
      *
      * @param nodeOf returns the node that an operation was sent to
      */
-    public static Optional<Violation> in(History history, List<String> nodes, Function<Op, String> nodeOf) {
-        List<FaultPeriod> faults = FaultPeriod.in(history);
+    public static Optional<Violation> findStalledMajority(
+            History history, List<String> nodes, Function<Op, String> nodeOf) {
+        List<FaultPeriod> faults = FaultPeriod.allIn(history);
         if (faults.stream().anyMatch(period -> period.fault() != FaultType.PARTITION)) {
             return Optional.empty();
         }
 
-        List<Attempt> attempts = Attempt.in(history, nodeOf);
+        List<Attempt> attempts = Attempt.allIn(history, nodeOf);
         for (FaultPeriod partition : faults) {
             for (List<String> side : Partition.of(partition.start().value()).sides(nodes)) {
                 boolean isMajority = 2 * side.size() > nodes.size();
@@ -75,6 +76,6 @@ public final class MajorityChecker {
         String claim =
                 "%s were a majority, but served none of %s after %d s of a partition."
                         .formatted(Nouns.list(majority), Nouns.count(failed.size(), "request"), electionSeconds);
-        return failed.getFirst().asFirstOf(STALLED_MAJORITY, claim);
+        return failed.getFirst().toViolation(STALLED_MAJORITY, claim);
     }
 }

@@ -39,7 +39,7 @@ final class RareFailures {
      *
      * @param errors attempts that ended with an error reply
      */
-    static List<Violation> errorReplies(List<Attempt> errors) {
+    static List<Violation> errorReplyWarnings(List<Attempt> errors) {
         return Attempt.groupBy(errors, ErrorKind::of).stream()
                 .sorted(Comparator.comparing(List<Attempt>::size).reversed())
                 .limit(MAX_ERROR_KINDS)
@@ -64,7 +64,7 @@ final class RareFailures {
      * Finds a key on which transactions keep failing until the end of the run, as under a lock that nobody releases.
      * This is a guess, for the runs that have no recovery phase. Of several keys, the longest streak is reported.
      */
-    static Optional<Violation> stuckKey(KeyAccess.Reader accesses, List<Attempt> attempts) {
+    static Optional<Violation> findStuckKey(KeyAccess.Reader accesses, List<Attempt> attempts) {
         long failures = attempts.stream().filter(attempt -> !attempt.isServed()).count();
         double failureRate = (double) failures / attempts.size();
 
@@ -85,7 +85,7 @@ final class RareFailures {
 
         String transactions = Nouns.count(longestStreak.size(), "transaction");
         String claim = "The last %s on key %s all failed.".formatted(transactions, Json.write(stuckKey));
-        return Optional.of(longestStreak.getFirst().asFirstOf("stuck-key", claim));
+        return Optional.of(longestStreak.getFirst().toViolation("stuck-key", claim));
     }
 
     /** Returns, for each key, the transactions that asked to read or write it. */

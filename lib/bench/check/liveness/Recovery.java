@@ -21,7 +21,7 @@ public record Recovery(boolean isChecked, Optional<Violation> stuck) {
      * Whether a violation comes from a recovery phase. Other liveness checks report the same anomalies, but prove them
      * from the history alone, so their violations are not marked as showing at the end of the run.
      */
-    public static boolean hasReported(Violation violation) {
+    public static boolean isRecoveryViolation(Violation violation) {
         return violation.showsAtEnd() && ANOMALIES.contains(violation.anomaly());
     }
 }

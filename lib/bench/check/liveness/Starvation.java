@@ -9,7 +9,7 @@ import bench.history.Op;
  * Decides whether faults can explain <i>starvation</i>: a kind of operation that never succeeded in a run. The answer
  * only adds a note to the report, and changes no verdict.
  *
- * <p>This test is stricter than {@link FaultPeriod#alwaysHinderedOperationTypes}, whose recovery time may cover a whole
+ * <p>This test is stricter than {@link FaultPeriod#alwaysHindered}, whose recovery time may cover a whole
  * run.
  */
 public final class Starvation {
@@ -29,14 +29,14 @@ public final class Starvation {
     /** Whether every operation of this kind overlapped a fault, and ended in a timeout or a deliberate refusal. */
     public static boolean isCausedByFaults(History history, String kind) {
         List<FaultPeriod> faults =
-                FaultPeriod.in(history).stream().filter(period -> OBSTRUCTING.contains(period.fault())).toList();
+                FaultPeriod.allIn(history).stream().filter(period -> OBSTRUCTING.contains(period.fault())).toList();
         List<Op> completions = history.clientOps().filter(op -> !op.isInvoke() && op.f().equals(kind)).toList();
 
         for (Op end : completions) {
             long beginNanos = history.invocationOf(end).time();
             long deadlineNanos = Math.min(end.time(), beginNanos + ANSWER_NANOS);
             boolean overlapsFault = faults.stream().anyMatch(fault -> fault.overlaps(beginNanos, deadlineNanos));
-            if (!overlapsFault || !Attempt.isSilenceOrRefusal(end.error())) {
+            if (!overlapsFault || !Attempt.isTimeoutOrRefusal(end.error())) {
                 return false;
             }
         }

@@ -78,8 +78,8 @@ record AcknowledgedPrefix(Position position, long leaderTerm, List<Send> acknowl
         if (previous.index() > position.index()) {
             return position;
         }
-        boolean hasPrevious = logs.at(position, previous.index()).equals(previous);
-        return hasPrevious ? previous : logs.at(position, previous.index() - 1);
+        boolean hasPrevious = logs.positionAt(position, previous.index()).equals(previous);
+        return hasPrevious ? previous : logs.positionAt(position, previous.index() - 1);
     }
 
     /** Returns a prefix with the same entries, which a leader of any term may now replace. */

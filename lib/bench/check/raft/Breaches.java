@@ -58,7 +58,7 @@ final class Breaches {
      * @param claim    a sentence that says what the message's sender does wrong; further lines may follow
      */
     void add(RaftRule rule, Send message, List<Send> evidence, String claim) {
-        if (firstByRule.containsKey(rule) || whySuspended(rule).isPresent()) {
+        if (firstByRule.containsKey(rule) || suspensionReason(rule).isPresent()) {
             return;
         }
         long nanos = clockNanos.getAsLong();
@@ -72,7 +72,8 @@ final class Breaches {
 
     private static List<String> explain(RaftRule rule, long nanos, String claim) {
         String heading =
-                "Raft's rule \"%s\" (%s) is broken at %s: ".formatted(rule.title, rule.source, Times.seconds(nanos));
+                "Raft's rule \"%s\" (%s) is broken at %s: "
+                        .formatted(rule.title, rule.paperSection, Times.seconds(nanos));
         List<String> lines = new ArrayList<>(claim.lines().toList());
         lines.set(0, heading + lines.getFirst());
         lines.add(rule.risk);
@@ -99,12 +100,12 @@ final class Breaches {
 
     /** Returns the name of the first field that a rule needs, and that no message has had so far. */
     Optional<String> missingField(RaftRule rule) {
-        return rule.needs.stream().filter(field -> !reader.hasRead(field)).findFirst().map(Field::toString);
+        return rule.requiredFields.stream().filter(field -> !reader.hasRead(field)).findFirst().map(Field::toString);
     }
 
     /** Returns why a rule is suspended, or empty if it is still being checked. */
-    Optional<String> whySuspended(RaftRule rule) {
-        Optional<Field> unreadable = reader.unreadable().filter(rule::dependsOn).findFirst();
+    Optional<String> suspensionReason(RaftRule rule) {
+        Optional<Field> unreadable = reader.unreadableFields().filter(rule::dependsOn).findFirst();
         if (unreadable.isPresent()) {
             return Optional.of("a message had no readable " + unreadable.get());
         }

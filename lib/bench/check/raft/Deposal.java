@@ -27,7 +27,7 @@ record Deposal(long term, Send heartbeat, TimedMessage request, long silenceNano
     }
 
     /** Returns the first deposal with the most frequent cause. A single deposal may suggest a wrong cause by chance. */
-    static Deposal typicalOf(List<Deposal> deposals) {
+    static Deposal firstWithMostCommonCause(List<Deposal> deposals) {
         Map<Cause, Long> counts =
                 deposals.stream().collect(Collectors.groupingBy(Deposal::cause, Collectors.counting()));
         return Collections.max(deposals, Comparator.comparing(deposal -> counts.get(deposal.cause)));

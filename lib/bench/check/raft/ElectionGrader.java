@@ -19,13 +19,13 @@ public record ElectionGrader(ElectionLog log) {
     public static final String ANOMALY = "failed-election";
 
     /** How long the nodes may take to elect a leader, from the start of the run or from the isolation of a leader. */
-    public static final Duration TIME_TO_WIN = Duration.ofSeconds(30);
+    public static final Duration ELECTION_DEADLINE = Duration.ofSeconds(30);
 
     /** How long after the first win the first heartbeat may come. */
-    public static final Duration TIME_TO_LEAD = Duration.ofSeconds(10);
+    public static final Duration FIRST_HEARTBEAT_DEADLINE = Duration.ofSeconds(10);
 
     /** How long the first leader should stay in office. Deposals count for this long after the first heartbeat. */
-    public static final Duration TIME_TO_STAY = Duration.ofSeconds(20);
+    public static final Duration STABILITY_PERIOD = Duration.ofSeconds(20);
 
     /** The result of one stage. */
     public sealed interface Grade {}
@@ -57,7 +57,7 @@ public record ElectionGrader(ElectionLog log) {
             wins.add(new Win(leadership.leader(), leadership.term, leadership.startNanos()));
         }
         return wins.stream()
-                .filter(win -> win.nanos <= TIME_TO_WIN.toNanos())
+                .filter(win -> win.nanos <= ELECTION_DEADLINE.toNanos())
                 .min(Comparator.comparingLong(Win::nanos));
     }
 
@@ -67,52 +67,55 @@ public record ElectionGrader(ElectionLog log) {
     }
 
     /** Grades whether a candidate gets a majority in time. */
-    public Grade majority() {
+    public Grade gradeMajority() {
         Optional<Win> firstWin = firstWin();
         if (firstWin.isPresent()) {
             Win win = firstWin.get();
             return new Holds("%s in term %d, at %s".formatted(win.node, win.term, Times.seconds(win.nanos)));
         }
         if (log.campaigns().isEmpty()) {
-            String claim = "No node asks for votes within " + seconds(TIME_TO_WIN) + ".";
+            String claim = "No node asks for votes within " + seconds(ELECTION_DEADLINE) + ".";
             String hint = "Does each start an election timer, and then send request_vote as in maelstrom help raft?";
             return new Fails(Violation.of(ANOMALY, claim + " " + hint));
         }
-        return failsWithoutWin(log.campaigns(), "No candidate gets a majority within " + seconds(TIME_TO_WIN) + ".");
+        return failsWithoutWin(
+                log.campaigns(), "No candidate gets a majority within " + seconds(ELECTION_DEADLINE) + ".");
     }
 
     /**
      * Grades whether heartbeats follow the first win in time. Returns empty if not. That is no failure, because the
      * user may not have written heartbeats yet.
      */
-    public Optional<Holds> heartbeats() {
+    public Optional<Holds> gradeHeartbeats() {
         return firstLeadership().map(leadership -> new Holds("from " + Times.seconds(leadership.startNanos())));
     }
 
     /** Returns the first leadership, if it began within {@link #FIRST_HEARTBEAT_DEADLINE} of the first win. */
     private Optional<Leadership> firstLeadership() {
-        long deadlineNanos = firstWin().orElseThrow().nanos + TIME_TO_LEAD.toNanos();
+        long deadlineNanos = firstWin().orElseThrow().nanos + FIRST_HEARTBEAT_DEADLINE.toNanos();
         return log.leaderships().stream().findFirst().filter(first -> first.startNanos() <= deadlineNanos);
     }
 
     /** Returns the moment at which {@link #STABILITY_PERIOD} has passed since the first heartbeat. */
-    private long endOfStayNanos() {
-        return firstLeadership().orElseThrow().startNanos() + TIME_TO_STAY.toNanos();
+    private long stabilityPeriodEndNanos() {
+        return firstLeadership().orElseThrow().startNanos() + STABILITY_PERIOD.toNanos();
     }
 
     /** Grades whether leaders stay in office. Call this only if {@link #gradeHeartbeats} found heartbeats. */
-    public Grade stability() {
+    public Grade gradeStability() {
         List<Deposal> deposals =
-                log.deposals().stream().filter(deposal -> deposal.request().nanos() <= endOfStayNanos()).toList();
+                log.deposals().stream()
+                        .filter(deposal -> deposal.request().nanos() <= stabilityPeriodEndNanos())
+                        .toList();
         if (deposals.size() < ElectionLog.MIN_NEEDLESS_DEPOSALS) {
             String elections = deposals.isEmpty() ? "no election" : Nouns.count(deposals.size(), "more election");
-            return new Holds(elections + " in " + seconds(TIME_TO_STAY));
+            return new Holds(elections + " in " + seconds(STABILITY_PERIOD));
         }
 
-        Deposal typical = Deposal.typicalOf(deposals);
+        Deposal typical = Deposal.firstWithMostCommonCause(deposals);
         String claim =
                 "No leader stays: %d are deposed within %s, without any fault."
-                        .formatted(deposals.size(), seconds(TIME_TO_STAY));
+                        .formatted(deposals.size(), seconds(STABILITY_PERIOD));
         return fails(List.of(typical.heartbeat()), typical.request(), claim, typical.describe());
     }
 
@@ -120,8 +123,8 @@ public record ElectionGrader(ElectionLog log) {
      * Returns the node that leads when {@link #STABILITY_PERIOD} is over. A second run, which is identical until then,
      * isolates that node for {@link #gradeReplacement}.
      */
-    public Isolation isolationAfterStay() {
-        long nanos = endOfStayNanos();
+    public Isolation isolationAfterStabilityPeriod() {
+        long nanos = stabilityPeriodEndNanos();
         List<Leadership> untilThen =
                 log.leaderships().stream().filter(leadership -> leadership.startNanos() <= nanos).toList();
         Leadership current = untilThen.getLast();
@@ -132,7 +135,7 @@ public record ElectionGrader(ElectionLog log) {
      * Grades whether another node takes over from an isolated leader. The log must end when the isolation does, because
      * a node that returns may depose the new leader without breaking any rule.
      */
-    public Grade replacement(Isolation isolation) {
+    public Grade gradeReplacement(Isolation isolation) {
         for (Leadership leadership : log.leaderships()) {
             if (leadership.term > isolation.term && !leadership.leader().equals(isolation.leader)) {
                 String delay = Times.seconds(leadership.startNanos() - isolation.nanos);
@@ -146,7 +149,7 @@ public record ElectionGrader(ElectionLog log) {
     private Grade failsToReplace(Isolation isolation) {
         String claim =
                 "The leader %s is isolated, but nobody replaces it within %s."
-                        .formatted(isolation.leader, seconds(TIME_TO_WIN));
+                        .formatted(isolation.leader, seconds(ELECTION_DEADLINE));
         List<Campaign> campaigns =
                 log.campaigns().stream()
                         .filter(campaign -> campaign.term > isolation.term)

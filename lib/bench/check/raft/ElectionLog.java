@@ -39,7 +39,7 @@ public final class ElectionLog {
         if (deposals.size() < MIN_NEEDLESS_DEPOSALS) {
             return Optional.empty();
         }
-        String cause = Deposal.typicalOf(deposals).describe();
+        String cause = Deposal.firstWithMostCommonCause(deposals).describe();
         return Optional.of(deposals.size() + " leaders were deposed in a run without faults. " + cause);
     }
 

@@ -65,9 +65,9 @@ final class FieldCensus {
         Sample sample = samples.get(kind);
         // Only a dummy entry has term 0, so entries that never have a term need no further evidence.
         if (kind == MessageKind.ENTRY && !sample.hasReadable(Field.TERM)) {
-            return kind.expected;
+            return kind.requiredFields;
         }
-        return sample.unreadAmong(kind.expected);
+        return sample.unreadAmong(kind.requiredFields);
     }
 
     private static boolean isProtocolField(String name) {

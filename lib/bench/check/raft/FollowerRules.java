@@ -31,7 +31,7 @@ final class FollowerRules {
                             .formatted(follower.id, request.previous());
             breaches.add(RaftRule.CONSISTENCY_CHECK, reply, List.of(delivery.send()), claim);
         } else {
-            follower.adopt(delivery.request());
+            follower.adoptEntries(delivery.request());
         }
     }
 
@@ -46,7 +46,7 @@ final class FollowerRules {
             List<Send> evidence = Breaches.concat(prefix.evidence(), delivery.send());
             String claim = describeLostEntry(follower, lost, send.dest(), prefix);
             breaches.add(RaftRule.PERSISTENT_LOG, send, evidence, claim);
-            follower.truncateLogAfter(logs.at(prefix.position(), lost.index() - 1));
+            follower.truncateLogAfter(logs.positionAt(prefix.position(), lost.index() - 1));
         }
         follower.noteRefusal(delivery.request());
     }

@@ -47,7 +47,7 @@ final class Inbox {
      * @param inReplyTo the reply's {@code in_reply_to}, or a missing node
      */
     Optional<Delivery> takeAnswered(Send send, Reply reply, JsonNode inReplyTo) {
-        List<Delivery> matches = matches(send, reply, inReplyTo);
+        List<Delivery> matches = candidateRequests(send, reply, inReplyTo);
         boolean isUnambiguous = matches.stream().map(Delivery::request).distinct().limit(2).count() == 1;
         if (!isUnambiguous) {
             return Optional.empty();
@@ -65,7 +65,7 @@ final class Inbox {
      * Returns the requests that a reply may answer: usually the one that the reply {@linkplain #isLinked is linked} to.
      * If no link singles out one request, the term of an accepting reply narrows the choice.
      */
-    private List<Delivery> matches(Send send, Reply reply, JsonNode inReplyTo) {
+    private List<Delivery> candidateRequests(Send send, Reply reply, JsonNode inReplyTo) {
         List<Delivery> possible =
                 unanswered.stream()
                         .filter(delivery -> delivery.isFrom(send.dest()))

@@ -44,7 +44,7 @@ final class IndexBaseDetector {
      *
      * @param pointsToEntry whether the leader has an entry at the commit index in question
      */
-    boolean mayCommitByLength(boolean pointsToEntry) {
+    boolean mayLeaderCommitBeLength(boolean pointsToEntry) {
         boolean countsByIndex = sawCommitAtLastCommittable || (sawCommitBeforeFirstEntry && pointsToEntry);
         return !countsByIndex;
     }

@@ -38,7 +38,7 @@ final class LogMatching {
         SentEntry entry = new SentEntry(json, previous.term(), send, breaches.lastOperation());
         SentEntry first = firstSentEntries.putIfAbsent(position, entry);
         if (first == null) {
-            logs.noteBeginning(position.term(), previous);
+            logs.noteTermBeginning(position.term(), previous);
             return;
         }
         boolean hasSamePredecessor = first.previousTerm == entry.previousTerm;

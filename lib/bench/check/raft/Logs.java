@@ -12,7 +12,7 @@ import module java.base;
 final class Logs {
 
     /** By term, the position of the entry that precedes the term's first entry. */
-    private final Map<Long, Position> beginnings = new HashMap<>();
+    private final Map<Long, Position> termBeginnings = new HashMap<>();
 
     /** The highest index that a leader has named with a term of 0 or less, as for a dummy entry or an empty log. */
     private OptionalLong dummyIndex = OptionalLong.empty();
@@ -26,9 +26,9 @@ final class Logs {
     }
 
     /** Notes that an entry of this term follows a position. That is the term's beginning, if their terms differ. */
-    void noteBeginning(long term, Position after) {
+    void noteTermBeginning(long term, Position after) {
         if (after.term() < term) {
-            beginnings.put(term, after);
+            termBeginnings.put(term, after);
         }
     }
 
@@ -43,25 +43,25 @@ final class Logs {
     }
 
     /** Returns, by term, the position after which the term begins, as a list {@code [term, index]}. */
-    Map<Long, List<Long>> beginnings() {
+    Map<Long, List<Long>> termBeginnings() {
         Map<Long, List<Long>> byTerm = new TreeMap<>();
-        beginnings.forEach((term, after) -> byTerm.put(term, List.of(after.term(), after.index())));
+        termBeginnings.forEach((term, after) -> byTerm.put(term, List.of(after.term(), after.index())));
         return byTerm;
     }
 
     /** Returns the last position of each term in the log that ends with {@code last}, newest first, as far as known. */
     List<Position> endsOfTerms(Position last) {
         List<Position> ends = new ArrayList<>();
-        for (Position end = last; end != null; end = beginnings.get(end.term())) {
+        for (Position end = last; end != null; end = termBeginnings.get(end.term())) {
             ends.add(end);
         }
         return ends;
     }
 
     /** Returns the position at an index of the log that ends with {@code last}, or {@link Position#NONE} if unknown. */
-    Position at(Position last, long index) {
+    Position positionAt(Position last, long index) {
         for (Position end : endsOfTerms(last)) {
-            Position beforeTerm = beginnings.get(end.term());
+            Position beforeTerm = termBeginnings.get(end.term());
             boolean isWithinTerm = beforeTerm != null && beforeTerm.index() < index && index < end.index();
             if (index == end.index() || isWithinTerm) {
                 return new Position(end.term(), index);

@@ -23,10 +23,10 @@ enum MessageKind {
     ENTRY(Field.TERM);
 
     /** The fields that the check needs in objects of this kind. */
-    final List<Field> expected;
+    final List<Field> requiredFields;
 
     MessageKind(Field... expected) {
-        this.expected = List.of(expected);
+        this.requiredFields = List.of(expected);
     }
 
     /**

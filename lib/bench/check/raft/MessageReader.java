@@ -37,7 +37,7 @@ final class MessageReader {
     }
 
     /** Returns the fields in which some message has had an unreadable value, such as a string for a number. */
-    Stream<Field> unreadable() {
+    Stream<Field> unreadableFields() {
         return everUnreadable.stream();
     }
 

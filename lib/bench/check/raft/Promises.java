@@ -25,6 +25,7 @@ final class Promises {
 
     /** Starts as a promise for term 0, which obliges the node to nothing. */
     private Promise latest = new Promise(0, List.of());
+
     private Promise latestDurable = latest;
 
     /** Returns the promise with the highest term that the node must keep now. */

@@ -46,8 +46,8 @@ public final class RaftChecker implements Journal {
 
     private long nowNanos;
     private long lastMessageId;
-    private long requests;
-    private long unlinkedReplies;
+    private long requestCount;
+    private long unlinkedReplyCount;
 
     public RaftChecker(List<String> nodes) {
         nodes.forEach(node -> servers.put(node, new Server(node, logs)));
@@ -68,27 +68,27 @@ public final class RaftChecker implements Journal {
     }
 
     /** Returns how many messages were recognized as Raft's requests. */
-    public long requests() {
-        return requests;
+    public long requestCount() {
+        return requestCount;
     }
 
     /** Returns how many granted votes and acknowledgements could not be matched with a request. */
-    public long unlinkedReplies() {
-        return unlinkedReplies;
+    public long unlinkedReplyCount() {
+        return unlinkedReplyCount;
     }
 
     /** Returns the titles of the rules that are no longer checked, grouped by the reason. */
-    public Map<String, List<String>> suspensions() {
-        return ruleTitlesBy(breaches::whySuspended);
+    public Map<String, List<String>> suspendedRulesByReason() {
+        return ruleTitlesBy(breaches::suspensionReason);
     }
 
     /** Returns the titles of the other rules that could not be checked, grouped by the field that no message had. */
-    public Map<String, List<String>> missingFields() {
+    public Map<String, List<String>> uncheckedRulesByMissingField() {
         return ruleTitlesBy(this::missingFieldUnlessSuspended);
     }
 
     private Optional<String> missingFieldUnlessSuspended(RaftRule rule) {
-        return breaches.whySuspended(rule).isPresent() ? Optional.empty() : breaches.missingField(rule);
+        return breaches.suspensionReason(rule).isPresent() ? Optional.empty() : breaches.missingField(rule);
     }
 
     /** Groups the titles of the rules by a reason, and leaves out the rules that have none. */
@@ -104,19 +104,19 @@ public final class RaftChecker implements Journal {
     }
 
     /** Returns a clause for each partly readable kind of message, with the fields that it has and that it needs. */
-    public List<String> unreadFields() {
+    public List<String> describeUnreadFields() {
         return census.describeUnread();
     }
 
     /** Whether the terms in the nodes' requests are readable. */
-    public boolean readsTerms() {
+    public boolean canReadTerms() {
         return !census.isUnread(MessageKind.REQUEST_VOTE, Field.TERM)
                 && !census.isUnread(MessageKind.APPEND_ENTRIES, Field.TERM);
     }
 
     /** Whether votes are readable, so that a candidate's majority is noticed even if no heartbeat follows. */
-    public boolean readsVotes() {
-        return readsTerms() && !census.isUnread(MessageKind.VOTE, Field.VOTE_GRANTED);
+    public boolean canReadVotes() {
+        return canReadTerms() && !census.isUnread(MessageKind.VOTE, Field.VOTE_GRANTED);
     }
 
     public ElectionLog electionLog() {
@@ -145,7 +145,7 @@ public final class RaftChecker implements Journal {
      * of a log, this determines the terms of all its entries.
      */
     public Map<Long, List<Long>> beginningsOfTerms() {
-        return logs.beginnings();
+        return logs.termBeginnings();
     }
 
     /** Returns the client operations that have shaped the nodes' logs, in the order of the history. */
@@ -180,9 +180,9 @@ public final class RaftChecker implements Journal {
 
     private void onNodeChange(Event.NodeChange change) {
         if (change.state() == Event.State.KILLED) {
-            servers.get(change.node()).kill(lastMessageId);
+            servers.get(change.node()).noteKill(lastMessageId);
         } else if (change.state() == Event.State.STARTED) {
-            servers.get(change.node()).start();
+            servers.get(change.node()).noteStart();
         }
     }
 
@@ -211,7 +211,7 @@ public final class RaftChecker implements Journal {
             case AppendEntries append -> onAppendEntries(sender, send, append, body.get(Field.ENTRIES));
             case RequestVote _, InstallSnapshot _ -> {} // no rule restricts sending a pre-vote or a snapshot
         }
-        requests++;
+        requestCount++;
         JsonNode msgId = body.get(Field.MSG_ID);
         onArrival.put(send.id(), () -> onRequestArrival(servers.get(send.dest()), send, request, msgId));
     }
@@ -226,7 +226,7 @@ public final class RaftChecker implements Journal {
     private void onAppendEntries(Server leader, Send send, AppendEntries request, JsonNode entries) {
         Optional<Term> term = replication.term(request.term());
         if (term.isEmpty()) {
-            logs.noteBeginning(request.term(), leader.logEnd());
+            logs.noteTermBeginning(request.term(), leader.logEnd());
             elections.checkMajority(send, request.term());
         } else if (!term.get().leader().equals(leader.id)) {
             // A missing majority is the cause of the second leader, so that breach must come first.
@@ -280,7 +280,7 @@ public final class RaftChecker implements Journal {
      */
     private void onUnlinkedReply(Reply reply) {
         if (reply.isAccepted()) {
-            unlinkedReplies++;
+            unlinkedReplyCount++;
             RaftRule rule = reply.isVote() ? RaftRule.MAJORITY_OF_VOTES : RaftRule.COMMITMENT;
             breaches.suspend(rule, "not every reply could be matched with its request");
         }

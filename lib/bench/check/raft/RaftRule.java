@@ -85,25 +85,25 @@ enum RaftRule {
     final String title;
 
     /** The rule's place in the Raft paper. */
-    final String source;
+    final String paperSection;
 
     /** A sentence that tells the user what can go wrong if the rule is broken. */
     final String risk;
 
     /** The fields that must occur in a run. Without them, a breach of this rule does not count. */
-    final Set<Field> needs = EnumSet.noneOf(Field.class);
+    final Set<Field> requiredFields = EnumSet.noneOf(Field.class);
 
     /** Whether checking this rule depends on knowing which entries each log has. */
     final boolean readsLogs;
 
     RaftRule(String title, String source, Basis basis, String risk, Field... needs) {
         this.title = title;
-        this.source = source;
+        this.paperSection = source;
         this.risk = risk;
         this.readsLogs = basis == Basis.LOGS;
-        Collections.addAll(this.needs, needs);
+        Collections.addAll(this.requiredFields, needs);
         if (readsLogs) {
-            Collections.addAll(this.needs, Field.PREV_LOG_INDEX, Field.PREV_LOG_TERM, Field.ENTRY_TERM);
+            Collections.addAll(this.requiredFields, Field.PREV_LOG_INDEX, Field.PREV_LOG_TERM, Field.ENTRY_TERM);
         }
     }
 
@@ -111,6 +111,6 @@ enum RaftRule {
     boolean dependsOn(Field field) {
         boolean shapesLogs =
                 field == Field.ENTRIES || field == Field.LAST_INCLUDED_INDEX || field == Field.LAST_INCLUDED_TERM;
-        return needs.contains(field) || (readsLogs && shapesLogs);
+        return requiredFields.contains(field) || (readsLogs && shapesLogs);
     }
 }

@@ -62,7 +62,7 @@ public record RaftTable(List<String> indexes, List<Row> rows) {
 
     private static Row row(String node, ServerState state, Logs logs, List<Long> columnEnds) {
         List<Long> endsInLog = columnEnds.stream().filter(end -> end <= state.lastIndex()).toList();
-        List<String> terms = endsInLog.stream().map(end -> cell(logs.at(state.logEnd(), end))).toList();
+        List<String> terms = endsInLog.stream().map(end -> cell(logs.positionAt(state.logEnd(), end))).toList();
         int committed = (int) endsInLog.stream().filter(end -> end <= state.commit()).count();
         return new Row(node, state.role(), state.term(), state.vote(), state.commit(), terms, committed);
     }

@@ -133,7 +133,7 @@ final class Replication {
         List<String> lines = new ArrayList<>();
         lines.add("%s commits %s in term %d, although %s.".formatted(leader, committed, term.number, reason));
         lines.add(describeAcks(term));
-        if (index == allowedIndex + 1 && indexBase.mayCommitByLength(entry.isPresent())) {
+        if (index == allowedIndex + 1 && indexBase.mayLeaderCommitBeLength(entry.isPresent())) {
             lines.add("Is leader_commit a length? It must count like prev_log_index.");
         }
         if (!isOnMajority) {

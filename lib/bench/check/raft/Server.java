@@ -122,13 +122,13 @@ final class Server {
     }
 
     /** Adopts the entries and the commit index of a request that has passed the consistency check. */
-    void adopt(Request accepted) {
+    void adoptEntries(Request accepted) {
         if (accepted.term() == term) {
             role = Role.FOLLOWER;
         }
 
         Position end = accepted.end();
-        boolean bringsNewEntry = logs.hasEntryAt(end) && !logs.at(logEnd, end.index()).equals(end);
+        boolean bringsNewEntry = logs.hasEntryAt(end) && !logs.positionAt(logEnd, end.index()).equals(end);
         if (bringsNewEntry) {
             logEnd = end;
             isLogEndClaimed = false;
@@ -169,7 +169,7 @@ final class Server {
      *
      * @param lastMessageId the id of the last message that any node has sent so far
      */
-    void kill(long lastMessageId) {
+    void noteKill(long lastMessageId) {
         lastMessageIdBeforeKill = lastMessageId;
         promises.forgetUnlessDurable();
         acknowledgedPrefix = guaranteedPrefix();
@@ -181,7 +181,7 @@ final class Server {
     }
 
     /** Notes that the node starts or restarts. As in Raft, it is then a follower, and knows of no commit. */
-    void start() {
+    void noteStart() {
         role = Role.FOLLOWER;
         commitIndex = Position.NONE.index();
     }

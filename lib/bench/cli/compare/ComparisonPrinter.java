@@ -61,13 +61,13 @@ record ComparisonPrinter(List<Comparison> comparisons) {
                 Comparison.verdicts(comparison.runs()),
                 Comparison.verdicts(comparison.replays()),
                 comparison.beyond(),
-                bothValues(comparison, Figures::msgsPerOp),
-                bothValues(comparison, Figures::medianMillis),
-                bothValues(comparison, Figures::maxMillis));
+                upstreamAndBenchValues(comparison, Figures::msgsPerOp),
+                upstreamAndBenchValues(comparison, Figures::medianMillis),
+                upstreamAndBenchValues(comparison, Figures::maxMillis));
     }
 
     /** Returns Maelstrom's value of a metric and the median of the bench's values, or "" if either is missing. */
-    private static String bothValues(Comparison comparison, Function<Figures, Double> metric) {
+    private static String upstreamAndBenchValues(Comparison comparison, Function<Figures, Double> metric) {
         Double upstream = metric.apply(comparison.judge().figures());
         Double bench = comparison.median(metric);
         if (upstream == null || bench == null) {

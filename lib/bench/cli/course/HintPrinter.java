@@ -39,7 +39,7 @@ public record HintPrinter(Context context) {
 
         boolean hasSeenAll = nextNumber >= hints.size();
         if (hasSeenAll) {
-            pointToGuide(lesson);
+            printGuidePath(lesson);
         }
     }
 
@@ -50,8 +50,8 @@ public record HintPrinter(Context context) {
     }
 
     /** Prints the path of the guide's chapter for a level. */
-    public void pointToGuide(Lesson lesson) {
-        context.out().println("Guide       " + context.shown(context.home().resolve(lesson.chapter())));
+    public void printGuidePath(Lesson lesson) {
+        context.out().println("Guide       " + context.shown(context.home().resolve(lesson.chapterPath())));
     }
 
     /** Prints where to find this project's own solution of a level. */
@@ -64,7 +64,7 @@ public record HintPrinter(Context context) {
         context.out().println(context.out().fitted(title, INDENT));
         for (String paragraph : paragraphs) {
             String indented = paragraph.indent(INDENT).stripTrailing();
-            context.out().println(context.out().paragraph(indented, INDENT));
+            context.out().println(context.out().wrappedParagraph(indented, INDENT));
         }
         context.out().println();
     }

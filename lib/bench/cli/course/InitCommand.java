@@ -49,12 +49,12 @@ public final class InitCommand extends Subcommand {
 
         WorkshopFolder workshop = new WorkshopFolder(context(), folder, language);
         try {
-            workshop.write();
+            workshop.writeMissingFiles();
         } catch (IOException e) {
             throw new IOException(context().shown(folder) + " cannot be written: " + Store.reason(e), e);
         }
 
-        printHowToBegin(workshop.keptFiles());
+        printHowToBegin(workshop.keptFileCount());
         return ExitCode.OK;
     }
 
@@ -84,9 +84,9 @@ public final class InitCommand extends Subcommand {
         }
         out.println("The workshop folder is ready. Open it in your editor, and begin with:\n");
         if (!Files.isSameFile(folder, context().absoluteFolder())) {
-            out.println("  " + UserShell.CURRENT.changeFolder(folder.toString()));
+            out.println("  " + UserShell.CURRENT.cdCommand(folder.toString()));
         }
-        out.println("  " + UserShell.CURRENT.program(benchCommand()) + " watch");
+        out.println("  " + UserShell.CURRENT.quoteProgram(benchCommand()) + " watch");
     }
 
     /**

@@ -7,7 +7,7 @@ import bench.base.io.AtomicFile;
 final class MissingFileWriter {
 
     private final Path folder;
-    private int keptFiles;
+    private int keptFileCount;
 
     interface FileCreator {
         void create(Path file) throws IOException;
@@ -18,8 +18,8 @@ final class MissingFileWriter {
     }
 
     /** Returns how many files were not written because they already existed. */
-    int keptFiles() {
-        return keptFiles;
+    int keptFileCount() {
+        return keptFileCount;
     }
 
     void addText(String name, String text) throws IOException {
@@ -33,7 +33,7 @@ final class MissingFileWriter {
     void addIfMissing(String name, FileCreator creator) throws IOException {
         Path file = folder.resolve(name);
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            keptFiles++;
+            keptFileCount++;
         } else {
             Files.createDirectories(file.getParent());
             creator.create(file);

@@ -49,12 +49,12 @@ public final class WorkshopFolder {
     }
 
     /** Returns how many files {@link #writeMissingFiles} has left alone because they already existed. */
-    int keptFiles() {
-        return files.keptFiles();
+    int keptFileCount() {
+        return files.keptFileCount();
     }
 
     /** Creates the folder if necessary, and writes the files that it lacks. */
-    void write() throws IOException {
+    void writeMissingFiles() throws IOException {
         Files.createDirectories(folder);
         addStarters();
         addStatements();

@@ -21,7 +21,7 @@ import bench.program.NotSimulatableException;
  *
  * @param upstreamCommand the command of upstream Maelstrom, if that is installed
  */
-public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
+public record CapabilitiesPrinter(Builder builder, Optional<Path> upstreamCommand) {
 
     // What the user loses if a part is missing.
     private static final String WITHOUT_GO_RUNTIME = "races between goroutines are not explored";
@@ -53,7 +53,7 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
     /** Tries to get the preloaded library. Returns why that failed, or nothing if it worked. */
     private Optional<String> whyNoPreloadedLibrary() {
         try {
-            new ShimBuild(context(), builder.cache()).library();
+            new ShimBuild(context(), builder.cache()).buildWorkingLibrary();
             return Optional.empty();
         } catch (NotSimulatableException e) {
             return Optional.of(e.getMessage());
@@ -81,7 +81,8 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
 
     private void printGo(boolean hasLibrary) {
         try {
-            String version = PatchedGoBuild.onPath(context(), builder.cache()).check(context().absoluteFolder());
+            String version =
+                    PatchedGoBuild.onPath(context(), builder.cache()).checkSupportedVersion(context().absoluteFolder());
             printWorking("Go", version + ", simulated with the patched runtime");
             printGoRaceDetector();
         } catch (GoPatchException e) {
@@ -99,7 +100,8 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
     private void printGoRaceDetector() {
         String name = "Data races in Go";
         try {
-            boolean isLibraryCompiled = new RaceBuild(context(), builder.cache()).check(context().absoluteFolder());
+            boolean isLibraryCompiled =
+                    new RaceBuild(context(), builder.cache()).checkLibraryReady(context().absoluteFolder());
             if (isLibraryCompiled) {
                 printWorking(name, "checked with Go's race detector");
             } else {
@@ -118,7 +120,8 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
             printLimited(OTHER_LANGUAGES, why, WITHOUT_SIMULATOR);
         } else {
             ShimBuild shim = new ShimBuild(context(), builder.cache());
-            printWorking(OTHER_LANGUAGES, "simulated with the preloaded library " + shim.library().origin());
+            printWorking(
+                    OTHER_LANGUAGES, "simulated with the preloaded library " + shim.buildWorkingLibrary().origin());
         }
     }
 
@@ -130,13 +133,13 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
 
         if (refusal.isPresent()) {
             printLimited(name, refusal.get(), loss);
-        } else if (maelstrom.isEmpty()) {
+        } else if (upstreamCommand.isEmpty()) {
             String toolsLine = missingTools.map(tools -> "\n" + tools).orElse("");
             printLimited(name, "not installed; maelstrom install fetches it" + toolsLine, loss);
         } else if (missingTools.isPresent()) {
-            printLimited(name, maelstrom.get() + "\n" + missingTools.get(), loss);
+            printLimited(name, upstreamCommand.get() + "\n" + missingTools.get(), loss);
         } else {
-            printWorking(name, maelstrom.get() + ", with gnuplot, git and dot");
+            printWorking(name, upstreamCommand.get() + ", with gnuplot, git and dot");
         }
     }
 

@@ -15,7 +15,7 @@ import bench.search.pool.WorkerMessage.Output;
  * @param processContext the context of the worker process
  * @param sendToParent   sends a message to the parent process
  */
-record JobContexts(Context processContext, Consumer<WorkerMessage> parent) {
+record JobContexts(Context processContext, Consumer<WorkerMessage> sendToParent) {
 
     /** The stream of the parent for which some output of a job is meant. */
     private enum Channel {
@@ -39,7 +39,7 @@ record JobContexts(Context processContext, Consumer<WorkerMessage> parent) {
         OutputStream stderr = forwardingStream(Channel.STDERR);
 
         TerminalStream unsized = TerminalStream.of(stdout, isTerminal, processContext.environment());
-        TerminalStream out = window.map(unsized::in).orElse(unsized);
+        TerminalStream out = window.map(unsized::withWindowSize).orElse(unsized);
         TerminalStream err = out.redirectedTo(stderr);
         return new Context(
                 processContext.folder(),
@@ -59,7 +59,7 @@ record JobContexts(Context processContext, Consumer<WorkerMessage> parent) {
             @Override
             public synchronized void flush() {
                 if (size() > 0) {
-                    parent.accept(new Output(toByteArray(), channel == Channel.STDERR));
+                    sendToParent.accept(new Output(toByteArray(), channel == Channel.STDERR));
                     reset();
                 }
             }

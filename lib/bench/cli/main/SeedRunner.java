@@ -75,7 +75,7 @@ final class SeedRunner {
 
         // Nodes that are separate processes take turns with this worker, which is fastest on a single processor.
         String workerNumber = processContext.environment().get(SeedPool.WORKER_NUMBER);
-        if (workerNumber != null && !sim.sharesJvm(plan.request())) {
+        if (workerNumber != null && !sim.runsInProcess(plan.request())) {
             CpuAffinity.pinToOneProcessor(Integer.parseInt(workerNumber));
         }
         return new LoadedProgram(service, plan, player);

@@ -47,7 +47,7 @@ public final class WorkerServer {
     private final JobContexts jobContexts;
     private final SeedRunner seedRunner;
     private final WarmUp warmUp;
-    private final HeapTrimmer heap = new HeapTrimmer();
+    private final HeapTrimmer heapTrimmer = new HeapTrimmer();
 
     /** The latest round of warm-up. The reader thread cancels it when a job arrives. */
     private volatile Future<?> warmUpRound = CompletableFuture.completedFuture(null);
@@ -71,11 +71,11 @@ public final class WorkerServer {
             job.run();
             Thread.interrupted(); // clears the flag, because a cancellation is meant for that job only
             ShutdownHook.haltIfEnding(); // if a signal has killed the nodes, the result means nothing
-            if (AbandonedThreads.pollRunning()) {
+            if (AbandonedThreads.clearAndCheckAnyRunning()) {
                 send(new Spoiled()); // a node's thread is still running, so the parent must send no further job
             }
             send(answerTo(job));
-            heap.afterJob();
+            heapTrimmer.collectIfGrown();
         }
 
         reader.await();
@@ -100,7 +100,7 @@ public final class WorkerServer {
             }
             round.get().run();
             Thread.interrupted(); // clears the flag, in case a job has cancelled the round
-            heap.afterJob();
+            heapTrimmer.collectIfGrown();
         }
     }
 
@@ -148,11 +148,11 @@ public final class WorkerServer {
     private String run(Job job) throws IOException, InterruptedException {
         return switch (job) {
             case WatchJob test -> {
-                warmUp.expect(test.spec());
+                warmUp.chooseLevelFor(test.spec());
                 yield test.run(jobContexts.forWindow(test.window())).toJson();
             }
             case ScreenJob test -> {
-                warmUp.expect(test.spec());
+                warmUp.chooseLevelFor(test.spec());
                 yield test.run(jobContexts.withoutTerminal(), this::send).toJson();
             }
             case ReferenceJob reference -> reference.run(jobContexts.withoutTerminal());

@@ -20,7 +20,7 @@ public record ArgumentNotes(Validation validation) {
      * @param stray       the arguments before {@code --} that belong to no option
      * @param typed       all arguments of the test
      */
-    public String lines(String bin, Optional<String> noteOnNodes, List<String> stray, Arguments typed) {
+    public String formatNotes(String bin, Optional<String> noteOnNodes, List<String> stray, Arguments typed) {
         List<String> notes = new ArrayList<>();
         onQuotedOption(bin, withoutOptionsOfLevel(typed)).ifPresent(notes::add);
         noteOnNodes.ifPresent(notes::add);

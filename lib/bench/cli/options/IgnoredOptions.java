@@ -41,7 +41,7 @@ public final class IgnoredOptions {
     @Spec private CommandSpec spec;
 
     /** Returns the names of the ignored options that the user has given. */
-    public List<String> given() {
+    public List<String> givenNames() {
         return spec.options().stream()
                 .filter(option -> option.getValue() != null)
                 .map(OptionSpec::longestName)
@@ -50,7 +50,7 @@ public final class IgnoredOptions {
 
     /** Returns a line that tells the user which options are ignored, or "" if none was given. */
     public String note() {
-        List<String> names = given();
+        List<String> names = givenNames();
         return names.isEmpty() ? "" : "Note: the bench ignores Jepsen's " + String.join(", ", names) + "\n";
     }
 }

@@ -58,7 +58,7 @@ public final class OutputOptions {
      *
      * @param manyRunsOption the option that asks for many runs in place of one test, if there is one
      */
-    public void check(Optional<String> manyRunsOption) {
+    public void checkResultFiles(Optional<String> manyRunsOption) {
         checkResultFile("--junit", junit, manyRunsOption);
         checkResultFile("--json", json, manyRunsOption);
     }
@@ -76,12 +76,12 @@ public final class OutputOptions {
     }
 
     /** Whether another command, such as a scorecard, has started this test. */
-    public boolean isNested() {
+    public boolean isStartedByOtherCommand() {
         return storeTo != null;
     }
 
     /** Returns the flags that these options set for the engine. */
-    public Set<RunFlag> flags() {
+    public Set<RunFlag> runFlags() {
         Set<RunFlag> flags = new HashSet<>();
         if (logStderr) {
             flags.add(RunFlag.LOG_STDERR);
@@ -112,11 +112,11 @@ public final class OutputOptions {
                 Files.writeString(storeTo, result.toJson());
             }
         }
-        writeFiles(context, result);
+        writeResultFiles(context, result);
     }
 
     /** Writes the files of {@code --junit} and {@code --json}. They are also written for a test that did not begin. */
-    public void writeFiles(Context context, TestResult result) {
+    public void writeResultFiles(Context context, TestResult result) {
         if (junit != null) {
             new JUnitFile(junit).write(List.of(result), context.err());
         }

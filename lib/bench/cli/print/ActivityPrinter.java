@@ -23,7 +23,7 @@ public final class ActivityPrinter implements ActivityListener {
         boolean isNew = printedAlerts.add(reason);
         if (isNew) {
             new StatusLine(err).clear();
-            err.println(err.timed(Printable.text(reason)));
+            err.println(err.withElapsedSeconds(Printable.text(reason)));
         }
         return Activity.NONE;
     }
@@ -31,7 +31,7 @@ public final class ActivityPrinter implements ActivityListener {
     /** Shows an activity once it has taken more than a second. The caller ends it by closing the returned object. */
     @Override
     public Activity begin(String activity) {
-        WaitNotice notice = WaitNotice.of(err, activity);
+        WaitNotice notice = WaitNotice.start(err, activity);
         return notice::close;
     }
 

@@ -21,7 +21,7 @@ record AutoShrinkPrinter(Context context, TestSpec spec) {
      */
     void print(TestEvent.Shrunk event, boolean isVerdictPrinted, LocalDateTime commandBegan) {
         Counterexample counterexample = event.counterexample();
-        counterexample.shrunk().ifPresent(new CounterexamplePrinter(context)::printSizes);
+        counterexample.shrunk().ifPresent(new CounterexamplePrinter(context)::printShrinkSummary);
 
         Summary summary = new Summary(context);
         if (isVerdictPrinted) {
@@ -40,7 +40,7 @@ record AutoShrinkPrinter(Context context, TestSpec spec) {
 
     /** Returns the line with the command that repeats the original run. */
     String repeatLine(Counterexample counterexample) {
-        boolean isScenario = counterexample.test().hasPlan();
+        boolean isScenario = counterexample.smallestOptions().hasPlan();
         String label = isScenario ? "Before it was shrunk:  " : "Repeat      ";
         return label + RepeatLine.command(spec, counterexample.original().test());
     }
@@ -59,13 +59,13 @@ record AutoShrinkPrinter(Context context, TestSpec spec) {
         // A short randomized run is not held to all limits of the official run.
         boolean hasOtherLimits = !original.test().limits().equals(spec.options().limits());
         if (original.cause().isOnlyLimits() && hasOtherLimits) {
-            printer.printMetrics(original, spec.options().limits());
+            printer.printLimitComparison(original, spec.options().limits());
         }
         event.race().ifPresent(printer::printRace);
     }
 
     /** Whether the replay of the counterexample has failed like the original run. */
     private static boolean isReproducible(TestEvent.Shrunk event) {
-        return event.counterexample().isShownBy(event.replay().run());
+        return event.counterexample().isReproducedBy(event.replay().run());
     }
 }

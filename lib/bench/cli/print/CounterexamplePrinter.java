@@ -29,7 +29,7 @@ public final class CounterexamplePrinter {
     }
 
     /** Prints what shrinking has achieved. */
-    public void printSizes(ShrinkResult result) {
+    public void printShrinkSummary(ShrinkResult result) {
         String sizes = ShrinkSummary.of(result);
         out.println();
         new Summary(context).figure("Shrunk", List.of(sizes));
@@ -63,7 +63,7 @@ public final class CounterexamplePrinter {
     }
 
     /** Prints the metrics of a short randomized run beside the limits of the official run. */
-    public void printMetrics(RunResult run, TestOptions.Limits limits) {
+    public void printLimitComparison(RunResult run, TestOptions.Limits limits) {
         new Summary(context).figure("Limits", LimitComparison.lines(run, limits));
     }
 

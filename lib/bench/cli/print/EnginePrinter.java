@@ -17,7 +17,7 @@ record EnginePrinter(Context context) {
         TerminalStream out = context.out();
         switch (engine) {
             case SimEngine sim -> {
-                String place = sim.sharesJvm(request) ? "in this JVM, " : "";
+                String place = sim.runsInProcess(request) ? "in this JVM, " : "";
                 String seed = SeedText.of(request.options());
                 String repeats = sim.isDeterministic(request) ? "repeats" : "may not repeat";
                 out.printf("Engine: sim (%svirtual time; --seed %s %s this run)%n", place, seed, repeats);

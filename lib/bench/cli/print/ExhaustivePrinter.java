@@ -58,7 +58,7 @@ public final class ExhaustivePrinter {
                     "\n? Nothing was tried: nodes send messages only during the final operations, when none may be "
                             + "lost or late.\nTo try these, delete \":final?\" in the scenario.");
         } else {
-            out.println("\n" + RunReport.closingLine(result.ending()));
+            out.println("\n" + RunReport.closingLine(result.status()));
         }
     }
 

@@ -19,7 +19,7 @@ import bench.verify.TestSpec;
 record FailureCommand(Context context, TestSpec spec, TestResult result) {
 
     /** Returns the arguments after {@code maelstrom} that repeat the failure: by its seed, if it was simulated. */
-    List<String> arguments() throws IOException {
+    List<String> repeatArguments() throws IOException {
         if (origin().searchHasFound(Code.MAP_RACE)) { // only a search runs the race detector
             return commandArguments(spec.options(), List.of("--search-seed", origin().searchSeed()));
         }

@@ -32,13 +32,13 @@ final class FailureOrigin {
     }
 
     /** Whether the search has found the failure, and not the quiet run or the official run. */
-    boolean isSearch() {
+    boolean wasFoundBySearch() {
         return runs.finder().isPresent();
     }
 
     /** Returns which run of the test has found the failure, such as {@code the official run}. */
     String describe() {
-        if (isSearch()) {
+        if (wasFoundBySearch()) {
             boolean isRemembered = searchError().isEmpty();
             return isRemembered ? "a remembered failure" : labelOfSearchError() + ", --search-seed " + searchSeed();
         }

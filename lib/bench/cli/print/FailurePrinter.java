@@ -52,7 +52,7 @@ public final class FailurePrinter {
      * Whether the test has failed with an error that this class can print. Upstream Maelstrom may fail a test and leave
      * only its log.
      */
-    public static boolean explains(TestResult result) {
+    public static boolean canExplain(TestResult result) {
         return result.ending().isFailure() && !result.findings().errors().isEmpty() && result.store().isPresent();
     }
 
@@ -94,7 +94,7 @@ public final class FailurePrinter {
         if (firstError.is(Code.FLOOD)) { // the run was stopped early, because it could no longer meet a limit
             return out.bad("✗ Invalid: limits");
         }
-        if (origin.isSearch() && !original.isRunaway()) {
+        if (origin.wasFoundBySearch() && !original.isRunaway()) {
             return summary.verdict(original.cause());
         }
         return summary.verdict(original);
@@ -142,7 +142,7 @@ public final class FailurePrinter {
      * Whether the findings alone explain the failure. This is false if the explanation also needs a data race, or a
      * profile of the costs.
      */
-    public boolean needsOnlyFindings() {
+    public boolean isExplainedByFindingsAlone() {
         if (origin.searchHasFound(Code.MAP_RACE) || origin.searchHasFound(Code.HARMFUL_RACE)) {
             return false;
         }
@@ -178,7 +178,7 @@ public final class FailurePrinter {
     }
 
     /** Returns the printer for the lines below the explanation. */
-    public FooterPrinter footer() {
+    public FooterPrinter footerPrinter() {
         return new FooterPrinter(context, () -> TraceFile.in(result.store().orElseThrow()));
     }
 
@@ -187,7 +187,7 @@ public final class FailurePrinter {
      * when it is copied from the log of a CI pipeline.
      */
     public String repeatLine() throws IOException {
-        List<String> arguments = new FailureCommand(context, spec, result).arguments();
+        List<String> arguments = new FailureCommand(context, spec, result).repeatArguments();
         return "Repeat      maelstrom " + ShellWords.join(arguments);
     }
 }

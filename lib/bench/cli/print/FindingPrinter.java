@@ -56,7 +56,7 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
      * @param layout      the explanation as it was laid out; empty if no trace was printed
      * @param fillsScreen whether an error has filled the screen, so that the command above it has scrolled away
      */
-    public record Printed(Optional<ExplanationLayout> layout, boolean isLong) {
+    public record Printed(Optional<ExplanationLayout> layout, boolean fillsScreen) {
         static final Printed NOTHING = new Printed(Optional.empty(), false);
     }
 
@@ -95,14 +95,14 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
     }
 
     /** Prints only the first finding, with all steps of its trace, however many there are. */
-    public Printed printAllSteps(Explanations findings) {
+    public Printed printFirstWithAllSteps(Explanations findings) {
         List<Explanation> onlyFirst = findings.shownProblems().stream().limit(1).toList();
         return printProblems(onlyFirst, ExplanationLayout::withAllSteps);
     }
 
     /** Prints the errors and warnings with the whole trace and all its source lines, so that no footer is needed. */
-    public void printWhole(Explanations findings) {
-        printProblems(findings.shownProblems(), ExplanationLayout::whole);
+    public void printWithFullTrace(Explanations findings) {
+        printProblems(findings.shownProblems(), ExplanationLayout::unabridged);
     }
 
     /**
@@ -121,13 +121,13 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         // An error on a console is the end of the output, so its cause must be in the last rows.
         boolean endsOutput = medium == Medium.CONSOLE && first.finding().severity() == Severity.ERROR;
         if (medium == Medium.SCREEN) {
-            printRows(screen.rowsInWindow(out.rows() - Screen.BARS));
+            printRows(screen.rowsForScrollableWindow(out.rows() - Screen.STATUS_BAR_ROWS));
         } else if (endsOutput) {
-            printRows(screen.rows());
+            printRows(screen.rowsForConsole());
         } else {
-            printRows(screen.rowsFromTop());
+            printRows(screen.rowsInNaturalOrder());
         }
-        return new Printed(Optional.of(layout), endsOutput && screen.isLong());
+        return new Printed(Optional.of(layout), endsOutput && screen.exceedsScreen());
     }
 
     /** Returns the rows of three blocks: the first problem's sentences, its trace, and the further problems. */
@@ -136,11 +136,11 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         List<String> trace = traceRows(layout);
 
         List<String> aboveTrace = new ArrayList<>(headline);
-        for (String detail : layout.details()) {
+        for (String detail : layout.detailLines()) {
             aboveTrace.addAll(wrap(detail).lines().toList());
         }
         List<String> belowTrace = new ArrayList<>();
-        for (String further : describeFurther(problems.subList(1, problems.size()))) {
+        for (String further : describeFurtherProblems(problems.subList(1, problems.size()))) {
             belowTrace.addAll(further.lines().toList());
         }
 
@@ -154,7 +154,7 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
     }
 
     /** Prints only the trace of a scenario that has passed. */
-    Printed printSteps(Explanation pass) {
+    Printed printTraceOfPass(Explanation pass) {
         ExplanationLayout layout = ExplanationLayout.ofPass(pass);
         printRows(traceRows(layout));
         boolean isLong = false; // only an error counts as long
@@ -170,10 +170,10 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         // For an exceeded limit, the profile that follows shows the source lines.
         boolean isExceededLimit = first.finding().detail() instanceof ViolationDetail;
         Explanation brief = isExceededLimit ? first.withSource(List.of()).withHint(List.of()) : first;
-        for (String detail : ExplanationLayout.whole(brief.with(Trace.NONE)).details()) {
+        for (String detail : ExplanationLayout.unabridged(brief.with(Trace.NONE)).detailLines()) {
             out.println(wrap(detail));
         }
-        describeFurther(problems.subList(1, problems.size())).forEach(out::println);
+        describeFurtherProblems(problems.subList(1, problems.size())).forEach(out::println);
     }
 
     /** Prints a finding that belongs to no single run, and therefore has no trace. */
@@ -209,7 +209,7 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
     }
 
     /** Returns a line for each problem after the first. If there are too many, the last line counts the rest. */
-    private List<String> describeFurther(List<Explanation> further) {
+    private List<String> describeFurtherProblems(List<Explanation> further) {
         boolean fitAll = further.size() <= MAX_FURTHER_LINES;
         int listed = fitAll ? further.size() : MAX_FURTHER_LINES - 1;
 

@@ -21,9 +21,9 @@ public record FooterPrinter(Context context, Supplier<TraceFile> traceFile) {
     }
 
     /** Prints the footer with a command that has not been printed yet. */
-    public void print(Printed above, String command) {
+    public void printWithCommand(Printed above, String command) {
         List<String> lines = new ArrayList<>();
-        traceLine(above).ifPresent(lines::add);
+        storeTraceIfAbridged(above).ifPresent(lines::add);
         lines.add(command);
         printLines(lines);
     }
@@ -33,17 +33,17 @@ public record FooterPrinter(Context context, Supplier<TraceFile> traceFile) {
      * repeats the command only if it has scrolled away, or if the footer names a trace file.
      */
     public void printAfter(Printed above, Optional<String> command) {
-        Optional<String> traceLine = traceLine(above);
+        Optional<String> traceLine = storeTraceIfAbridged(above);
         List<String> lines = new ArrayList<>();
         traceLine.ifPresent(lines::add);
-        if (traceLine.isPresent() || above.isLong()) {
+        if (traceLine.isPresent() || above.fillsScreen()) {
             command.ifPresent(lines::add);
         }
         printLines(lines);
     }
 
     /** If the printed trace was abridged, stores the whole trace, and returns the line that names its file. */
-    public Optional<String> traceLine(Printed above) {
+    public Optional<String> storeTraceIfAbridged(Printed above) {
         Optional<ExplanationLayout> layout = above.layout();
         if (layout.isEmpty() || !layout.get().isAbridged()) {
             return Optional.empty();

@@ -72,7 +72,7 @@ final class InterruptPrinter implements TestListener {
     }
 
     private void onRun(RunResult run, boolean isSimulated) {
-        if (run.ending().isFailure() && !run.gaveUp()) {
+        if (run.ending().isFailure() && !run.simulatorGaveUp()) {
             TestOptions options = isSimulated ? run.test() : run.test().reset(TestOption.SEED, TestOption.SIM_VERSION);
             failure = Optional.of(new Failure(run, options, Optional.empty()));
         }
@@ -98,7 +98,7 @@ final class InterruptPrinter implements TestListener {
     }
 
     private void printSmallest(TestEvent.FoundSmaller smallest) {
-        new CounterexamplePrinter(context).printSizes(smallest.soFar());
+        new CounterexamplePrinter(context).printShrinkSummary(smallest.soFar());
         if (smallest.soFar().operationsAfter() <= MAX_SCENARIO_OPERATIONS) {
             Scenario untitled = new Scenario("", smallest.soFar().after(), spec.args(), "");
             context.out().print("\n" + untitled.write().indent(SCENARIO_INDENT));
@@ -112,7 +112,7 @@ final class InterruptPrinter implements TestListener {
             NodeFailure nodeFailure = run.failure().get();
             out.println(out.bad("\n✗ Node " + nodeFailure.node() + " " + Printable.lines(nodeFailure.reason())));
         } else {
-            new FindingPrinter(out).printWhole(RunReport.violations(run));
+            new FindingPrinter(out).printWithFullTrace(RunReport.explainViolations(run));
         }
     }
 }

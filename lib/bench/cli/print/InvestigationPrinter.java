@@ -33,7 +33,7 @@ public final class InvestigationPrinter implements TestListener {
      *
      * @param original the simulated run that is being shrunk
      */
-    public ShrinkResult followShrinking(RunResult original, Supplier<ShrinkResult> shrinking) {
+    public ShrinkResult runInterruptibleShrink(RunResult original, Supplier<ShrinkResult> shrinking) {
         interruptPrinter.onSimulatedRun(original);
         try (ShutdownHook _ = ShutdownHook.onSignal(this::interrupt)) {
             ShrinkResult result = shrinking.get();

@@ -70,6 +70,6 @@ public final class JournalPrinter implements Journal {
     }
 
     private void printLogLine(long nanos, String node, String line) {
-        out.printf("%s s  %s: %s%n", Times.exact(nanos), node, Printable.text(HelperLine.withoutCodes(line)));
+        out.printf("%s s  %s: %s%n", Times.exact(nanos), node, Printable.text(HelperLine.stripTags(line)));
     }
 }

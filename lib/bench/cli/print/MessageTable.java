@@ -39,7 +39,7 @@ record MessageTable(Profile profile, int maxRows) {
         table.add(List.of("messages", "per op", "bytes/op", "type", "sent at", "what became of them"));
         for (Row row : largest) {
             String type = ProfileCells.shortType(row.type()) + (row.service().isEmpty() ? "" : " to " + row.service());
-            String places = ProfileCells.describePlaces(row.sentAt());
+            String places = ProfileCells.formatSourceLines(row.sentAt());
             table.add(messageCells(List.of(row), type, places, describeOutcomes(row)));
         }
         if (!smaller.isEmpty()) {

@@ -19,7 +19,7 @@ final class NextStepAdvice {
     static List<String> suggestions(TestSpec spec, TestResult result) {
         List<String> suggestions = new ArrayList<>();
 
-        Trace trace = result.findings().trace();
+        Trace trace = result.findings().firstTrace();
         boolean hasTrace = result.ending() == Status.INVALID && !trace.steps().isEmpty();
         boolean endsWithTrace = hasTrace && !spec.asksForShrink(); // --shrink prints another run after the trace
         if (failsByCost(result)) {
@@ -40,7 +40,7 @@ final class NextStepAdvice {
     /** Whether the test has failed by an exceeded limit or by too many messages, and not by a wrong answer. */
     private static boolean failsByCost(TestResult result) {
         Optional<NodeFailure> nodeFailure = result.run().flatMap(RunResult::failure);
-        boolean sendsTooMuch = nodeFailure.isPresent() && nodeFailure.get().isAboutTraffic();
+        boolean sendsTooMuch = nodeFailure.isPresent() && nodeFailure.get().isExcessiveTraffic();
         return Judge.exceedsOnlyLimits(result.results()) || sendsTooMuch;
     }
 }

@@ -33,7 +33,7 @@ final class PendingErrors {
     }
 
     /** Prints the pending errors, if any, with their trace or profile, and forgets them. */
-    void flush() {
+    void printAndClear() {
         if (report.isPresent() && !report.get().findings().errors().isEmpty()) {
             FindingPrinter.Printed errors = new FindingPrinter(context.out()).print(report.get());
             FooterPrinter.of(report.get(), context).printAfter(errors, repeatLine);

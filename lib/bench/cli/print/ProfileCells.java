@@ -17,7 +17,7 @@ final class ProfileCells {
     }
 
     /** Returns source lines in a short form, such as {@code node.java:21,34}. Files are sorted by name. */
-    static String describePlaces(List<SourceLine> lines) {
+    static String formatSourceLines(List<SourceLine> lines) {
         SortedMap<String, List<String>> numbersByFile = new TreeMap<>();
         for (SourceLine line : lines) {
             String fileName = new File(line.file()).getName();

@@ -102,6 +102,6 @@ public record ProfilePrinter(TerminalStream out, Profile profile) {
             out.println();
         }
         CodeExcerpts excerpts = new CodeExcerpts(code, marks, out.columns());
-        excerpts.rows(marks.keySet(), CodeExcerpts.LINES_AROUND_A_SEND, "").forEach(out::println);
+        excerpts.render(marks.keySet(), CodeExcerpts.LINES_AROUND_A_SEND, "").forEach(out::println);
     }
 }

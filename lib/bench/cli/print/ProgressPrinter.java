@@ -75,7 +75,7 @@ public final class ProgressPrinter implements TestListener {
         Duration interval = out.isTerminal() ? INTERVAL_ON_TERMINAL : INTERVAL_IN_PIPE;
         nextUpdateNanos = OptionalLong.of(now + interval.toNanos());
 
-        String text = context.err().timed(phase);
+        String text = context.err().withElapsedSeconds(phase);
         if (out.isTerminal()) {
             statusLine.show(() -> text);
         } else if (isOutputHeld.getAsBoolean()) {
@@ -86,7 +86,7 @@ public final class ProgressPrinter implements TestListener {
     }
 
     private void showProfiling() {
-        String text = verdictSoFar.and("profiling the run");
+        String text = verdictSoFar.progressLine("profiling the run");
         show(text, text);
     }
 
@@ -96,11 +96,13 @@ public final class ProgressPrinter implements TestListener {
      */
     private void showSearching(long completedRuns) {
         String runs = Nouns.count(completedRuns, "randomized run");
-        show(verdictSoFar.and("searching: " + runs + " done"), verdictSoFar.and("the search has completed " + runs));
+        show(
+                verdictSoFar.progressLine("searching: " + runs + " done"),
+                verdictSoFar.progressLine("the search has completed " + runs));
     }
 
     private void showShrinking(TestEvent.Shrinking event) {
-        String failure = VerdictSoFar.describe(event.original());
+        String failure = VerdictSoFar.describeFailure(event.original());
         String operations = Nouns.count(event.operations(), "operation");
         String status =
                 "Failed: %s. Shrinking: %s left, %s".formatted(failure, operations, Nouns.count(event.runs(), "run"));
@@ -118,9 +120,9 @@ public final class ProgressPrinter implements TestListener {
      */
     private void show(String status, String sentence) {
         if (waitNotice.isEmpty()) {
-            waitNotice = Optional.of(WaitNotice.of(context.err(), sentence));
+            waitNotice = Optional.of(WaitNotice.start(context.err(), sentence));
         }
-        waitNotice.get().postpone(sentence);
+        waitNotice.get().setActivityAndSkipTick(sentence);
         statusLine.show(() -> status);
     }
 

@@ -23,10 +23,10 @@ public record RacePrinter(Context context) {
     /** Prints that there is no race, or the first fatal race, or else a warning with the races. */
     public void print(RaceResult result) {
         TerminalStream out = context.out();
-        List<DataRace> races = result.all();
+        List<DataRace> races = result.allRaces();
         if (races.isEmpty()) {
             out.println("Races       none in " + Nouns.count(result.runs(), "run") + " with Go's race detector");
-        } else if (result.isFatal()) {
+        } else if (result.hasFatalRace()) {
             printFatal(result);
         } else {
             out.println(out.doubtful("! Warning: Go's race detector found " + Nouns.count(races.size(), "data race")));
@@ -52,7 +52,7 @@ public record RacePrinter(Context context) {
      */
     private void printRaces(RaceResult result, int maxShown, String meaning) {
         TerminalStream out = context.out();
-        List<DataRace> races = result.all();
+        List<DataRace> races = result.allRaces();
         for (DataRace race : races.subList(0, Math.min(races.size(), maxShown))) {
             String shared = race.isFatal() ? "map" : "memory";
             boolean needsMoreClients = !result.races().contains(race);

@@ -53,7 +53,7 @@ record RouteTable(Route route) {
                 Long.toString(Route.millis(hop.travelledNanos())),
                 hop.src() + " → " + hop.dest(),
                 ProfileCells.shortType(hop.type()),
-                ProfileCells.describePlaces(hop.sentAt()),
+                ProfileCells.formatSourceLines(hop.sentAt()),
                 describeWait(hop));
     }
 
@@ -72,6 +72,6 @@ record RouteTable(Route route) {
         }
         SourceLine setAt = waker.setAt().get();
         boolean isInSameFile = hop.sentAt().stream().anyMatch(sentAt -> sentAt.file().equals(setAt.file()));
-        return cause + ", " + (isInSameFile ? "line " + setAt.line() : ProfileCells.describePlaces(List.of(setAt)));
+        return cause + ", " + (isInSameFile ? "line " + setAt.line() : ProfileCells.formatSourceLines(List.of(setAt)));
     }
 }

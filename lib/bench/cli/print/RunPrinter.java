@@ -44,7 +44,7 @@ final class RunPrinter {
     private final String preface;
 
     /** When the test began. This is not the time of the last build, because a test that restarts is built again. */
-    private final LocalDateTime began = LocalDateTime.now();
+    private final LocalDateTime testStartTime = LocalDateTime.now();
 
     /** Null until the node is built. */
     private TestPlan plan;
@@ -72,7 +72,7 @@ final class RunPrinter {
         this.console = context.out();
         this.buffer = buffer;
         this.out = buffer.stream();
-        this.context = context.printingTo(out);
+        this.context = context.withStdout(out);
         this.pendingErrors = new PendingErrors(this.context);
         this.verdictSoFar = verdictSoFar;
         this.preface = preface;
@@ -103,7 +103,7 @@ final class RunPrinter {
      */
     boolean runsShareVerdict() {
         TestSpec spec = plan.spec();
-        boolean hasSeveralRuns = spec.level().isPresent() || plan.has(Step.Kind.SEARCH);
+        boolean hasSeveralRuns = spec.level().isPresent() || plan.hasStep(Step.Kind.SEARCH);
         boolean showsUpstream = plan.engine() instanceof JepsenEngine && !JepsenEngine.isQuiet(spec.options());
         boolean hasLiveOutput = plan.request().isLogged() || showsUpstream;
         return hasSeveralRuns && !spec.asksForShrink() && !hasLiveOutput;
@@ -129,7 +129,7 @@ final class RunPrinter {
             case TestEvent.RunEnded ended -> onRunEnded(ended.report(), ended.getsShrunk());
             case TestEvent.ModelMatched(long requests) ->
                     out.println("Quiet run: the replies to " + Nouns.count(requests, "request") + " match the model");
-            case TestEvent.Warned(Explanations warnings) -> new FindingPrinter(out).printWhole(warnings);
+            case TestEvent.Warned(Explanations warnings) -> new FindingPrinter(out).printWithFullTrace(warnings);
             case TestEvent.Searched(SearchResult result) -> onSearched(result);
             case TestEvent.ShrinkingBegan(RunResult original) -> onShrinkingBegan(original);
             case TestEvent.FoundSmaller _ -> {} // only for the InterruptPrinter
@@ -144,7 +144,7 @@ final class RunPrinter {
      * a node that sends many messages.
      */
     private void announceExceededLimit(RunResult run) {
-        if (runsShareVerdict() && plan.has(Step.Kind.SEARCH)) {
+        if (runsShareVerdict() && plan.hasStep(Step.Kind.SEARCH)) {
             run.describeExceededLimit()
                     .ifPresent(limit -> context.err().println(limit + " The search for wrong answers goes on."));
         }
@@ -166,13 +166,13 @@ final class RunPrinter {
         }
 
         // Without a search, holding begins only when a run has ended, so that the user sees the official run begin.
-        if (runsShareVerdict() && plan.has(Step.Kind.SEARCH)) {
+        if (runsShareVerdict() && plan.hasStep(Step.Kind.SEARCH)) {
             buffer.hold();
         }
     }
 
     private void onRunBegan(Engine engine, Request request) {
-        pendingErrors.flush();
+        pendingErrors.printAndClear();
         precedingSearch.ifPresent(this::printEndOfSearch);
         precedingSearch = Optional.empty();
         isLastRunShrunk = false;
@@ -188,7 +188,7 @@ final class RunPrinter {
 
     /** Separates a search from the run that follows it. Warns if the search has failed without failing the test. */
     private void printEndOfSearch(SearchResult search) {
-        boolean searchDecides = plan.step(Step.Kind.SEARCH).filter(Step::decides).isPresent();
+        boolean searchDecides = plan.step(Step.Kind.SEARCH).filter(Step::decidesVerdict).isPresent();
         if (searchDecides) {
             out.println();
         } else if (search.showsBug() || verdictSoFar.get() == VerdictSoFar.OVER_LIMITS) {
@@ -211,9 +211,9 @@ final class RunPrinter {
         if (runsShareVerdict()) {
             buffer.hold();
         }
-        new Summary(context).print(report, began, getsShrunk);
-        if (report.pass().isPresent()) { // a short scenario that has passed shows its steps
-            FindingPrinter.Printed steps = new FindingPrinter(out).printSteps(report.pass().get());
+        new Summary(context).print(report, testStartTime, getsShrunk);
+        if (report.passTrace().isPresent()) { // a short scenario that has passed shows its steps
+            FindingPrinter.Printed steps = new FindingPrinter(out).printTraceOfPass(report.passTrace().get());
             FooterPrinter.of(report, context).printAfter(steps, Optional.empty());
         }
         hasVerdictBeforeShrinking = getsShrunk;
@@ -223,7 +223,7 @@ final class RunPrinter {
     private void onSearched(SearchResult result) {
         if (result.showsBug()) {
             // Print the error of an exceeded limit now, before the search's failure replaces it as the pending report.
-            pendingErrors.flush();
+            pendingErrors.printAndClear();
         }
         precedingSearch = Optional.of(result);
         new SearchPrinter(context, plan.spec()).print(result, verdictSoFar.get());
@@ -238,7 +238,7 @@ final class RunPrinter {
 
     private void onShrunk(TestEvent.Shrunk shrunk) {
         AutoShrinkPrinter printer = new AutoShrinkPrinter(context, plan.spec());
-        printer.print(shrunk, hasVerdictBeforeShrinking, began);
+        printer.print(shrunk, hasVerdictBeforeShrinking, testStartTime);
         pendingErrors.setRepeatLine(printer.repeatLine(shrunk.counterexample()));
         hasVerdictBeforeShrinking = false;
         isLastRunShrunk = true;
@@ -246,7 +246,7 @@ final class RunPrinter {
     }
 
     private void onRestart(TestEvent.Restart restart) {
-        pendingErrors.flush();
+        pendingErrors.printAndClear();
         precedingSearch = Optional.empty();
         switch (restart) {
             case REPETITION -> {
@@ -261,16 +261,16 @@ final class RunPrinter {
                 out.println("\nThis run is unsupported by the simulator. The test restarts in real time.\n");
                 buffer.release();
             }
-            case PROCESSES -> startOver("The test restarts: its in-process runs do not count.");
+            case PROCESSES -> discardRunsSoFar("The test restarts: its in-process runs do not count.");
             case SERIAL -> {
                 String why = "A run failed only in parallel with another one: do the nodes use a fixed file or port?";
-                startOver(why + " The search restarts with one run at a time.");
+                discardRunsSoFar(why + " The search restarts with one run at a time.");
             }
         }
     }
 
     /** Forgets the runs so far, with their held output, and prints why. */
-    private void startOver(String why) {
+    private void discardRunsSoFar(String why) {
         passedRepetitions = 0;
         buffer.discardAll();
         out.println("\n" + why + "\n");

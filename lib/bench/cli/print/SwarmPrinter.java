@@ -51,7 +51,7 @@ record SwarmPrinter(Context context, TestSpec spec) {
         if (passes || swarm.failure().isPresent()) {
             return Optional.empty();
         }
-        return Optional.of(Nouns.count(swarm.judged(), "randomized run"));
+        return Optional.of(Nouns.count(swarm.judgedRuns(), "randomized run"));
     }
 
     /**
@@ -77,7 +77,7 @@ record SwarmPrinter(Context context, TestSpec spec) {
     /** Prints the result of randomized runs that do not fail the test, although they may raise a doubt. */
     private void printPass(SwarmResult swarm, boolean hasPassedOfficialRun) {
         TerminalStream out = context.out();
-        String largestSizes = spec.options().ranges().describeRuns(swarm.reached());
+        String largestSizes = spec.options().ranges().describeRuns(swarm.reachedSizes());
         if (!largestSizes.isEmpty()) {
             new Summary(context).figure("Reached", List.of("up to " + largestSizes));
         }
@@ -88,9 +88,9 @@ record SwarmPrinter(Context context, TestSpec spec) {
             String prefix = hasPassedOfficialRun ? MAY_HAVE_A_BUG : "! ";
             out.println(out.doubtful(prefix + FindingText.of(doubt.get()).label()));
         } else if (hasPassedOfficialRun) {
-            out.println(out.good("✓ Valid, also in " + Nouns.count(swarm.valid(), "randomized run")));
+            out.println(out.good("✓ Valid, also in " + Nouns.count(swarm.validRuns(), "randomized run")));
         } else {
-            out.println(out.good("✓ Valid in " + Nouns.count(swarm.valid(), "simulated run")));
+            out.println(out.good("✓ Valid in " + Nouns.count(swarm.validRuns(), "simulated run")));
         }
 
         printRunsWithoutVerdict(swarm);
@@ -101,23 +101,23 @@ record SwarmPrinter(Context context, TestSpec spec) {
      * test's sizes, or a valid run with a suspicious exception, in this order.
      */
     private static Optional<RunResult> doubtfulRun(SwarmResult swarm) {
-        Optional<SwarmResult.Failure> failure = swarm.suspect().or(swarm::warning);
-        return failure.isPresent() ? Optional.of(failure.get().run().result()) : swarm.excused();
+        Optional<SwarmResult.Failure> failure = swarm.possibleChanceFailure().or(swarm::firstWarning);
+        return failure.isPresent() ? Optional.of(failure.get().run().result()) : swarm.runWithToleratedException();
     }
 
     /** Prints a note for each reason why runs have no verdict. */
     private void printRunsWithoutVerdict(SwarmResult swarm) {
         // The simulator has given up on some runs, and others were stopped for their cost. The remaining runs without a
         // verdict had too little to check.
-        int uncheckable = swarm.unjudged() - swarm.givenUp() - swarm.cutShort();
-        if (uncheckable > USUAL_UNCHECKABLE_FRACTION * swarm.ended()) {
+        int uncheckable = swarm.unjudgedRuns() - swarm.abandonedRuns() - swarm.runsStoppedForCost();
+        if (uncheckable > USUAL_UNCHECKABLE_FRACTION * swarm.endedRuns()) {
             printNoVerdict(uncheckable, "more run", "the history gave the checker too little to check");
         }
-        if (swarm.cutShort() > 0) {
-            printNoVerdict(swarm.cutShort(), "larger run", "the nodes sent more than the budget allows");
+        if (swarm.runsStoppedForCost() > 0) {
+            printNoVerdict(swarm.runsStoppedForCost(), "larger run", "the nodes sent more than the budget allows");
         }
-        if (swarm.givenUp() > 0) {
-            printNoVerdict(swarm.givenUp(), "more run", "a node's behaviour is unsupported by the simulator");
+        if (swarm.abandonedRuns() > 0) {
+            printNoVerdict(swarm.abandonedRuns(), "more run", "a node's behaviour is unsupported by the simulator");
         }
     }
 

@@ -18,13 +18,13 @@ import bench.search.seeds.Tally;
  *
  * @param storedRunsBySeed the folders of the first failing runs, by seed
  */
-record SweepNotePrinter(Context context, Tally tally, Map<Long, Path> stored) {
+record SweepNotePrinter(Context context, Tally tally, Map<Long, Path> storedRunsBySeed) {
 
     void print() {
         printFirstCause();
         for (Tally.Failure failure : tally.failures()) {
-            if (stored.containsKey(failure.seed())) {
-                warnIfReplayPassed(failure, stored.get(failure.seed()));
+            if (storedRunsBySeed.containsKey(failure.seed())) {
+                warnIfReplayPassed(failure, storedRunsBySeed.get(failure.seed()));
             }
         }
         printStarvation();
@@ -45,8 +45,8 @@ record SweepNotePrinter(Context context, Tally tally, Map<Long, Path> stored) {
         long seed = first.get().seed();
         context.out().println("Reason      " + Printable.brief(first.get().cause()) + seedSuffix(tally, seed));
 
-        if (stored.containsKey(seed)) {
-            for (Explanation error : readErrors(stored.get(seed))) {
+        if (storedRunsBySeed.containsKey(seed)) {
+            for (Explanation error : readErrors(storedRunsBySeed.get(seed))) {
                 error.log().forEach(line -> context.out().println("    | " + Printable.brief(line)));
             }
         }
@@ -66,8 +66,8 @@ record SweepNotePrinter(Context context, Tally tally, Map<Long, Path> stored) {
 
     /** Prints the note of the first stored run that shows starvation: every request of one kind fell into a fault. */
     private void printStarvation() {
-        for (long seed : new TreeSet<>(stored.keySet())) {
-            for (Explanation error : readErrors(stored.get(seed))) {
+        for (long seed : new TreeSet<>(storedRunsBySeed.keySet())) {
+            for (Explanation error : readErrors(storedRunsBySeed.get(seed))) {
                 List<String> note = StarvationNote.linesIn(error);
                 if (!note.isEmpty()) {
                     context.out().println("Note        " + error.title() + seedSuffix(tally, seed));

@@ -74,7 +74,7 @@ public record SweepPrinter(Context context, boolean isShard) {
     private void printTally(Tally tally, long notRun, Map<Long, Path> stored) {
         printCounts(tally, notRun);
         new SweepNotePrinter(context, tally, stored).print();
-        printCommand(tally);
+        printRepeatCommand(tally);
     }
 
     private void printCounts(Tally tally, long notRun) {
@@ -87,7 +87,7 @@ public record SweepPrinter(Context context, boolean isShard) {
     }
 
     /** Prints the command that repeats the first failure, if there is a failure. */
-    public void printCommand(Tally tally) {
+    public void printRepeatCommand(Tally tally) {
         if (!tally.failures().isEmpty()) {
             context.out().println("Repeat      " + repeatCommand(tally, tally.failures().getFirst()));
         }

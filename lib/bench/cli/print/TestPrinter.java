@@ -62,7 +62,7 @@ public final class TestPrinter implements TestListener {
         this.console = context.out();
         this.buffer = new TestOutput(console);
         this.out = buffer.stream();
-        this.context = context.printingTo(out);
+        this.context = context.withStdout(out);
         this.isWatched = isWatched;
         this.progressPrinter = new ProgressPrinter(context, buffer::isHolding);
         this.interruptPrinter = new InterruptPrinter(context);
@@ -71,7 +71,7 @@ public final class TestPrinter implements TestListener {
     }
 
     /** Runs a test, and prints it up to its verdict. {@link #printExplanation} prints the rest. */
-    public TestResult print(TestService service, TestSpec spec) throws IOException, InterruptedException {
+    public TestResult runAndPrint(TestService service, TestSpec spec) throws IOException, InterruptedException {
         TestResult result;
         try (ShutdownHook _ = ShutdownHook.onSignal(this::interrupt)) {
             result = service.run(spec, this);
@@ -97,7 +97,7 @@ public final class TestPrinter implements TestListener {
 
     /** Prints the verdict of a test whose events this printer has received, but not yet the explanation. */
     public void printVerdict(TestResult result) {
-        showsOnlyFailure = runPrinter.runsShareVerdict() && FailurePrinter.explains(result);
+        showsOnlyFailure = runPrinter.runsShareVerdict() && FailurePrinter.canExplain(result);
         if (showsOnlyFailure) {
             buffer.releaseOnlyNotes();
             failurePrinter(result).printVerdict();
@@ -134,7 +134,7 @@ public final class TestPrinter implements TestListener {
     public void printExplanation(TestResult result, Arguments whyCommand) throws IOException {
         if (!showsOnlyFailure) {
             printCommandForFailure(result, whyCommand);
-            pendingErrors.flush();
+            pendingErrors.printAndClear();
             printNextStep(result);
             return;
         }
@@ -143,10 +143,10 @@ public final class TestPrinter implements TestListener {
         if (isWatched) { // the session's keys come last, so the command goes above the explanation
             console.println(failure.repeatLine());
             FindingPrinter.Printed explanation = failure.printExplanation(new FindingPrinter(console));
-            failure.footer().printAfter(explanation, Optional.empty());
+            failure.footerPrinter().printAfter(explanation, Optional.empty());
         } else {
             FindingPrinter.Printed explanation = failure.printExplanation(new FindingPrinter(console));
-            failure.footer().print(explanation, failure.repeatLine());
+            failure.footerPrinter().printWithCommand(explanation, failure.repeatLine());
         }
     }
 
@@ -179,8 +179,8 @@ public final class TestPrinter implements TestListener {
     }
 
     /** Prints the errors of the last run with their trace or profile, if it has errors that are not printed yet. */
-    public void printFailure() {
-        pendingErrors.flush();
+    public void printPendingErrors() {
+        pendingErrors.printAndClear();
     }
 
     /** Prints the last line of a failed test, which suggests what to do next. A watch session has its keys instead. */
@@ -213,7 +213,7 @@ public final class TestPrinter implements TestListener {
         }
         interruptPrinter.on(event);
         if (event instanceof TestEvent.Searching) {
-            pendingErrors.flush(); // the errors of a run that only exceeds a limit do not wait for the search
+            pendingErrors.printAndClear(); // the errors of a run that only exceeds a limit do not wait for the search
         }
         progressPrinter.on(event);
         runPrinter.on(event);
@@ -221,6 +221,6 @@ public final class TestPrinter implements TestListener {
 
     /** Returns a printer that bypasses the held output. */
     private FailurePrinter failurePrinter(TestResult result) {
-        return new FailurePrinter(context.printingTo(console), plan().spec(), result);
+        return new FailurePrinter(context.withStdout(console), plan().spec(), result);
     }
 }

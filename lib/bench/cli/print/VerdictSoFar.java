@@ -39,7 +39,8 @@ public enum VerdictSoFar {
 
     /** Returns the state after a run. A pass never undoes an earlier failure. */
     private VerdictSoFar afterRun(RunResult run) {
-        boolean hasFailed = run.ending().isFailure() && !run.gaveUp(); // if the simulator gave up, nothing is known
+        boolean hasFailed =
+                run.ending().isFailure() && !run.simulatorGaveUp(); // if the simulator gave up, nothing is known
         if (hasFailed) {
             return run.cause().isOnlyLimits() ? OVER_LIMITS : FAILED;
         }
@@ -51,12 +52,12 @@ public enum VerdictSoFar {
     }
 
     /** Returns this state and an activity as one line, such as {@code the official test passes; searching}. */
-    public String and(String activity) {
+    public String progressLine(String activity) {
         return prefix + activity;
     }
 
     /** Returns what is wrong with a run, in a few words such as {@code a value lost} or {@code n1 has crashed}. */
-    public static String describe(RunResult failed) {
+    public static String describeFailure(RunResult failed) {
         Optional<NodeFailure> nodeFailure = failed.failure();
         String description = nodeFailure.isPresent() ? describeNode(nodeFailure.get()) : describeCause(failed);
         return Printable.text(description);
@@ -65,7 +66,7 @@ public enum VerdictSoFar {
     /** Returns the run's first anomaly in words, or its verdict if it has no anomaly. */
     private static String describeCause(RunResult failed) {
         List<String> anomalies = failed.cause().anomalies();
-        return anomalies.isEmpty() ? failed.cause().toString() : Anomaly.named(anomalies.getFirst()).inWords();
+        return anomalies.isEmpty() ? failed.cause().toString() : Anomaly.named(anomalies.getFirst()).plainDescription();
     }
 
     private static String describeNode(NodeFailure failure) {

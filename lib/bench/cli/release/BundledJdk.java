@@ -39,7 +39,7 @@ public final class BundledJdk {
      *
      * @throws BuildException if the running JDK has no jlink, or if jlink fails
      */
-    public static void link(Path folder) {
+    public static void buildWithJlink(Path folder) {
         String runningJdk = "Java " + Runtime.version().feature() + " in " + System.getProperty("java.home");
         Optional<ToolProvider> jlink = ToolProvider.findFirst("jlink");
         if (jlink.isEmpty()) {

@@ -67,7 +67,7 @@ public final class PackageCommand extends Subcommand {
     /** Fills the folder that becomes the top folder of the archive. */
     private void assemble(Path root) throws IOException {
         if (withJava) {
-            BundledJdk.link(root.resolve("lib/java"));
+            BundledJdk.buildWithJlink(root.resolve("lib/java"));
         }
 
         Path build = context().installation().build().orElseThrow();
@@ -80,7 +80,8 @@ public final class PackageCommand extends Subcommand {
 
     /** Adds the C library that gives a program virtual time, for each processor that this machine can compile for. */
     private void addPreloadedLibraries(Path benchFolder) throws IOException {
-        List<String> processors = new ShimBuild(context(), cli.engines.builder().cache()).pack(benchFolder);
+        List<String> processors =
+                new ShimBuild(context(), cli.engines.builder().cache()).writePrebuiltCopies(benchFolder);
         String supported =
                 processors.isEmpty()
                         ? "none, because building it needs Linux and a C compiler"

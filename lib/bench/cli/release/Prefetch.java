@@ -21,7 +21,7 @@ import bench.verify.TestResult;
  * Implements {@code maelstrom prefetch}: downloads and builds everything that a command may need later, so that all
  * commands work offline.
  */
-public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
+public record Prefetch(Builder builder, RealMaelstrom upstream) {
 
     /** The seed of the run that checks this machine. It is fixed, so that every machine makes the same run. */
     private static final long CHECK_SEED = 1;
@@ -62,7 +62,7 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
         Catalogue.Challenge firstLevel = Catalogue.levels().getFirst();
         print("testing " + firstLevel.script());
 
-        TestResult result = ReferenceRun.of(context(), Solution.of(firstLevel.level()), CHECK_SEED);
+        TestResult result = ReferenceRun.run(context(), Solution.of(firstLevel.level()), CHECK_SEED);
         if (result.isValid()) {
             print("This machine is ready, and needs no network from now on.");
         } else {
@@ -99,7 +99,7 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
     private void prepareGo(Path folder) {
         print("compiling Go's standard library for virtual time");
         try {
-            PatchedGoBuild.onPath(context(), builder.cache()).prepare(folder);
+            PatchedGoBuild.onPath(context(), builder.cache()).precompileLibrary(folder);
             new GoParser(context(), builder.cache(), folder).build();
         } catch (GoPatchException e) {
             print("Go programs cannot use the patched runtime: " + e.getMessage());
@@ -109,7 +109,7 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
     private void prepareRaceDetector(Path folder) throws IOException {
         print("compiling it for the race detector");
         try {
-            new RaceBuild(context(), builder.cache()).prepare(folder);
+            new RaceBuild(context(), builder.cache()).precompileLibrary(folder);
         } catch (GoPatchException e) {
             print("Races will not be checked: " + e.getMessage());
         }
@@ -118,7 +118,7 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
     private void fetchMaelstrom() {
         print("fetching Maelstrom");
         try {
-            maelstrom.install();
+            upstream.install();
         } catch (InstallException e) {
             print(e.getMessage() + " (the engines sim and live do not need it)");
         }

@@ -19,7 +19,7 @@ final class PublicFiles {
         try (Stream<Path> files = Files.walk(source)) {
             matching =
                     files.map(source::relativize)
-                            .filter(file -> wanted.matcher(Platform.portable(file)).matches())
+                            .filter(file -> wanted.matcher(Platform.withForwardSlashes(file)).matches())
                             .filter(file -> Files.isRegularFile(source.resolve(file)))
                             .toList();
         }

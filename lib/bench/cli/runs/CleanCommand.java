@@ -41,7 +41,7 @@ public final class CleanCommand extends Subcommand {
         // A run that the user has renamed or moved is left alone, and is not counted.
         List<StoredRun> newestFirst =
                 StoredRun.allIn(context().resolve("store")).stream()
-                        .filter(run -> OwnedRun.isInPlace(run.folder()))
+                        .filter(run -> OwnedRun.isAtOriginalPath(run.folder()))
                         .toList();
         List<Path> oldRuns =
                 newestFirst.stream().skip(runsToKeep).filter(CleanCommand::hasEnded).map(StoredRun::folder).toList();
@@ -65,7 +65,7 @@ public final class CleanCommand extends Subcommand {
     private static List<OwnedRun> deletableAmong(List<Path> runs) {
         return runs.stream()
                 .filter(run -> !RunRetention.isBest(run))
-                .flatMap(run -> OwnedRun.at(run).stream())
+                .flatMap(run -> OwnedRun.ifOwned(run).stream())
                 .toList();
     }
 

@@ -58,7 +58,7 @@ public final class RunsCommand extends Subcommand {
         if (json) {
             context().out().println(Json.print(runs));
         } else if (csv) {
-            context().out().print(Csv.write(toRows(runs)));
+            context().out().print(Csv.format(toRows(runs)));
         } else {
             toRows(runs).forEach(this::printTableRow);
         }

@@ -29,12 +29,12 @@ final class GradeCommands {
     String testOptions(Grade grade) throws IOException {
         Challenge level = grade.level();
         Arguments options = level.optionsWith(level.headerOf(grade.submission().file()));
-        return ShellWords.join(options.startingWith("--bin", grade.submission().binIn(repository)).all());
+        return ShellWords.join(options.startingWith("--bin", grade.submission().binRelativeTo(repository)).all());
     }
 
     /** Returns the shell command that runs a grade's test again, with the same seed if the test had a search. */
     String repeatCommand(Grade grade) throws IOException {
-        List<String> challenge = grade.submission().challengeArguments(grade.tested(), repository);
+        List<String> challenge = grade.submission().challengeArguments(grade.testedLevel(), repository);
         Arguments command = new Arguments(challenge).with(engineOption).startingWith("maelstrom");
         Optional<TestResult.Search> search = grade.result().search();
         if (search.isPresent()) {

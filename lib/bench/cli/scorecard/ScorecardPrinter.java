@@ -89,7 +89,7 @@ final class ScorecardPrinter extends NotePrinter {
     private void printScore(Scorecard card) {
         List<String> levels = new ArrayList<>();
         for (Challenge level : Catalogue.challenges()) {
-            String mark = card.best(level).map(GradeText::mark).orElse("·");
+            String mark = card.bestGrade(level).map(GradeText::mark).orElse("·");
             levels.add(mark + level.level());
         }
         String engines =
@@ -100,7 +100,7 @@ final class ScorecardPrinter extends NotePrinter {
                         .collect(Collectors.joining(", "));
 
         String onEngines = engines.isEmpty() ? "" : " (" + engines + ")";
-        int passed = card.passed().size();
+        int passed = card.passedLevels().size();
         String marks = String.join(" ", levels);
         out.printf("%nGossip Glomers, %d of %d levels%s: %s%n", passed, levels.size(), onEngines, marks);
     }

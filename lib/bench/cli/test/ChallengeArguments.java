@@ -15,7 +15,7 @@ import bench.run.TestOptions;
  * @param typedArguments all arguments after {@code challenge}
  * @param file           the operand FILE, or null if there is none
  */
-record ChallengeArguments(Arguments typed, String file, TestFlags flags, Validation validation) {
+record ChallengeArguments(Arguments typedArguments, String file, TestFlags flags, Validation validation) {
 
     /**
      * Combines what the user has typed with the level's options, and with what the program's header comments add for
@@ -24,7 +24,7 @@ record ChallengeArguments(Arguments typed, String file, TestFlags flags, Validat
     TestInput mergeWith(Challenge challenge, TestOptions official) throws IOException {
         // The operands are LEVEL, and FILE unless --bin names the program. Picocli also puts them into flags.args.
         int operandCount = flags.bin == null ? 2 : 1;
-        Arguments userOptions = withoutOperands(typed.without("--bin"), operandCount);
+        Arguments userOptions = withoutOperands(typedArguments.without("--bin"), operandCount);
 
         String bin = flags.bin != null ? flags.bin : file;
         if (bin == null) {

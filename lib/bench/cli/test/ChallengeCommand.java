@@ -131,8 +131,8 @@ public final class ChallengeCommand extends Subcommand {
         List<String> nodeArgs = input.nodeArgs();
 
         if (changingOption.isEmpty()) {
-            boolean checksRaft = input.has(TestOption.INVARIANTS);
-            boolean losesPower = input.has(TestOption.POWER_LOSS);
+            boolean checksRaft = input.hasOption(TestOption.INVARIANTS);
+            boolean losesPower = input.hasOption(TestOption.POWER_LOSS);
             Arguments options = challenge.optionsWith(new LevelHeader(checksRaft, losesPower, nodeArgs));
             out.println("Level " + challenge.level() + ": maelstrom test " + ShellWords.join(options.all()));
             return;

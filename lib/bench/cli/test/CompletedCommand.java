@@ -41,15 +41,15 @@ final class CompletedCommand {
     }
 
     /** Whether the user has asked for {@code --debug}, but this JVM was started without the debug agent. */
-    boolean needsJvmForDebugger(TestPlan plan) {
+    boolean needsRestartForDebugger(TestPlan plan) {
         return plan.spec().policy() == Policy.DEBUG && !context.isDebugged();
     }
 
     /** Starts the command again, in a JVM that waits for a debugger. Returns that JVM's exit status. */
     int restartForDebugger(String command, TestPlan plan) throws IOException, InterruptedException {
         require(plan.engine().isRepeatable(), "--engine", plan.engine().name(), "--debug needs --engine sim");
-        UsageException.refuse(cli.engines.sim().refusalInProcess(plan.request()));
-        Arguments arguments = input.flags.test.withNodesListed(input.typed);
+        UsageException.throwIfPresent(cli.engines.sim().whyNotInProcess(plan.request()));
+        Arguments arguments = input.flags.test.withNodesListed(input.typedArguments);
         return new DebugLauncher(context).run(arguments.startingWith(command), plan.request().file());
     }
 
@@ -100,7 +100,7 @@ final class CompletedCommand {
         omitted.remove("--scenario");
         omitted.add("--engine");
         omitted.addAll(List.of(alsoOmitted));
-        omitted.addAll(input.flags.ignored.given());
-        return input.flags.test.withNodesListed(input.typed).without(omitted, validation::takesValue);
+        omitted.addAll(input.flags.ignored.givenNames());
+        return input.flags.test.withNodesListed(input.typedArguments).without(omitted, validation::takesValue);
     }
 }

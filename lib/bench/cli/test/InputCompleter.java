@@ -48,10 +48,11 @@ final class InputCompleter {
      * the file's values into the {@link TestFlags}, which picocli owns and both inputs share.
      */
     Completed complete() throws IOException {
-        List<String> stray = strayArguments(input.nodeArgs(), input.typed.args());
-        UsageException.refuse(validation.refusal(input.bin, stray, input.typed));
+        List<String> stray = strayArguments(input.nodeArgs(), input.typedArguments.args());
+        UsageException.throwIfPresent(validation.refusal(input.bin, stray, input.typedArguments));
         ArgumentNotes argumentNotes = new ArgumentNotes(validation);
-        String notesOnArguments = argumentNotes.lines(input.bin, input.flags.test.rangeOfNodes(), stray, input.typed);
+        String notesOnArguments =
+                argumentNotes.formatNotes(input.bin, input.flags.test.rangeOfNodes(), stray, input.typedArguments);
 
         Program program = BinParser.parse(input.bin, context);
         Completed withDefaults = applyDefaults(program);
@@ -70,7 +71,7 @@ final class InputCompleter {
         if (scenario.isPresent()) {
             return applyScenario(scenario.get());
         }
-        if (input.has(TestOption.WORKLOAD)) {
+        if (input.hasOption(TestOption.WORKLOAD)) {
             return new Completed(input, "");
         }
         return applyTestLine(program);
@@ -81,7 +82,7 @@ final class InputCompleter {
         List<String> arguments = command.subList(1, command.size()); // without the subcommand
         Completed applied = applyArguments("the command of the scenario", arguments);
         require(
-                applied.input.has(TestOption.WORKLOAD) || scenario.plan().hasOwnRequests(),
+                applied.input.hasOption(TestOption.WORKLOAD) || scenario.plan().hasOwnRequests(),
                 "the command of the scenario names no workload, as in: -w broadcast");
         return new Completed(applied.input, "Scenario: " + String.join(" ", command) + "\n" + applied.notes);
     }
@@ -91,7 +92,7 @@ final class InputCompleter {
         String source = testLine.source();
 
         Completed applied = applyArguments(source, testLine.options());
-        require(applied.input.has(TestOption.WORKLOAD), source + " names no workload, as in: -w broadcast");
+        require(applied.input.hasOption(TestOption.WORKLOAD), source + " names no workload, as in: -w broadcast");
         String options = String.join(" ", testLine.options());
         String note =
                 "Workload: %s (no -w; %s says %s)\n".formatted(applied.input.defaults().workload(), source, options);
@@ -103,7 +104,7 @@ final class InputCompleter {
      * {@code --bin}, the error says that instead.
      */
     private UsageException missingWorkload() {
-        Optional<String> noteOnQuotes = new ArgumentNotes(validation).onQuotedOption(input.bin, input.typed);
+        Optional<String> noteOnQuotes = new ArgumentNotes(validation).onQuotedOption(input.bin, input.typedArguments);
         String withOption = "Which workload? Name it with -w, one of " + String.join(", ", Workloads.names());
         String withTestLine = ", or in the script with a line such as: // test: -w broadcast --node-count 5";
         return new UsageException(noteOnQuotes.orElse(withOption + withTestLine));
@@ -116,7 +117,7 @@ final class InputCompleter {
      */
     private Completed applyArguments(String source, List<String> arguments) {
         TestFlags fromFile = TestFlags.parse(source, arguments, context);
-        input.flags.fillFrom(fromFile);
+        input.flags.fillMissingFrom(fromFile);
         List<TestOption<?>> givenInFile = fromFile.test.given();
         TestOptions defaults;
         try {
@@ -129,7 +130,7 @@ final class InputCompleter {
         List<String> stray = strayArguments(fromFile.args, afterDashes);
         List<String> nodeArgs = new ArrayList<>(stray);
         nodeArgs.addAll(input.nodeArgs());
-        if (!input.typed.all().contains("--")) { // a typed -- replaces what the file has after its own --
+        if (!input.typedArguments.all().contains("--")) { // a typed -- replaces what the file has after its own --
             nodeArgs.addAll(afterDashes);
         }
 

@@ -35,23 +35,23 @@ import bench.verify.steps.Investigation;
  * @param searchOptions the options, which say which of the three the user has asked for
  * @param command       the arguments that repeat one of the runs, once a seed is added
  */
-record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments command) {
+record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Arguments command) {
 
     /** The columns by which the continuation lines of a warning are indented. */
     private static final int WRAP_INDENT = 2;
 
     /** Makes the runs that the options ask for, and returns the status with which the command ends. */
     Status run() throws IOException, InterruptedException {
-        Optional<HuntOptions.Bounds> exhaustiveBounds = search.exhaustive();
+        Optional<HuntOptions.Bounds> exhaustiveBounds = searchOptions.exhaustive();
         if (exhaustiveBounds.isPresent()) {
             return runExhaustive(exhaustiveBounds.get());
         }
-        Optional<Seeds> seeds = search.seeds();
-        return seeds.isPresent() ? seedSweep().run(seeds.get()) : checkDeterminism();
+        Optional<Seeds> seeds = searchOptions.seeds();
+        return seeds.isPresent() ? seedSweep().runAndInvestigate(seeds.get()) : checkDeterminism();
     }
 
     SeedSweep seedSweep() {
-        return new SeedSweep(cli, plan, search, command);
+        return new SeedSweep(cli, plan, searchOptions, command);
     }
 
     private Status runExhaustive(HuntOptions.Bounds bounds) throws IOException, InterruptedException {
@@ -62,16 +62,17 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments co
 
         ExhaustivePrinter printer = new ExhaustivePrinter(cli.context);
         Investigation investigation = service().investigate(plan, TestListener.NONE);
-        ExhaustiveResult result = investigation.exhaust(bounds.messages(), bounds.time(), printer::showProgress);
+        ExhaustiveResult result =
+                investigation.searchExhaustively(bounds.messages(), bounds.time(), printer::showProgress);
         printer.print(result);
 
         if (result.counterexample().isPresent()) {
             ExhaustiveResult.Counterexample found = result.counterexample().get();
             TestOptions failingScenario = plan.spec().options().withPlan(found.plan());
-            new FailingRun(service(), plan.withOptions(failingScenario)).store(found.reason());
+            new FailingRun(service(), plan.withOptions(failingScenario)).replayAndStore(found.reason());
         }
         printer.printClosingLine(result);
-        return result.ending();
+        return result.status();
     }
 
     /**
@@ -80,7 +81,7 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments co
      * @return false if it can check nothing, so that no run would have a verdict
      */
     static boolean printCoverage(SeriesPlanner planner, TerminalStream out) {
-        SeriesPlanner.Coverage coverage = planner.raftCoverage();
+        SeriesPlanner.Coverage coverage = planner.measureRaftCoverage();
         new FindingPrinter(out).printAlone(coverage.notes());
         coverage.complaint().ifPresent(why -> out.println(out.doubtful(out.fitted("? " + why, WRAP_INDENT))));
         return coverage.complaint().isEmpty();
@@ -92,8 +93,8 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments co
 
         DeterminismPrinter printer = new DeterminismPrinter(cli.context, options);
         printer.printComparison(check);
-        printer.printEngine(cli.engines.sim().sharesJvm(plan.request()));
-        printer.printVerdict(check, service().series(plan).failingQuietRun());
+        printer.printEngine(cli.engines.sim().runsInProcess(plan.request()));
+        printer.printVerdict(check, service().series(plan).findQuietRunFailure());
         return check.status();
     }
 

@@ -25,7 +25,7 @@ import bench.verify.plan.TestPlan;
  *
  * @param command the arguments that repeat one of the runs, once a seed is added
  */
-record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions search, Arguments command) {
+record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Arguments command) {
 
     /**
      * The result of a sweep.
@@ -34,13 +34,13 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions search, Arguments c
      * @param storedRunsBySeed the folders of the first failing runs, by seed
      * @param firstFailurePlan the plan that repeats the first failing run; empty if all runs were valid
      */
-    record SweepResult(Tally tally, SequencedMap<Long, Path> stored, Optional<TestPlan> firstFailure) {}
+    record SweepResult(Tally tally, SequencedMap<Long, Path> storedRunsBySeed, Optional<TestPlan> firstFailurePlan) {}
 
     /** Runs the sweep. Then shrinks its first failure if the user asks for that, or else shows a failing scenario. */
-    Status run(Seeds seeds) throws IOException, InterruptedException {
+    Status runAndInvestigate(Seeds seeds) throws IOException, InterruptedException {
         printRaftCoverage(seeds);
-        SweepResult result = sweep();
-        if (!result.stored.isEmpty()) {
+        SweepResult result = runSeeds();
+        if (!result.storedRunsBySeed.isEmpty()) {
             investigateFirstFailure(result);
         }
         return result.tally.worst().ending();
@@ -53,26 +53,26 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions search, Arguments c
     private void printRaftCoverage(Seeds seeds) throws IOException, InterruptedException {
         TestOptions options = plan.spec().options();
         TestPlan sample = isScenario() ? plan : plan.withOptions(options.withSeed(seeds.first()));
-        TerminalStream notesOut = search.isShard() ? cli.context.err() : cli.context.out();
-        new FindingPrinter(notesOut).printAlone(service().series(sample).raftCoverage().notes());
+        TerminalStream notesOut = searchOptions.isShard() ? cli.context.err() : cli.context.out();
+        new FindingPrinter(notesOut).printAlone(service().series(sample).measureRaftCoverage().notes());
     }
 
     private void investigateFirstFailure(SweepResult result) throws IOException {
-        Path folder = result.stored.firstEntry().getValue();
+        Path folder = result.storedRunsBySeed.firstEntry().getValue();
         if (plan.spec().asksForShrink()) {
-            new FailingRun(service(), result.firstFailure.orElseThrow()).shrink(folder);
-            printCommandAgain(result);
-        } else if (isScenario() && !search.isShard()) {
-            new FailingRun(service(), result.firstFailure.orElseThrow()).show(folder);
+            new FailingRun(service(), result.firstFailurePlan.orElseThrow()).shrinkAndPrint(folder);
+            reprintRepeatCommand(result);
+        } else if (isScenario() && !searchOptions.isShard()) {
+            new FailingRun(service(), result.firstFailurePlan.orElseThrow()).printAndSaveScenario(folder);
         }
     }
 
     /** Runs the seeds on all cores, stores the first failing runs, and prints the result. */
-    SweepResult sweep() throws IOException, InterruptedException {
-        Seeds seeds = search.seeds().orElseThrow();
+    SweepResult runSeeds() throws IOException, InterruptedException {
+        Seeds seeds = searchOptions.seeds().orElseThrow();
         ProgressBar bar = new ProgressBar(cli.context.out(), seeds.count(), "seeds");
-        SweepPrinter printer = new SweepPrinter(cli.context, search.isShard());
-        SeriesRunner runner = new SeriesRunner(search.keepsGoing(), bar::update);
+        SweepPrinter printer = new SweepPrinter(cli.context, searchOptions.isShard());
+        SeriesRunner runner = new SeriesRunner(searchOptions.keepsGoing(), bar::update);
         Runnable printResultSoFar =
                 () -> {
                     Tally soFar = Tally.sum(command.all(), seeds, runner.interrupt().pieces());
@@ -80,7 +80,7 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions search, Arguments c
                     printer.printInterrupted(soFar);
                 };
 
-        Series series = service().series(plan).seeds(seeds.first());
+        Series series = service().series(plan).planSeeds(seeds.first());
         try (SeedPool pool = cli.seedPool(plan.spec().program(), series)) {
             try (ShutdownHook _ = ShutdownHook.onSignal(printResultSoFar)) {
                 Stream<Seeds> oneSeedPerJob = seeds.stream().mapToObj(Seeds::only);
@@ -92,7 +92,7 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions search, Arguments c
             bar.clear();
 
             Tally tally = Tally.sum(command.all(), seeds, result.pieces());
-            SequencedMap<Long, Path> stored = pool.storeFirst(tally.failures());
+            SequencedMap<Long, Path> stored = pool.storeFirstFailures(tally.failures());
             printer.print(tally, result, stored);
             return new SweepResult(tally, stored, planOfFirstFailure(pool, tally, stored));
         }
@@ -104,16 +104,16 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions search, Arguments c
             return Optional.empty();
         }
         long seed = stored.isEmpty() ? tally.failures().getFirst().seed() : stored.firstEntry().getKey();
-        return Optional.of(service().planOfRun(plan, pool.shown(seed).test()));
+        return Optional.of(service().planOfRun(plan, pool.runToShow(seed).test()));
     }
 
     /**
      * Prints the command of the first failure again, after its scenario and its trace have pushed it off the screen.
      */
-    void printCommandAgain(SweepResult result) {
+    void reprintRepeatCommand(SweepResult result) {
         cli.context.out().println();
         boolean isShard = false;
-        new SweepPrinter(cli.context, isShard).printCommand(result.tally);
+        new SweepPrinter(cli.context, isShard).printRepeatCommand(result.tally);
     }
 
     private boolean isScenario() {

@@ -59,7 +59,7 @@ final class TestDispatcher {
                 String advice = input.flags.search.aboutDebuggers(spec.options().settings().nodes().size());
                 return runSingleTest(spec, command.notes + advice);
             }
-            if (command.needsJvmForDebugger(plan)) {
+            if (command.needsRestartForDebugger(plan)) {
                 return command.restartForDebugger("test", plan);
             }
         }
@@ -140,7 +140,7 @@ final class TestDispatcher {
             Path program = BinParser.parse(spec.bin(), context).file();
             Levels.conclude(context, spec.level().get(), program, result);
         }
-        if (input.has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
+        if (input.hasOption(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
             new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
         }
         input.flags.output.publish(context, result);

@@ -104,7 +104,7 @@ final class TestFlags {
      * Copies the options that a file has and that the user has not typed. The options in {@link #test} are left out,
      * because {@link TestArguments#over} merges their values.
      */
-    void fillFrom(TestFlags fromFile) {
+    void fillMissingFrom(TestFlags fromFile) {
         for (OptionSpec fileOption : fromFile.spec.commandLine().getParseResult().matchedOptions()) {
             OptionSpec option = spec.findOption(fileOption.longestName());
             boolean isTyped = !option.originalStringValues().isEmpty();

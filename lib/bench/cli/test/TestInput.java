@@ -33,7 +33,7 @@ final class TestInput {
     final String bin;
 
     /** The arguments with which {@code maelstrom test} runs the same test, for commands that the output suggests. */
-    final Arguments typed;
+    final Arguments typedArguments;
 
     /** What the program's header comments add to the level, if the test is a level. */
     private final LevelHeader header;
@@ -61,7 +61,7 @@ final class TestInput {
             List<String> nodeArgs) {
         this.flags = flags;
         this.bin = bin;
-        this.typed = typed;
+        this.typedArguments = typed;
         this.header = header;
         this.defaults = header.addTo(defaults);
         this.nodeArgs = nodeArgs;
@@ -72,7 +72,7 @@ final class TestInput {
             TestInput original, TestOptions defaults, List<TestOption<?>> givenInFile, List<String> nodeArgs) {
         this.flags = original.flags;
         this.bin = original.bin;
-        this.typed = original.typed;
+        this.typedArguments = original.typedArguments;
         this.header = original.header;
         this.defaults = defaults;
         this.nodeArgs = nodeArgs;
@@ -93,7 +93,7 @@ final class TestInput {
     }
 
     /** Whether the user or the defaults give this option a value. */
-    boolean has(TestOption<?> option) {
+    boolean hasOption(TestOption<?> option) {
         return flags.test.over(defaults).has(option);
     }
 
@@ -103,7 +103,7 @@ final class TestInput {
         if (searchOption.isPresent()) {
             return searchOption;
         }
-        return has(TestOption.STRESS) ? Optional.of("--stress") : Optional.empty();
+        return hasOption(TestOption.STRESS) ? Optional.of("--stress") : Optional.empty();
     }
 
     /**
@@ -112,8 +112,8 @@ final class TestInput {
      *
      * @param simOnly the option or command that needs the simulator, if there is one
      */
-    Optional<String> singleRunOption(Optional<String> simOnly) {
-        return has(TestOption.SEED) ? Optional.of("--seed") : simOnly;
+    Optional<String> optionThatDisablesSearch(Optional<String> simOnly) {
+        return hasOption(TestOption.SEED) ? Optional.of("--seed") : simOnly;
     }
 
     /** Returns a note if a typed seed has no version, or else "". The user may not know that it selects version 1. */
@@ -139,7 +139,7 @@ final class TestInput {
      * means version 1 instead, so that it gives the same run in every release.
      */
     private boolean getsLatestSimVersion() {
-        return !namesSimVersion() && !has(TestOption.SEED) && !flags.search.hasSeedsOrScenario();
+        return !namesSimVersion() && !hasOption(TestOption.SEED) && !flags.search.hasSeedsOrScenario();
     }
 
     /**
@@ -165,17 +165,17 @@ final class TestInput {
                 TestSpec.of(bin, options)
                         .withArgs(nodeArgs)
                         .withTestCount(flags.testCount)
-                        .withFlags(flags.output.flags());
-        spec = flags.search.configure(spec, singleRunOption(simOnly), context);
+                        .withFlags(flags.output.runFlags());
+        spec = flags.search.configure(spec, optionThatDisablesSearch(simOnly), context);
 
-        boolean hasSeed = has(TestOption.SEED);
+        boolean hasSeed = hasOption(TestOption.SEED);
         if (hasSeed && spec.policy() == Policy.ONCE) {
             spec = spec.with(Policy.SEEDED);
         }
         if (hasSeed || flags.watch) {
             spec = spec.avoidingUpstream();
         }
-        if (flags.output.isNested()) { // a command such as scorecard has started this test
+        if (flags.output.isStartedByOtherCommand()) { // a command such as scorecard has started this test
             spec = spec.thorough();
         }
 
@@ -185,7 +185,7 @@ final class TestInput {
 
     /** Returns the typed options over the defaults, with the steps of the scenario if there is one. */
     private TestOptions validatedOptions() throws IOException {
-        TestOptions base = has(TestOption.WORKLOAD) ? defaults : defaults.with(TestOption.WORKLOAD, OWN_WORKLOAD);
+        TestOptions base = hasOption(TestOption.WORKLOAD) ? defaults : defaults.with(TestOption.WORKLOAD, OWN_WORKLOAD);
         if (getsLatestSimVersion()) {
             base = base.withLatestSimVersion();
         }
@@ -217,7 +217,7 @@ final class TestInput {
         if (needsLive) {
             require(engine == EngineKind.LIVE, "--engine", engine, "--let-nodes-end needs --engine live");
         }
-        if (has(TestOption.SEED)) {
+        if (hasOption(TestOption.SEED)) {
             String rule = "Upstream Maelstrom cannot replay a run; --engine sim can";
             require(engine != EngineKind.JEPSEN, "--seed", spec.options().seed(), rule);
         }

@@ -44,7 +44,7 @@ final class TestInvocation {
      * so that a CI pipeline can compare the results.
      */
     String name() {
-        Arguments defining = input.typed.without(NOT_IN_NAME, validation::takesValue);
+        Arguments defining = input.typedArguments.without(NOT_IN_NAME, validation::takesValue);
         String name = ShellWords.join(defining.all());
         return name.isEmpty() ? "test" : name;
     }
@@ -56,12 +56,12 @@ final class TestInvocation {
      * @param name supplies the name of the test in those files
      */
     int reportingErrors(Supplier<String> name, Action action) throws IOException, InterruptedException {
-        input.flags.output.check(input.flags.search.ofMany());
+        input.flags.output.checkResultFiles(input.flags.search.ofMany());
         try {
-            input.flags.search.check(input.singleRunOption(input.simOnlyOption()));
+            input.flags.search.check(input.optionThatDisablesSearch(input.simOnlyOption()));
             return action.run();
         } catch (IOException | RuntimeException e) {
-            input.flags.output.writeFiles(context, TestResult.refused(name.get(), input.bin, e));
+            input.flags.output.writeResultFiles(context, TestResult.refused(name.get(), input.bin, e));
             throw e;
         }
     }
@@ -72,15 +72,15 @@ final class TestInvocation {
      * @param grading adds to the test what a level requires beyond its options
      */
     int test(UnaryOperator<TestSpec> grading) throws IOException, InterruptedException {
-        return new TestDispatcher(complete(), service, grading).run();
+        return new TestDispatcher(completeWithDefaults(), service, grading).run();
     }
 
     /** Runs the command {@code why}, and returns its exit status. */
     int explain() throws IOException, InterruptedException {
-        return new WhyRunner(complete(), service).run();
+        return new WhyRunner(completeWithDefaults(), service).run();
     }
 
-    private CompletedCommand complete() throws IOException {
+    private CompletedCommand completeWithDefaults() throws IOException {
         InputCompleter.Completed completed = new InputCompleter(input, validation).complete();
         return new CompletedCommand(cli, validation, name(), completed);
     }

@@ -31,14 +31,14 @@ final class WhyRunner {
     int run() throws IOException, InterruptedException {
         HuntOptions search = input.flags.search;
         Optional<String> simOnly = Optional.of("why");
-        search.check(input.singleRunOption(simOnly));
+        search.check(input.optionThatDisablesSearch(simOnly));
         require(!input.flags.watch, "--watch cannot be combined with why");
 
         TestSpec spec = command.buildSpec(simOnly).askingForShrink();
         TestPlan series = service.prepareSeries(spec);
         boolean hasSeeds = search.seeds().isPresent();
         TestPlan plan = hasSeeds ? series : service.planOfRun(series, spec.options());
-        if (command.needsJvmForDebugger(plan)) {
+        if (command.needsRestartForDebugger(plan)) {
             require(
                     command.cli.engines.sim().isDebuggable(plan.request()),
                     "why --debug needs in-process nodes: "
@@ -61,12 +61,12 @@ final class WhyRunner {
     /** Runs the seeds of {@code --seeds}, explains the first that fails, if any, and returns the exit status. */
     private int explainFirstFailingSeed(TestPlan series) throws IOException, InterruptedException {
         SeedSweep runs = command.manyRuns(series).seedSweep();
-        SeedSweep.SweepResult sweep = runs.sweep();
-        if (sweep.firstFailure().isEmpty()) {
+        SeedSweep.SweepResult sweep = runs.runSeeds();
+        if (sweep.firstFailurePlan().isEmpty()) {
             return Status.VALID.status();
         }
-        TestResult result = new WhyInvestigation(service, sweep.firstFailure().get()).explain();
-        runs.printCommandAgain(sweep);
+        TestResult result = new WhyInvestigation(service, sweep.firstFailurePlan().get()).explain();
+        runs.reprintRepeatCommand(sweep);
         return publishExplanation(result);
     }
 

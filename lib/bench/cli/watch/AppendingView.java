@@ -84,7 +84,7 @@ final class AppendingView implements CourseView {
         isUntestable = false;
         lastResult = Optional.empty();
         out.println("Edit " + tested.fileName() + ". Each save tests it.");
-        printer.testing(tested.fileName());
+        printer.printTestingNotice(tested.fileName());
         return () -> runner.runWithProgressOnly(spec.call());
     }
 
@@ -117,16 +117,16 @@ final class AppendingView implements CourseView {
 
     private void printPass(TestResult result) {
         PassPrinter passPrinter = new PassPrinter(out);
-        passPrinter.verdict(exercise, result);
+        passPrinter.printVerdict(exercise, result);
         if (isBrief) { // a test with details has printed its own warnings and notes
-            passPrinter.warnings(result.findings());
-            passPrinter.comparisonWithEarlierLevels(exercise.level(), progress);
-            passPrinter.raftNote(result.findings());
+            passPrinter.printWarnings(result.findings());
+            passPrinter.printComparisonWithEarlierLevels(exercise.level(), progress);
+            passPrinter.printRaftNote(result.findings());
             if (PassPrinter.hasRaftNote(result.findings())) {
                 new Summary(context).unchecked(result.findings());
             }
         }
-        new HintPrinter(context).pointToGuide(exercise.lesson());
+        new HintPrinter(context).printGuidePath(exercise.lesson());
         printer.offerNextLevel(exercise);
     }
 
@@ -147,9 +147,9 @@ final class AppendingView implements CourseView {
     @Override
     public void showAllSteps() {
         if (isUntestable && lastResult.isPresent()) {
-            printer.resultIsOutdated(exercise.fileName());
+            printer.printResultOutdated(exercise.fileName());
         }
-        pager.show(pageOut -> new CoursePrinter(pageOut).allSteps(lastResult), PROMPT_ROWS);
+        pager.show(pageOut -> new CoursePrinter(pageOut).printAllSteps(lastResult), PROMPT_ROWS);
     }
 
     @Override
@@ -157,7 +157,7 @@ final class AppendingView implements CourseView {
         if (key != ' ') {
             return false;
         }
-        pager.next();
+        pager.printNextPage();
         return true;
     }
 

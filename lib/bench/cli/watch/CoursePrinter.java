@@ -17,12 +17,12 @@ import bench.verify.TestResult;
 record CoursePrinter(TerminalStream out) {
 
     /** Prints the description of a level's task. */
-    void statement(Exercise exercise) {
+    void printStatement(Exercise exercise) {
         Lesson lesson = Lesson.of(exercise.level());
         out.println(out.reflowed(lesson.heading() + "\n\n" + lesson.statement()));
     }
 
-    void testing(String fileName) {
+    void printTestingNotice(String fileName) {
         out.println(out.dim("Testing " + fileName + " …"));
     }
 
@@ -34,7 +34,7 @@ record CoursePrinter(TerminalStream out) {
 
         Optional<Challenge> next = passed.nextLevel();
         if (next.isEmpty()) {
-            noNextLevel();
+            printNoNextLevel();
             return;
         }
         String level = next.get().level();
@@ -42,24 +42,24 @@ record CoursePrinter(TerminalStream out) {
     }
 
     /** Answers a save of a file that is not tested at the current level. */
-    void fileBelongsToOtherLevel(Exercise saved) {
+    void printFileOfOtherLevel(Exercise saved) {
         out.printf("%s belongs to level %s. To go there, press l and type %<s.%n", saved.fileName(), saved.level());
     }
 
-    void noNextLevel() {
+    void printNoNextLevel() {
         out.println("This is the last level.");
     }
 
     /** Answers the key for the diff or for the full solution, at a level that has no such view. */
-    void noSuchSolutionView() {
+    void printNoSuchSolutionView() {
         out.println("That key shows nothing at this level. Press s for our solution.");
     }
 
-    void nextLevelIsLocked(Exercise exercise) {
+    void printNextLevelLocked(Exercise exercise) {
         out.println("Pass level " + exercise.level() + " first. Press h for a hint, or l to choose another level.");
     }
 
-    void solutionIsLocked(Exercise exercise) {
+    void printSolutionLocked(Exercise exercise) {
         out.println("Pass level " + exercise.level() + " first, or read all of its hints. Press h for the next one.");
     }
 
@@ -68,7 +68,7 @@ record CoursePrinter(TerminalStream out) {
     }
 
     /** Answers the key for a hint while the file cannot be tested, for example because it does not compile. */
-    void fixErrorFirst(Exercise exercise) {
+    void printFixErrorFirst(Exercise exercise) {
         String advice =
                 exercise.fileName()
                         + " could not be tested. Fix the first error, and save: the others often follow from it. "
@@ -77,12 +77,12 @@ record CoursePrinter(TerminalStream out) {
         out.println(out.fitted(advice, continuationIndent));
     }
 
-    void resultIsOutdated(String fileName) {
+    void printResultOutdated(String fileName) {
         out.println("This run is from an earlier save: " + fileName + " could not be tested as it is now.");
     }
 
     /** Prints the list of all keys. */
-    void keys() {
+    void printKeys() {
         out.print(
                 """
                 w        the result of the last save, with all of its steps
@@ -110,7 +110,7 @@ record CoursePrinter(TerminalStream out) {
      *
      * @param lastResult empty if no test has ended yet
      */
-    void allSteps(Optional<TestResult> lastResult) {
+    void printAllSteps(Optional<TestResult> lastResult) {
         if (lastResult.isEmpty() || lastResult.get().findings().problems().isEmpty()) {
             out.println("There is no failure to show.");
             return;
@@ -122,12 +122,12 @@ record CoursePrinter(TerminalStream out) {
         if (profile.isPresent()) {
             new ProfilePrinter(out, profile.get()).printFailure(result.findings());
         } else {
-            new FindingPrinter(out, FindingPrinter.Medium.PAGER).printWhole(result.findings());
+            new FindingPrinter(out, FindingPrinter.Medium.PAGER).printWithFullTrace(result.findings());
         }
     }
 
     /** Prints all levels, with an arrow at the current one and a mark at those that are passed. */
-    void levelMenu(Exercise current, Progress progress) {
+    void printLevelMenu(Exercise current, Progress progress) {
         out.println("To go to a level, type its number, such as 3b.");
         for (Challenge challenge : Catalogue.levels()) {
             String level = challenge.level();

@@ -33,7 +33,7 @@ final class CourseSession implements WatchLoop.Session {
     private final LevelMenu levelMenu;
     private final SolutionViewer solutionViewer;
     private final RunRetention retention;
-    private final ProgressFiles progress;
+    private final ProgressFiles progressFiles;
 
     /** All tests use one seed, so that two results differ only because of the edit between them. */
     private final long seed;
@@ -56,7 +56,7 @@ final class CourseSession implements WatchLoop.Session {
         this.view = view;
         this.flags = flags;
         this.context = view.context();
-        this.progress = Levels.progress(context);
+        this.progressFiles = Levels.progress(context);
         this.printer = new CoursePrinter(context.out());
         this.levelMenu = new LevelMenu(printer, this::enterLevel);
         this.solutionViewer = new SolutionViewer(loop, view, this::passOfCurrentLevel);
@@ -68,7 +68,7 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private Optional<Challenge> lastTriedLevel() {
-        return Optional.ofNullable(progress.read().last()).flatMap(Catalogue::named);
+        return Optional.ofNullable(progressFiles.read().last()).flatMap(Catalogue::named);
     }
 
     @Override
@@ -88,8 +88,8 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void updateProgress(UnaryOperator<Progress> change) {
-        progress.update(change);
-        view.setProgress(progress.read());
+        progressFiles.update(change);
+        view.setProgress(progressFiles.read());
     }
 
     @Override
@@ -108,12 +108,12 @@ final class CourseSession implements WatchLoop.Session {
 
     /** Points to one of the levels whose file was saved, preferably one that is not passed yet. */
     private void suggestOtherLevel(List<Exercise> levels) {
-        Set<String> passed = progress.read().passed().keySet();
+        Set<String> passed = progressFiles.read().passed().keySet();
         Exercise suggested =
                 levels.stream().filter(other -> !passed.contains(other.level())).findFirst().orElse(levels.getFirst());
         if (Files.exists(suggested.file())) { // a deletion also counts as a save
             view.clearAnswers();
-            printer.fileBelongsToOtherLevel(suggested);
+            printer.printFileOfOtherLevel(suggested);
         }
     }
 
@@ -124,7 +124,7 @@ final class CourseSession implements WatchLoop.Session {
         levelMenu.close();
 
         loop.cancelTasks();
-        Callable<TestResult> test = view.beginTest(tested, () -> tested.spec(seed, flags), trigger);
+        Callable<TestResult> test = view.beginTest(tested, () -> tested.buildSpec(seed, flags), trigger);
         loop.submit(test, result -> onTestResult(tested, result));
     }
 
@@ -188,11 +188,11 @@ final class CourseSession implements WatchLoop.Session {
 
     private void showStatement() {
         Exercise shown = exercise; // the view may print the page again after the level has changed
-        view.show(out -> new CoursePrinter(out).statement(shown));
+        view.show(out -> new CoursePrinter(out).printStatement(shown));
     }
 
     private void showKeys() {
-        view.show(out -> new CoursePrinter(out).keys());
+        view.show(out -> new CoursePrinter(out).printKeys());
         view.prompt();
     }
 
@@ -213,14 +213,14 @@ final class CourseSession implements WatchLoop.Session {
 
     private void warnIfResultIsOutdated() {
         if (isUntestable && lastResult.isPresent()) {
-            printer.resultIsOutdated(exercise.fileName());
+            printer.printResultOutdated(exercise.fileName());
         }
     }
 
     private void showHint() {
         context.out().println();
         if (isUntestable) {
-            printer.fixErrorFirst(exercise);
+            printer.printFixErrorFirst(exercise);
         } else {
             printAdviceAndNextHint();
         }
@@ -234,15 +234,15 @@ final class CourseSession implements WatchLoop.Session {
             lastResult.get().findings().errors().stream().findFirst().ifPresent(hints::advice);
         }
 
-        hints.next(exercise.lesson(), progress);
-        view.setProgress(progress.read());
+        hints.next(exercise.lesson(), progressFiles);
+        view.setProgress(progressFiles.read());
         if (hasSeenAllHints()) {
             printer.offerSolution();
         }
     }
 
     private boolean hasSeenAllHints() {
-        return progress.read().hasSeenAllHints(exercise.lesson());
+        return progressFiles.read().hasSeenAllHints(exercise.lesson());
     }
 
     private void showAllSteps() {
@@ -255,7 +255,7 @@ final class CourseSession implements WatchLoop.Session {
         List<String> nodes = exercise.challenge().test().settings().nodes();
         Optional<Path> run = lastResult.flatMap(TestResult::store);
         if (run.isPresent()) {
-            view.show(out -> new NodeLogPrinter(context.printingTo(out)).print(run.get(), nodes));
+            view.show(out -> new NodeLogPrinter(context.withStdout(out)).print(run.get(), nodes));
         } else {
             context.out().println("There is no run yet.");
         }
@@ -263,21 +263,21 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void showLevelMenu() {
-        Progress current = progress.read();
-        view.show(out -> new CoursePrinter(out).levelMenu(exercise, current));
+        Progress current = progressFiles.read();
+        view.show(out -> new CoursePrinter(out).printLevelMenu(exercise, current));
         levelMenu.open();
     }
 
     /** Returns the learner's latest pass of the current level, which may be from an earlier session. */
     private Optional<Progress.Pass> passOfCurrentLevel() {
-        return Optional.ofNullable(progress.read().passed().get(exercise.level()));
+        return Optional.ofNullable(progressFiles.read().passed().get(exercise.level()));
     }
 
     private void enterNextLevel() {
         if (passOfCurrentLevel().isPresent()) {
-            exercise.nextLevel().ifPresentOrElse(this::enterLevel, printer::noNextLevel);
+            exercise.nextLevel().ifPresentOrElse(this::enterLevel, printer::printNoNextLevel);
         } else {
-            printer.nextLevelIsLocked(exercise);
+            printer.printNextLevelLocked(exercise);
         }
     }
 
@@ -286,7 +286,7 @@ final class CourseSession implements WatchLoop.Session {
         if (passOfCurrentLevel().isPresent() || hasSeenAllHints()) {
             solutionViewer.show(exercise.lesson().solution(), form);
         } else {
-            printer.solutionIsLocked(exercise);
+            printer.printSolutionLocked(exercise);
         }
     }
 

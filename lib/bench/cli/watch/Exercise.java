@@ -42,7 +42,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
      * Whether the working directory is a learner's folder: {@code maelstrom init} has made it, or it has the file of
      * some level. This project's own root has such files too, but there they are our solutions, so they do not count.
      */
-    static boolean isWorkshop(Context context) throws IOException {
+    static boolean isInWorkshopFolder(Context context) throws IOException {
         Path folder = context.absoluteFolder();
         if (WorkshopFolder.isMarked(folder)) {
             return true;
@@ -97,7 +97,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
      * Whether to show how many bytes the nodes exchange. That is done at the first level that has a limit on messages
      * or latency, and at all later levels.
      */
-    boolean countsBytes() {
+    boolean showsByteCost() {
         return Catalogue.levels().stream().dropWhile(level -> level.test().limits().none()).anyMatch(challenge::equals);
     }
 
@@ -133,7 +133,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
      *
      * @throws UsageException if the file is missing
      */
-    TestSpec spec(long seed, Set<RunFlag> flags) throws IOException {
+    TestSpec buildSpec(long seed, Set<RunFlag> flags) throws IOException {
         String ifMissing = fileName + " is missing. Restore it in your editor, or press c to create a starter.";
         UsageException.require(Files.exists(file()), ifMissing);
         return challenge.benchSpec(context, fileName, seed).withFlags(flags);

@@ -44,7 +44,7 @@ record NodeLogPrinter(Context context) {
         TerminalStream out = context.out();
         out.println(out.dim("The first lines of " + context.shown(log)));
         try (Stream<String> lines = Files.lines(log)) {
-            lines.limit(count).forEach(line -> out.println("  " + Printable.brief(HelperLine.withoutCodes(line))));
+            lines.limit(count).forEach(line -> out.println("  " + Printable.brief(HelperLine.stripTags(line))));
         } catch (IOException | UncheckedIOException e) {
             out.println("  It cannot be read: " + e.getMessage());
         }

@@ -22,7 +22,7 @@ record PassPrinter(TerminalStream out) {
      */
     private static final double CLEARLY_CHEAPER_RATIO = 0.9;
 
-    void verdict(Exercise exercise, TestResult result) {
+    void printVerdict(Exercise exercise, TestResult result) {
         String passed = "Level " + exercise.level() + " is passed";
         String warning = result.findings().warning();
         if (warning.isEmpty()) {
@@ -32,14 +32,14 @@ record PassPrinter(TerminalStream out) {
         }
     }
 
-    void warnings(Explanations findings) {
+    void printWarnings(Explanations findings) {
         for (Explanation warning : findings.with(Finding.Severity.WARNING)) {
             out.println(out.fitted("Warning     " + Printable.text(warning.title()), Summary.LABEL));
         }
     }
 
     /** Prints how much {@code --invariants raft} was able to check. Prints nothing for a test without that option. */
-    void raftNote(Explanations findings) {
+    void printRaftNote(Explanations findings) {
         findRaftNote(findings).ifPresent(note -> out.println(out.fitted("Note        " + note.title(), Summary.LABEL)));
     }
 
@@ -54,7 +54,7 @@ record PassPrinter(TerminalStream out) {
     }
 
     /** Compares the messages of a level with those of the levels that it should improve on, such as 5c with 5b. */
-    void comparisonWithEarlierLevels(String level, Progress progress) {
+    void printComparisonWithEarlierLevels(String level, Progress progress) {
         Double messages = messagesPerOperation(level, progress);
         if (messages == null) {
             return;
@@ -90,7 +90,7 @@ record PassPrinter(TerminalStream out) {
      * @param bytes    the bytes per operation of the user's program; 0 if the level does not count them
      * @param ourBytes the bytes per operation of this project's solution; null until they are measured
      */
-    void cost(Figures metrics, double bytes, Double ourBytes) {
+    void printCost(Figures metrics, double bytes, Double ourBytes) {
         if (metrics.msgsPerOp() != null && metrics.msgsPerOp() > 0) {
             String messages = Figures.digits(metrics.msgsPerOp()) + " messages";
             String size = bytes == 0 ? "" : " and " + Figures.digits(bytes) + " bytes";

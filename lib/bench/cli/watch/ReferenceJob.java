@@ -28,7 +28,7 @@ public record ReferenceJob(Solution solution) implements WorkerMessage.Job {
 
     /** Runs the solution's official test in this JVM, and returns the {@link Result} as JSON. */
     public String run(Context context) throws IOException, InterruptedException {
-        TestResult test = ReferenceRun.of(context.with(ActivityListener.NONE), solution, SEED);
+        TestResult test = ReferenceRun.run(context.with(ActivityListener.NONE), solution, SEED);
         Result result = new Result(test, test.runs().bytesPerOperation());
         return JsonMapper.shared().writeValueAsString(result);
     }

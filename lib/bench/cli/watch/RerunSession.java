@@ -94,8 +94,8 @@ public final class RerunSession implements WatchLoop.Session {
                 seed++;
                 rerun();
             }
-            case 'w' -> pager.show(out -> new CoursePrinter(out).allSteps(lastVerdict), ROWS_BELOW_PAGE);
-            case ' ' -> pager.next();
+            case 'w' -> pager.show(out -> new CoursePrinter(out).printAllSteps(lastVerdict), ROWS_BELOW_PAGE);
+            case ' ' -> pager.printNextPage();
             case 'o' -> openReport();
             default -> {}
         }

@@ -48,7 +48,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
     public TestResult run(Context context, Consumer<WorkerMessage.Update> updates)
             throws IOException, InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
-        Context capturing = context.printingAllTo(pipeStream(output));
+        Context capturing = context.withStdoutAndStderr(pipeStream(output));
         String noPreface = "";
         boolean isWatched = true;
         TestPrinter testPrinter = new TestPrinter(capturing, noPreface, isWatched);
@@ -64,17 +64,17 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         TestResult result = new TestService(capturing.with(reporter)).run(spec, listener);
 
         Explanations findingsForView = Explanations.NONE;
-        if (FailurePrinter.explains(result)) {
+        if (FailurePrinter.canExplain(result)) {
             output.reset(); // the failure replaces the output of the runs that led to it
-            Context wrapping = context.printingAllTo(wrappingStream(output));
+            Context wrapping = context.withStdoutAndStderr(wrappingStream(output));
             FailurePrinter failure = new FailurePrinter(wrapping, testPrinter.plan().spec(), result);
             printFailure(failure, result, wrapping.out());
-            if (failure.needsOnlyFindings()) {
+            if (failure.isExplainedByFindingsAlone()) {
                 findingsForView = result.findings();
             }
         } else {
             testPrinter.printVerdict(result);
-            testPrinter.printFailure();
+            testPrinter.printPendingErrors();
         }
 
         String text = output.toString(StandardCharsets.UTF_8);
@@ -87,12 +87,12 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         // The footer depends on which steps of the trace the explanation shows. So an explanation that the view prints
         // is rendered here too, and discarded. The view will show the same steps, whatever its width.
         TerminalStream explanationOut =
-                failure.needsOnlyFindings() ? out.redirectedTo(OutputStream.nullOutputStream()) : out;
+                failure.isExplainedByFindingsAlone() ? out.redirectedTo(OutputStream.nullOutputStream()) : out;
         Printed explanation = failure.printExplanation(new FindingPrinter(explanationOut, Medium.SCREEN));
 
         out.println();
         failure.printVerdict();
-        failure.footer().traceLine(explanation).ifPresent(out::println);
+        failure.footerPrinter().storeTraceIfAbridged(explanation).ifPresent(out::println);
         out.println(failure.repeatLine());
         result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
     }
@@ -100,12 +100,12 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
     /** Returns a stream that behaves like a pipe: it writes whole lines, without colours. */
     private TerminalStream pipeStream(OutputStream target) {
         boolean isTerminal = false;
-        return TerminalStream.of(target, isTerminal, Map.of()).in(window);
+        return TerminalStream.of(target, isTerminal, Map.of()).withWindowSize(window);
     }
 
     /** Returns a stream that wraps lines to the window's width, without colours. */
     private TerminalStream wrappingStream(OutputStream target) {
         boolean isTerminal = true;
-        return TerminalStream.of(target, isTerminal, Map.of("NO_COLOR", "1")).in(window);
+        return TerminalStream.of(target, isTerminal, Map.of("NO_COLOR", "1")).withWindowSize(window);
     }
 }

@@ -52,7 +52,7 @@ final class ScreenStatusReporter implements TestListener, ActivityListener {
             case TestEvent.Profiling _ -> enterPhase("profiling the run");
             case TestEvent.Searching(long runs) -> enterPhase("searching (" + Nouns.count(runs, "run") + ")");
             case TestEvent.ShrinkingBegan(RunResult original) ->
-                    enterPhase(VerdictSoFar.describe(original) + "; shrinking");
+                    enterPhase(VerdictSoFar.describeFailure(original) + "; shrinking");
             case TestEvent.Explaining(RunResult run) -> onExplaining(run);
             case TestEvent.RunEnded(_, RunReport report, _) when report.run().cause().isOnlyLimits() ->
                     sendProfile(report);
@@ -112,7 +112,7 @@ final class ScreenStatusReporter implements TestListener, ActivityListener {
 
     private void sendStatusIfChanged() {
         String activity = activities.isEmpty() ? phase : activities.getLast();
-        String status = alerts.isEmpty() ? verdictSoFar.and(activity) : activity + ": " + alerts.getLast();
+        String status = alerts.isEmpty() ? verdictSoFar.progressLine(activity) : activity + ": " + alerts.getLast();
         if (!status.equals(lastSentStatus)) {
             lastSentStatus = status;
             updates.accept(new ScreenJob.Status(status));

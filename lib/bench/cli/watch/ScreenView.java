@@ -60,10 +60,10 @@ final class ScreenView implements CourseView {
     private String activity = "";
 
     /** The findings and the output of the latest finished test; null until there is one. */
-    private Account lastAccount;
+    private Account lastTestOutput;
 
     /** The page about the last save: its result, or what is known while its test is running. */
-    private Screen.Page savePage = BLANK_PAGE;
+    private Screen.Page latestSavePage = BLANK_PAGE;
 
     /** A page that is shown instead of {@link #latestSavePage}, such as the level's statement. */
     private Optional<Screen.Page> chosenPage = Optional.empty();
@@ -83,7 +83,7 @@ final class ScreenView implements CourseView {
     ScreenView(Context terminal, CommandLauncher launcher, Keys keys, WatchLoop loop) {
         this.loop = loop;
         this.screen = new Screen(terminal.out(), keys);
-        this.context = terminal.printingAllTo(terminal.out().redirectedTo(answers)).with(ActivityListener.NONE);
+        this.context = terminal.withStdoutAndStderr(terminal.out().redirectedTo(answers)).with(ActivityListener.NONE);
         this.runner = new WatchRunner(context, launcher);
         loop.afterEachEvent(this::draw);
     }
@@ -106,9 +106,9 @@ final class ScreenView implements CourseView {
         }
         if (newTrigger == Trigger.RERUN_KEY && state == State.PASSES) {
             // The user has asked for details. Show those of the last pass until the new test has ended.
-            savePage = detailsPage(lastAccount);
+            latestSavePage = detailsPage(lastTestOutput);
         } else {
-            savePage = out -> new CoursePrinter(out).testing(tested.fileName());
+            latestSavePage = out -> new CoursePrinter(out).printTestingNotice(tested.fileName());
         }
 
         exercise = tested;
@@ -129,10 +129,10 @@ final class ScreenView implements CourseView {
         if (update instanceof ScreenJob.Status(String text)) {
             activity = text;
         } else if (update instanceof ScreenJob.OverLimit(String text)) {
-            savePage = out -> printHighlightingFailures(text, out);
-            exitPage = savePage;
+            latestSavePage = out -> printHighlightingFailures(text, out);
+            exitPage = latestSavePage;
         } else if (update instanceof Account finished) {
-            lastAccount = finished;
+            lastTestOutput = finished;
         }
     }
 
@@ -141,7 +141,7 @@ final class ScreenView implements CourseView {
         return out -> {
             FindingPrinter printer = new FindingPrinter(out, FindingPrinter.Medium.SCREEN);
             if (showsAllSteps) {
-                printer.printWhole(test.findings());
+                printer.printWithFullTrace(test.findings());
             } else {
                 printer.print(test.findings());
             }
@@ -160,17 +160,17 @@ final class ScreenView implements CourseView {
             showPass(result, previous);
         } else {
             State outcome = result.ending().isFailure() ? State.FAILS : State.NO_VERDICT;
-            showOutcome(outcome, detailsPage(lastAccount).then(out -> printChanges(out, previous, result)));
+            showOutcome(outcome, detailsPage(lastTestOutput).then(out -> printChanges(out, previous, result)));
         }
     }
 
     private void showPass(TestResult result, Optional<TestResult> previous) {
         Lesson lesson = exercise.lesson();
-        double bytes = exercise.countsBytes() ? lastAccount.bytesPerOperation() : 0;
+        double bytes = exercise.showsByteCost() ? lastTestOutput.bytesPerOperation() : 0;
         Screen.Page summary = passSummaryPage(lesson, result, previous, bytes);
 
         boolean wantsDetails = trigger == Trigger.RERUN_KEY;
-        showOutcome(State.PASSES, wantsDetails ? summary.then(detailsPage(lastAccount)) : summary);
+        showOutcome(State.PASSES, wantsDetails ? summary.then(detailsPage(lastTestOutput)) : summary);
 
         // If a level passes as soon as it is entered, say so above its statement, unless the user has scrolled down.
         if (trigger == Trigger.LEVEL_ENTERED && screen.isAtTop()) {
@@ -180,7 +180,9 @@ final class ScreenView implements CourseView {
         // The summary compares the bytes with those of our solution as soon as these have been measured.
         Solution solution = lesson.solution();
         if (bytes > 0 && !referenceBytes.containsKey(solution)) {
-            loop.submit(() -> runner.measure(solution), ours -> referenceBytes.put(solution, ours.bytesPerOperation()));
+            loop.submit(
+                    () -> runner.measureSolution(solution),
+                    ours -> referenceBytes.put(solution, ours.bytesPerOperation()));
         }
     }
 
@@ -190,17 +192,17 @@ final class ScreenView implements CourseView {
         Solution solution = lesson.solution();
         return out -> {
             PassPrinter printer = new PassPrinter(out);
-            printer.verdict(passed, result);
-            printer.warnings(result.findings());
-            printer.cost(result.figures(), bytes, referenceBytes.get(solution));
-            printer.comparisonWithEarlierLevels(passed.level(), progress);
+            printer.printVerdict(passed, result);
+            printer.printWarnings(result.findings());
+            printer.printCost(result.figures(), bytes, referenceBytes.get(solution));
+            printer.printComparisonWithEarlierLevels(passed.level(), progress);
             printChanges(out, previous, result);
 
-            printer.raftNote(result.findings());
-            new Summary(context.printingTo(out)).unchecked(result.findings());
+            printer.printRaftNote(result.findings());
+            new Summary(context.withStdout(out)).unchecked(result.findings());
             result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
 
-            new HintPrinter(context.printingTo(out)).pointToGuide(lesson);
+            new HintPrinter(context.withStdout(out)).printGuidePath(lesson);
             new CoursePrinter(out).offerNextLevel(passed);
             out.println();
         };
@@ -217,7 +219,7 @@ final class ScreenView implements CourseView {
 
     private void showOutcome(State outcome, Screen.Page page) {
         state = outcome;
-        savePage = page;
+        latestSavePage = page;
         exitPage = page;
     }
 
@@ -270,9 +272,9 @@ final class ScreenView implements CourseView {
     private void draw() {
         String answerText = answers.toString(StandardCharsets.UTF_8).strip();
         Screen.Page answerPage = out -> out.println(answerText + "\n");
-        screen.show(answerPage.then(chosenPage.orElse(savePage)));
+        screen.show(answerPage.then(chosenPage.orElse(latestSavePage)));
         if (needsScrollToFailure && chosenPage.isEmpty()) {
-            screen.scrollTo(LastScreen::openingRow);
+            screen.scrollTo(LastScreen::initialTopRow);
             needsScrollToFailure = false;
         }
 
@@ -280,7 +282,7 @@ final class ScreenView implements CourseView {
         screen.setBars(bars.topBar(loop, screen), bars.bottomBar(chosenPage.isPresent()));
 
         String exitLine = bars.exitLine();
-        screen.leaveBehind(exitPage.then(out -> out.println("\n" + exitLine)));
+        screen.setFinalPage(exitPage.then(out -> out.println("\n" + exitLine)));
     }
 
     @Override

@@ -21,7 +21,7 @@ record SolutionPrinter(TerminalStream out) {
     private static final Pattern BUILD_AND_TEST_LINE =
             Pattern.compile("(?m)^//(?:/usr|[A-Z]| test(?: \\d\\w?)?:| maelstrom (?:test|challenge)).*\\R");
 
-    void source(Solution solution, String source) {
+    void printSource(Solution solution, String source) {
         out.println("Our solution for level " + solution.level() + ", " + solution.script() + ":");
         String code = BUILD_AND_TEST_LINE.matcher(source).replaceAll("").strip();
         out.println(out.reflowed(code));
@@ -32,12 +32,12 @@ record SolutionPrinter(TerminalStream out) {
         if (solution.buildsOn().isEmpty()) {
             return;
         }
-        String ending = solution.full().isPresent() ? ", or f for the full solution." : ".";
+        String ending = solution.fullSolution().isPresent() ? ", or f for the full solution." : ".";
         out.println("Press d for what has changed since level " + solution.buildsOn().get() + ending);
     }
 
     /** Prints the lines of a diff against an earlier level's solution, or says that the two solutions are the same. */
-    void diff(String earlierLevel, List<String> diffLines) {
+    void printDiff(String earlierLevel, List<String> diffLines) {
         if (diffLines.isEmpty()) {
             out.println("The solution of level " + earlierLevel + " passes this level, too.");
         } else {
@@ -46,7 +46,7 @@ record SolutionPrinter(TerminalStream out) {
     }
 
     /** Prints a table with the metrics of the learner's pass beside those of our solution. */
-    void comparison(Progress.Pass yours, TestResult ours) {
+    void printComparison(Progress.Pass yours, TestResult ours) {
         if (!ours.isValid()) {
             out.println(
                     out.bad("Our solution did not pass here: " + Printable.text(ours.explanationLines().getFirst())));
@@ -55,13 +55,13 @@ record SolutionPrinter(TerminalStream out) {
 
         out.printf(ROW_FORMAT, "Official run of level " + ours.test(), "yours", "ours");
         out.printf(ROW_FORMAT, "engine", yours.engine(), ours.engine());
-        row("server messages per operation", yours.msgsPerOp(), ours.figures().msgsPerOp());
-        row("median latency (ms)", yours.medianMillis(), ours.figures().medianMillis());
-        row("largest latency (ms)", yours.maxMillis(), ours.figures().maxMillis());
+        printRow("server messages per operation", yours.msgsPerOp(), ours.figures().msgsPerOp());
+        printRow("median latency (ms)", yours.medianMillis(), ours.figures().medianMillis());
+        printRow("largest latency (ms)", yours.maxMillis(), ours.figures().maxMillis());
     }
 
     /** Prints one row, unless a value is null because the workload does not have that metric. */
-    private void row(String metric, Double yours, Double ours) {
+    private void printRow(String metric, Double yours, Double ours) {
         if (yours != null && ours != null) {
             out.printf(ROW_FORMAT, metric, Figures.digits(yours), Figures.digits(ours));
         }

@@ -44,12 +44,12 @@ final class SolutionViewer {
         try {
             if (form == Form.SIMPLEST) {
                 showSolution(solution);
-            } else if (form == Form.FULL && solution.full().isPresent()) {
-                showSolution(solution.full().get());
+            } else if (form == Form.FULL && solution.fullSolution().isPresent()) {
+                showSolution(solution.fullSolution().get());
             } else if (form == Form.DIFF && solution.buildsOn().isPresent()) {
                 showDiff(solution, solution.buildsOn().get());
             } else {
-                new CoursePrinter(context.out()).noSuchSolutionView();
+                new CoursePrinter(context.out()).printNoSuchSolutionView();
             }
         } catch (IOException | BuildException e) {
             context.out().println(context.out().bad("Our solution cannot be read: " + e.getMessage()));
@@ -62,8 +62,8 @@ final class SolutionViewer {
     }
 
     private void showSolution(Solution solution) throws IOException {
-        String source = solution.source(context);
-        view.show(out -> new SolutionPrinter(out).source(solution, source));
+        String source = solution.readSource(context);
+        view.show(out -> new SolutionPrinter(out).printSource(solution, source));
         solutionPrinter.offerOtherViews(solution);
 
         Optional<Progress.Pass> pass = learnersPass.get();
@@ -81,15 +81,15 @@ final class SolutionViewer {
                 ours -> {
                     if (awaitingMetrics.equals(Optional.of(solution))) {
                         awaitingMetrics = Optional.empty();
-                        solutionPrinter.comparison(pass, ours.test());
+                        solutionPrinter.printComparison(pass, ours.test());
                     }
                 };
-        loop.submit(() -> view.runner().measure(solution), printIfStillAwaited);
+        loop.submit(() -> view.runner().measureSolution(solution), printIfStillAwaited);
     }
 
     private void showDiff(Solution solution, String earlierLevel) throws IOException {
-        List<String> diff = solution.changesSince(Solution.of(earlierLevel), context);
-        view.show(out -> new SolutionPrinter(out).diff(earlierLevel, diff));
+        List<String> diff = solution.diffFrom(Solution.of(earlierLevel), context);
+        view.show(out -> new SolutionPrinter(out).printDiff(earlierLevel, diff));
         view.prompt();
     }
 }

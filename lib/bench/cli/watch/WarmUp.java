@@ -37,14 +37,14 @@ public final class WarmUp {
 
     public WarmUp(Context process) {
         TerminalStream discarded = process.out().redirectedTo(OutputStream.nullOutputStream());
-        this.context = process.printingAllTo(discarded).with(ActivityListener.NONE);
+        this.context = process.withStdoutAndStderr(discarded).with(ActivityListener.NONE);
     }
 
     /**
      * Chooses the level that the following rounds test. That is the level of the user's latest test, or else the first
      * level with the same workload, because the next save will probably run that test again.
      */
-    public void expect(TestSpec spec) {
+    public void chooseLevelFor(TestSpec spec) {
         Optional<Challenge> ownLevel = spec.level().flatMap(Catalogue::named);
         expectedLevel = ownLevel.or(() -> firstLevelOf(spec.options().workload()));
     }
@@ -92,7 +92,7 @@ public final class WarmUp {
             TestSpec spec =
                     level.benchSpec(scratchContext, script, seed).with(Policy.STATELESS).withEngine(EngineKind.SIM);
 
-            Optional<TestResult> result = service.carryOut(service.prepare(spec), TestListener.NONE);
+            Optional<TestResult> result = service.runPlan(service.prepare(spec), TestListener.NONE);
             return result.isPresent() && result.get().isValid();
         }
     }

@@ -36,7 +36,7 @@ public final class WatchCommand extends Subcommand {
     public Integer call() throws IOException, InterruptedException {
         Optional<Challenge> requestedLevel = Optional.ofNullable(level).map(Catalogue::require);
         UsageException.require(
-                Exercise.isWorkshop(context()),
+                Exercise.isInWorkshopFolder(context()),
                 "This is not a workshop folder. Make one: maelstrom init my-glomers; then run maelstrom watch in it");
 
         // Every save stores a run. Marking the runs as disposable allows the session to delete old ones.
@@ -53,7 +53,7 @@ public final class WatchCommand extends Subcommand {
     /** Opens the full-screen view if the terminal supports it and no logs are shown, and otherwise the plain view. */
     private CourseView openView(Keys keys, WatchLoop loop) {
         boolean isTerminal = context().out().isTerminal();
-        boolean readsSingleKeys = isTerminal && keys.comeFromTerminal();
+        boolean readsSingleKeys = isTerminal && keys.isTerminal();
         if (readsSingleKeys && !logsStderr) {
             return new ScreenView(context(), cli.launcher, keys, loop);
         }

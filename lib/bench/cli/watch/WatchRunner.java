@@ -74,7 +74,7 @@ public final class WatchRunner implements AutoCloseable {
     }
 
     /** Returns the result of one of this project's solutions. Each solution is run only once in a session. */
-    ReferenceJob.Result measure(Solution solution) throws IOException, InterruptedException {
+    ReferenceJob.Result measureSolution(Solution solution) throws IOException, InterruptedException {
         if (!referenceResults.containsKey(solution)) {
             ReferenceJob job = new ReferenceJob(solution);
             String json = context.isDebugged() ? job.run(context) : worker.run(job, Worker.NO_TIMEOUT);

@@ -52,10 +52,11 @@ record AlternativeCommands(Context context, ToolBuilds toolBuilds) {
             return Optional.empty();
         }
 
-        List<String> variables = program.words().stream().takeWhile(ShellWords.ASSIGNMENT.asMatchPredicate()).toList();
+        List<String> variables =
+                program.commandLine().stream().takeWhile(ShellWords.ASSIGNMENT.asMatchPredicate()).toList();
         List<String> command = new ArrayList<>(variables);
         command.addAll(interpreter.get());
         command.add(program.file().toString());
-        return command.equals(program.words()) ? Optional.empty() : Optional.of(List.copyOf(command));
+        return command.equals(program.commandLine()) ? Optional.empty() : Optional.of(List.copyOf(command));
     }
 }

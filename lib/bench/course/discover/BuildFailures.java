@@ -36,7 +36,7 @@ final class BuildFailures {
     }
 
     /** Whether any build has failed. */
-    boolean exist() {
+    boolean hasAny() {
         return !failures.isEmpty();
     }
 

@@ -35,7 +35,7 @@ record CargoBuilds(Context context, BuildFailures failures, List<String> targets
             }
 
             Path project = manifest.getParent();
-            CargoBuild build = CargoBuild.of(manifest, targets, context);
+            CargoBuild build = CargoBuild.buildProject(manifest, targets, context);
             builtManifests.addAll(build.manifests());
             if (build.error().isPresent()) {
                 failedProjects.add(project);

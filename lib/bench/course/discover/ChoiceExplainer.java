@@ -16,7 +16,7 @@ record ChoiceExplainer(
         Context context, ToolBuilds toolBuilds, BuildFailures buildFailures, StartChecker startChecker, Notes notes) {
 
     /** Notes the nodes that got no level. */
-    void notePassedOver(List<Candidate> candidates, Set<FoundProgram> chosen) throws InterruptedException {
+    void noteUnchosenNodes(List<Candidate> candidates, Set<FoundProgram> chosen) throws InterruptedException {
         Map<String, Set<FoundProgram>> byReason = new LinkedHashMap<>();
         for (Candidate candidate : candidates) {
             if (chosen.contains(candidate.program()) || !isSeparateNode(candidate, chosen)) {
@@ -44,7 +44,7 @@ record ChoiceExplainer(
         if (isBuildOrStartScript || program.isStartedThroughAny(chosen)) {
             return false;
         }
-        return program.kind() == Kind.ENTRY_POINT || startChecker.check(program).answers();
+        return program.kind() == Kind.ENTRY_POINT || startChecker.check(program).answersInit();
     }
 
     /** Notes the chosen binaries that are older than their sources. */
@@ -84,8 +84,8 @@ record ChoiceExplainer(
     void noteAlternativeCommands(Set<FoundProgram> chosen) {
         Map<String, List<FoundProgram>> byError = new LinkedHashMap<>();
         for (FoundProgram program : chosen) {
-            StartChecker.Result start = startChecker.known(program);
-            if (start.answers() && start.error().isPresent()) {
+            StartChecker.Result start = startChecker.cachedResult(program);
+            if (start.answersInit() && start.error().isPresent()) {
                 byError.computeIfAbsent(start.error().get(), _ -> new ArrayList<>()).add(program);
             }
         }

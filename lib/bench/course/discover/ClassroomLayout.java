@@ -118,7 +118,7 @@ public record ClassroomLayout(Context context) {
     /** Whether a file directly in this folder looks like a Maelstrom node, whatever its name. */
     private boolean hasNodeFile(Path folder) throws IOException {
         List<FoundProgram> programs =
-                ProgramFinder.in(folder.toAbsolutePath().normalize(), WITHOUT_SUBFOLDERS, context);
+                ProgramFinder.findInRepository(folder.toAbsolutePath().normalize(), WITHOUT_SUBFOLDERS, context);
         return programs.stream()
                 .filter(program -> !Files.isDirectory(program.file()))
                 .anyMatch(NodeRecognizer::isLikelyNode);
@@ -169,7 +169,7 @@ public record ClassroomLayout(Context context) {
     /** Whether a folder has a program whose path or comments name a workload. */
     private boolean hasPrograms(Path folder, boolean isDeep) {
         try {
-            return !Submission.in(context, folder, isDeep).isEmpty();
+            return !Submission.findByNames(context, folder, isDeep).isEmpty();
         } catch (IOException | BuildException | LenientText.Unreadable e) {
             return true; // so that the table of grades can say why the programs cannot be read
         }

@@ -37,7 +37,9 @@ record EarlyExit(int status, List<String> log) {
     String describe() {
         String text = Printable.colourless(logText());
         String place =
-                SourceLocation.in(text).map(found -> " (%s:%d)".formatted(found.file(), found.line())).orElse("");
+                SourceLocation.innermostIn(text)
+                        .map(found -> " (%s:%d)".formatted(found.file(), found.line()))
+                        .orElse("");
         String ending = mostInformativeLine(text).map(line -> ": " + Phrases.plain(line) + place).orElse(".");
         return "exits with status %d as it starts%s".formatted(status, ending);
     }

@@ -61,7 +61,7 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
                 continue;
             }
             remaining.remove(winner);
-            notes.addReplaced(winner.program(), startChecker.known(winner.program()));
+            notes.addReplaced(winner.program(), startChecker.cachedResult(winner.program()));
 
             // A runner-up that does not work either must not inherit the winner's levels.
             List<Candidate> brokenRunnersUp =
@@ -86,12 +86,12 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
      * that fails at once. Any other program that crashes is not replaced, because its rival may be an old attempt.
      */
     private boolean isReplaceable(FoundProgram program) {
-        StartChecker.Result start = startChecker.known(program);
+        StartChecker.Result start = startChecker.cachedResult(program);
         if (start.isLibrary()) {
             return true;
         }
         Optional<String> error = start.error();
-        if (start.answers() || error.isEmpty()) {
+        if (start.answersInit() || error.isEmpty()) {
             return false;
         }
         return isStartScript(program.file()) || MISSING_CLASS.matcher(error.get()).find();
@@ -134,7 +134,7 @@ record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
 
     /** Whether a program is known to answer {@code init}, or is assumed to because the bench builds it. */
     private boolean works(FoundProgram program) {
-        return isBuiltByBench(program) || startChecker.known(program).answers();
+        return isBuiltByBench(program) || startChecker.cachedResult(program).answersInit();
     }
 
     /**

@@ -57,7 +57,7 @@ final class ModuleDetector {
             switch (role) {
                 case PROGRAM -> kept.add(candidate);
                 case MODULE -> {}
-                case UNRESPONSIVE_SCRIPT -> notes.addReplaced(program, startChecker.known(program));
+                case UNRESPONSIVE_SCRIPT -> notes.addReplaced(program, startChecker.cachedResult(program));
                 case UNUSED_GO_FILE -> noteUnusedGoFile(candidate);
             }
         }
@@ -93,7 +93,7 @@ final class ModuleDetector {
 
     /** Starts a script that may be only a module, and classifies it by whether it answers {@code init}. */
     private Role examineByStarting(FoundProgram script) throws InterruptedException {
-        if (startChecker.check(script).answers()) {
+        if (startChecker.check(script).answersInit()) {
             return Role.PROGRAM;
         }
         if (startProblems.checkCommand(script).isPresent()) {

@@ -30,7 +30,8 @@ final class Notes {
      * @param statement the rest of a sentence that begins with a program's name
      */
     void addAbout(List<FoundProgram> programs, String statement) {
-        List<String> names = programs.stream().map(program -> program.shownAt(context.shown(program.file()))).toList();
+        List<String> names =
+                programs.stream().map(program -> program.labelWithPath(context.shown(program.file()))).toList();
         String note = names.getFirst() + " " + statement;
 
         List<String> otherNames = names.subList(1, names.size());

@@ -31,7 +31,7 @@ record ProjectBuilds(Context context, Path top, ToolBuilds toolBuilds, BuildFail
         Path lib = top.resolve("lib");
         boolean mayHaveNodes = Files.isDirectory(lib) && Files.notExists(lib.resolve("Maelstrom.java"));
         boolean searchesSubfolders = false;
-        return mayHaveNodes ? ProgramFinder.in(lib, searchesSubfolders, context) : List.of();
+        return mayHaveNodes ? ProgramFinder.findInRepository(lib, searchesSubfolders, context) : List.of();
     }
 
     /**
@@ -41,7 +41,7 @@ record ProjectBuilds(Context context, Path top, ToolBuilds toolBuilds, BuildFail
     List<FoundProgram> buildExamples() throws IOException, InterruptedException {
         Path folder = ProgramFinder.upstreamDemos(top).orElse(top.resolve("examples"));
         List<FoundProgram> programs = Files.isDirectory(folder) ? buildProgramsIn(folder) : List.of();
-        if (failures.exist()) {
+        if (failures.hasAny()) {
             // The folder has a project of its own, which has just failed to build. A note tells the user why.
             return programs;
         }
@@ -59,7 +59,7 @@ record ProjectBuilds(Context context, Path top, ToolBuilds toolBuilds, BuildFail
     /** Builds the projects in and below a folder, first with the other tools and then with Cargo. */
     private List<FoundProgram> buildProgramsIn(Path folder) throws IOException, InterruptedException {
         List<Path> files = ProgramFinder.projectFiles(folder);
-        List<FoundProgram> beforeBuilds = ProgramFinder.below(top, folder, context);
+        List<FoundProgram> beforeBuilds = ProgramFinder.findInSubfolder(top, folder, context);
 
         toolBuilds.buildAll(files, beforeBuilds);
         List<FoundProgram> afterBuilds = toolBuilds.hasTriedAny() ? searchAgain(folder) : beforeBuilds;
@@ -70,7 +70,7 @@ record ProjectBuilds(Context context, Path top, ToolBuilds toolBuilds, BuildFail
 
     /** Returns the programs in and below a folder after a build, which may have added a jar or a binary. */
     private List<FoundProgram> searchAgain(Path folder) throws IOException {
-        return ProgramFinder.below(top, folder, context).stream()
+        return ProgramFinder.findInSubfolder(top, folder, context).stream()
                 .filter(program -> !isModuleOfBuiltProject(program))
                 .toList();
     }

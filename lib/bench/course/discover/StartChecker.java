@@ -26,7 +26,7 @@ final class StartChecker {
     private final Map<FoundProgram, WorkloadProbe> probes = new ConcurrentHashMap<>();
 
     /** Checks that may run at the same time hold the read lock. A check that must run alone holds the write lock. */
-    private final ReadWriteLock machine = new ReentrantReadWriteLock();
+    private final ReadWriteLock machineLock = new ReentrantReadWriteLock();
 
     /**
      * What happened when a program was started. Both parts are present if only the alternative command works.
@@ -34,23 +34,23 @@ final class StartChecker {
      * @param workingProgram the program with the command under which it answered {@code init}; empty if it never did
      * @param earlyExit how the program exited before it got any message; empty if it waited for one, or was not tried
      */
-    record Result(Optional<FoundProgram> working, Optional<EarlyExit> exit) {
+    record Result(Optional<FoundProgram> workingProgram, Optional<EarlyExit> earlyExit) {
 
         private static final Result UNKNOWN = new Result(Optional.empty(), Optional.empty());
 
         /** Whether the program answers {@code init} under some command. */
-        boolean answers() {
-            return working.isPresent();
+        boolean answersInit() {
+            return workingProgram.isPresent();
         }
 
         /** Whether the program exits at once without an error, as a module of another program does. */
         boolean isLibrary() {
-            return !answers() && exit.isPresent() && !exit.get().isError();
+            return !answersInit() && earlyExit.isPresent() && !earlyExit.get().isError();
         }
 
         /** Returns why a command failed to start the program, as the rest of a sentence that begins with "it". */
         Optional<String> error() {
-            return exit.filter(EarlyExit::isError).map(EarlyExit::describe);
+            return earlyExit.filter(EarlyExit::isError).map(EarlyExit::describe);
         }
     }
 
@@ -61,7 +61,7 @@ final class StartChecker {
     }
 
     /** Returns the result of an earlier {@link #check}, or an empty result. It never starts the program. */
-    Result known(FoundProgram program) {
+    Result cachedResult(FoundProgram program) {
         return results.getOrDefault(program, Result.UNKNOWN);
     }
 
@@ -82,12 +82,12 @@ final class StartChecker {
      * its file or port.
      */
     private Result startAndRetryAlone(FoundProgram program) throws IOException, InterruptedException {
-        Result result = startHolding(machine.readLock(), program);
-        boolean hasFailed = !result.answers() && result.error().isPresent();
-        return hasFailed ? startHolding(machine.writeLock(), program) : result;
+        Result result = startWithLock(machineLock.readLock(), program);
+        boolean hasFailed = !result.answersInit() && result.error().isPresent();
+        return hasFailed ? startWithLock(machineLock.writeLock(), program) : result;
     }
 
-    private Result startHolding(Lock lock, FoundProgram program) throws IOException, InterruptedException {
+    private Result startWithLock(Lock lock, FoundProgram program) throws IOException, InterruptedException {
         lock.lock();
         try {
             return start(program);
@@ -97,19 +97,19 @@ final class StartChecker {
     }
 
     private Result start(FoundProgram program) throws IOException, InterruptedException {
-        if (probe(program).answersInit()) {
+        if (probeFor(program).answersInit()) {
             return new Result(Optional.of(program), Optional.empty());
         }
         if (hasArgumentsInHeader(program)) {
             return Result.UNKNOWN; // it was started without those arguments, so its failure proves nothing
         }
 
-        Result usual = new Result(Optional.empty(), probe(program).earlyExit());
+        Result usual = new Result(Optional.empty(), probeFor(program).startAndAwaitEarlyExit());
         if (usual.error().isEmpty()) {
             return usual; // the command has started the program, so another command would not help
         }
         Optional<List<String>> command = alternativeCommands.find(program);
-        return command.isPresent() ? startAlternative(program.startedBy(command.get()), usual) : usual;
+        return command.isPresent() ? startAlternative(program.withCommand(command.get()), usual) : usual;
     }
 
     /**
@@ -118,18 +118,18 @@ final class StartChecker {
      * @param usual how the usual command has failed
      */
     private Result startAlternative(FoundProgram alternative, Result usual) throws IOException, InterruptedException {
-        if (probe(alternative).answersInit()) {
-            return new Result(Optional.of(alternative), usual.exit);
+        if (probeFor(alternative).answersInit()) {
+            return new Result(Optional.of(alternative), usual.earlyExit);
         }
 
         // Both commands fail. If the usual one got as far as a line of the source, its error is the real one. The
         // exception is a Python script with relative imports, which can only run as a module.
-        boolean reachedSource = SourceLocation.in(usual.exit.orElseThrow().logText()).isPresent();
-        boolean mustRunAsModule = alternative.words().contains("-m");
+        boolean reachedSource = SourceLocation.innermostIn(usual.earlyExit.orElseThrow().logText()).isPresent();
+        boolean mustRunAsModule = alternative.commandLine().contains("-m");
         if (reachedSource && !mustRunAsModule) {
             return usual;
         }
-        return new Result(Optional.empty(), probe(alternative).earlyExit());
+        return new Result(Optional.empty(), probeFor(alternative).startAndAwaitEarlyExit());
     }
 
     /** Whether a comment in the program, such as {@code // test 3d: -- 100}, gives it arguments at some level. */
@@ -148,7 +148,7 @@ final class StartChecker {
      *
      * @throws BuildException if the program does not build, or cannot be started at all
      */
-    WorkloadProbe probe(FoundProgram program) {
+    WorkloadProbe probeFor(FoundProgram program) {
         return probes.computeIfAbsent(program, this::buildProbe);
     }
 
@@ -157,14 +157,14 @@ final class StartChecker {
 
         List<String> noArguments = List.of();
         TestOptions noTest = null; // the request is only asked how to launch the program
-        Request request = Request.of(Submission.bin(program.words()), builder, noArguments, noTest);
+        Request request = Request.of(Submission.bin(program.commandLine()), builder, noArguments, noTest);
         return new WorkloadProbe(builder.context(), request.launch(builder));
     }
 
     /** Makes a native binary executable again. Many kinds of download lose that permission. */
     static void restoreExecutableBit(FoundProgram program) {
         Path file = program.file();
-        boolean isStartedDirectly = program.words().size() == 1;
+        boolean isStartedDirectly = program.commandLine().size() == 1;
         if (isStartedDirectly && ExecDiagnostics.isNative(file) && !Files.isExecutable(file)) {
             file.toFile().setExecutable(true); // if this fails, starting the program reports the missing permission
         }

@@ -19,7 +19,7 @@ record StartProblems(Context context) {
     Optional<String> checkCommand(FoundProgram program) {
         try {
             StartChecker.restoreExecutableBit(program);
-            BinParser.parse(Submission.bin(program.words()), context);
+            BinParser.parse(Submission.bin(program.commandLine()), context);
             return Optional.empty();
         } catch (BuildException e) {
             return Optional.of(describe(e));

@@ -29,7 +29,7 @@ public record Submission(
     }
 
     /** Returns the value of {@code --bin} that starts this program from the given repository, with relative paths. */
-    public String binIn(Path folder) throws IOException {
+    public String binRelativeTo(Path folder) throws IOException {
         String top = folder.toRealPath().toString();
         return bin(command.stream().map(argument -> relativize(argument, top)).toList());
     }
@@ -52,8 +52,8 @@ public record Submission(
      */
     public List<String> challengeArguments(Challenge level, Path folder) throws IOException {
         return command.size() == 1
-                ? List.of("challenge", level.level(), binIn(folder))
-                : List.of("challenge", level.level(), "--bin", binIn(folder));
+                ? List.of("challenge", level.level(), binRelativeTo(folder))
+                : List.of("challenge", level.level(), "--bin", binRelativeTo(folder));
     }
 
     /**
@@ -62,11 +62,11 @@ public record Submission(
      *
      * @param isDeep whether to search the subfolders too
      */
-    public static List<Submission> in(Context context, Path folder, boolean isDeep) throws IOException {
+    public static List<Submission> findByNames(Context context, Path folder, boolean isDeep) throws IOException {
         Path top = folder.toAbsolutePath().normalize();
         CandidateFactory factory = new CandidateFactory(context.home(), top);
         List<Candidate> candidates = new ArrayList<>();
-        for (FoundProgram program : ProgramFinder.in(top, isDeep, context)) {
+        for (FoundProgram program : ProgramFinder.findInRepository(top, isDeep, context)) {
             factory.fromNames(program).ifPresent(candidates::add);
         }
 
@@ -84,9 +84,9 @@ public record Submission(
             Path top, Map<FoundProgram, List<Challenge>> levels, Map<FoundProgram, String> refusals) {
         List<Submission> submissions = new ArrayList<>();
         for (FoundProgram program : levels.keySet()) {
-            String shown = program.shownAt(top.relativize(program.file()));
+            String shown = program.labelWithPath(top.relativize(program.file()));
             Optional<String> refusal = Optional.ofNullable(refusals.get(program));
-            submissions.add(new Submission(shown, program.file(), program.words(), levels.get(program), refusal));
+            submissions.add(new Submission(shown, program.file(), program.commandLine(), levels.get(program), refusal));
         }
         return submissions.stream().sorted(Comparator.comparing(Submission::shown)).toList();
     }

@@ -26,7 +26,7 @@ record SubmissionFactory(
         Map<FoundProgram, List<Challenge>> runnableLevels = new LinkedHashMap<>();
         Map<FoundProgram, String> refusals = new HashMap<>();
         for (FoundProgram program : levels.keySet()) {
-            FoundProgram runnable = startChecker.known(program).working().orElse(program);
+            FoundProgram runnable = startChecker.cachedResult(program).workingProgram().orElse(program);
             runnableLevels.put(runnable, levels.get(program));
             whyNotRunnable(program).ifPresent(reason -> refusals.put(runnable, reason));
         }
@@ -40,8 +40,9 @@ record SubmissionFactory(
                 buildFailures.errorOf(program).or(() -> ExecDiagnostics.platformMismatch(program.file(), context));
 
         // Such a program may work all the same, for example because of an earlier build, so it is tried.
-        StartChecker.Result start = buildError.isPresent() ? startChecker.check(program) : startChecker.known(program);
-        if (start.answers()) {
+        StartChecker.Result start =
+                buildError.isPresent() ? startChecker.check(program) : startChecker.cachedResult(program);
+        if (start.answersInit()) {
             return Optional.empty();
         }
         if (start.isLibrary() && program.kind() == Kind.SCRIPT_OR_MODULE && !NodeRecognizer.isLikelyNode(program)) {

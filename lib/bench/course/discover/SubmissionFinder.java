@@ -61,7 +61,7 @@ public final class SubmissionFinder {
     }
 
     public boolean hasFailedBuild() {
-        return buildFailures.exist();
+        return buildFailures.hasAny();
     }
 
     /** Whether something that looks like a node got no level, because it could not be started or did not answer. */
@@ -95,11 +95,11 @@ public final class SubmissionFinder {
 
     private List<Submission> find(Predicate<Path> isCopy, boolean allowsDemos)
             throws IOException, InterruptedException {
-        List<Submission> found = findAmong(setCopiesAside(builds.buildPrograms(), isCopy));
+        List<Submission> found = findAmong(excludeCopies(builds.buildPrograms(), isCopy));
 
         Optional<Path> demos = ProgramFinder.upstreamDemos(top);
         if (found.isEmpty() && mayFallBackOnExamples(demos, allowsDemos)) {
-            return findAmong(setCopiesAside(builds.buildExamples(), isCopy));
+            return findAmong(excludeCopies(builds.buildExamples(), isCopy));
         }
 
         if (demos.isPresent()) {
@@ -114,7 +114,7 @@ public final class SubmissionFinder {
      * @param demos the folder with the demos, if the repository is a copy of upstream Maelstrom
      */
     private boolean mayFallBackOnExamples(Optional<Path> demos, boolean allowsDemos) {
-        if (buildFailures.exist()) {
+        if (buildFailures.hasAny()) {
             return false; // the solutions may be in the project that does not build
         }
         if (demos.isEmpty()) {
@@ -124,7 +124,7 @@ public final class SubmissionFinder {
     }
 
     /** Returns the programs that are not copies, and records the others in {@link #copies}. */
-    private List<FoundProgram> setCopiesAside(List<FoundProgram> programs, Predicate<Path> isCopy) {
+    private List<FoundProgram> excludeCopies(List<FoundProgram> programs, Predicate<Path> isCopy) {
         List<FoundProgram> originals = new ArrayList<>();
         for (FoundProgram program : programs) {
             if (isCopy.test(program.file())) {
@@ -144,7 +144,7 @@ public final class SubmissionFinder {
         Map<FoundProgram, List<Challenge>> levels = assignLevels(candidates.all(), candidates.probed());
         Set<FoundProgram> chosen = levels.keySet();
 
-        explainer.notePassedOver(candidates.all(), chosen);
+        explainer.noteUnchosenNodes(candidates.all(), chosen);
         explainer.noteStaleBinaries(chosen);
         List<FoundProgram> unbuilt = explainer.unbuiltSourcesToReport(programs, chosen);
         explainer.noteUnbuilt(unbuilt);

@@ -57,7 +57,7 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
     }
 
     private List<Detection> detect(FoundProgram program) throws IOException, InterruptedException {
-        LaunchSpec launch = startChecker.probe(program).launch(); // builds the program
+        LaunchSpec launch = startChecker.probeFor(program).launch(); // builds the program
         Path codeFile = program.file();
         if (program.isGo()) {
             codeFile = Path.of(launch.commandLine().getFirst()); // the compiled binary
@@ -67,8 +67,8 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
         }
 
         StartChecker.Result start = startChecker.check(program);
-        if (start.answers()) {
-            Set<String> workloads = detectByRequests(start.working().orElseThrow());
+        if (start.answersInit()) {
+            Set<String> workloads = detectByRequests(start.workingProgram().orElseThrow());
             if (!workloads.isEmpty()) {
                 return List.of(Detection.serving(program, workloads));
             }
@@ -82,8 +82,8 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
     }
 
     private Set<String> detectByRequests(FoundProgram program) throws IOException, InterruptedException {
-        WorkloadProbe probe = startChecker.probe(program);
-        Set<String> workloads = new TreeSet<>(probe.servedWorkloads());
+        WorkloadProbe probe = startChecker.probeFor(program);
+        Set<String> workloads = new TreeSet<>(probe.probeAllWorkloads());
 
         // Both kinds of transactions use the request type txn. A node for lists may acknowledge a transaction on
         // registers, or may fail on it.
@@ -97,9 +97,9 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
 
     private List<Detection> detectByArguments(FoundProgram program, StartChecker.Result start)
             throws IOException, InterruptedException {
-        FoundProgram runnable = start.working().orElse(program);
-        String usage = start.exit().map(EarlyExit::logText).orElse("");
-        ArgumentProbe argumentProbe = new ArgumentProbe(context, runnable, startChecker.probe(runnable));
+        FoundProgram runnable = start.workingProgram().orElse(program);
+        String usage = start.earlyExit().map(EarlyExit::logText).orElse("");
+        ArgumentProbe argumentProbe = new ArgumentProbe(context, runnable, startChecker.probeFor(runnable));
 
         Map<FoundProgram, String> workloadByVariant = argumentProbe.findVariants(usage);
         return workloadByVariant.entrySet().stream()
@@ -113,7 +113,7 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
      */
     private static Detection detectByCode(FoundProgram program, StartChecker.Result start, Path codeFile)
             throws IOException {
-        boolean exitsAtOnce = !start.answers() && start.exit().isPresent();
+        boolean exitsAtOnce = !start.answersInit() && start.earlyExit().isPresent();
         if (!exitsAtOnce && Files.isRegularFile(codeFile)) {
             Set<String> mentioned = WorkloadProbe.workloadsMentionedIn(codeFile);
             if (mentioned.size() == 1) {
@@ -124,7 +124,7 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
     }
 
     private static String whyNoWorkload(StartChecker.Result start) {
-        if (start.answers()) {
+        if (start.answersInit()) {
             return "it answers init, but no request of any level. It may need an argument.";
         }
         return "it " + start.error().orElse("does not answer init. It may be a library, or need an argument.");

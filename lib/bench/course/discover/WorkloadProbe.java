@@ -44,7 +44,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     }
 
     /** Starts the program without sending it anything. Returns how it exits, or empty if it waits, as a node does. */
-    Optional<EarlyExit> earlyExit() throws IOException, InterruptedException {
+    Optional<EarlyExit> startAndAwaitEarlyExit() throws IOException, InterruptedException {
         try (TemporaryFolder scratch = TemporaryFolder.create("probe-")) {
             Path log = scratch.path().resolve("log");
             ProcessBuilder builder =
@@ -57,7 +57,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
                 Duration maxProcessorTime = context.stuckTimeout();
                 ProcessTimeout timeout = new ProcessTimeout(node, maxProcessorTime);
                 Optional<Integer> exitStatus = timeout.await(node::waitFor, REPLY_TIMEOUT);
-                return exitStatus.map(status -> new EarlyExit(status, LastWords.end(log).lines().toList()));
+                return exitStatus.map(status -> new EarlyExit(status, LastWords.readTail(log).lines().toList()));
             } finally {
                 Children.kill(node);
             }
@@ -74,7 +74,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     }
 
     /** Tries all workloads at the same time, and returns those that the program serves. */
-    Set<String> servedWorkloads() throws IOException, InterruptedException {
+    Set<String> probeAllWorkloads() throws IOException, InterruptedException {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             Map<String, Future<Boolean>> isServed = new TreeMap<>();
             for (String workload : WORKLOADS) {

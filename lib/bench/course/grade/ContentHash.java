@@ -82,7 +82,7 @@ final class ContentHash {
 
         /** Whether a folder holds the output of a test run, which the bench writes two levels below {@code store/}. */
         private static boolean isStoredRun(Path folder) {
-            return folder.resolve("../..").normalize().endsWith("store") && OwnedRun.isInPlace(folder);
+            return folder.resolve("../..").normalize().endsWith("store") && OwnedRun.isAtOriginalPath(folder);
         }
     }
 }

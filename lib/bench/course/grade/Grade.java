@@ -12,7 +12,7 @@ import bench.verify.TestResult;
  * @param testedLevel the level whose test was actually run. It differs from {@code level} if an earlier level has the
  *     same test, as 5b has for 5c, and that level's result was reused
  */
-public record Grade(Challenge level, Submission submission, Challenge tested, TestResult result) {
+public record Grade(Challenge level, Submission submission, Challenge testedLevel, TestResult result) {
 
     /** The outcome in the form that a scorecard shows, ordered from the best to the worst. */
     public enum Mark {

@@ -38,7 +38,7 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
      * @throws UsageException if there is no program to test
      */
     public Scorecard gradeRepository(Path top, GradeListener listener) throws IOException, InterruptedException {
-        SubmissionFinder finder = finder(top);
+        SubmissionFinder finder = newSubmissionFinder(top);
         List<Submission> programs = finder.find();
         finder.notes().forEach(listener::noted);
         if (programs.isEmpty()) {
@@ -138,7 +138,7 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
         return !new TestService(context).engines().haveMaelstrom();
     }
 
-    SubmissionFinder finder(Path folder) throws IOException {
+    SubmissionFinder newSubmissionFinder(Path folder) throws IOException {
         return new SubmissionFinder(new TestService(context).engines().builder(), folder);
     }
 

@@ -21,7 +21,7 @@ public record Scorecard(List<Grade> grades) {
      * Returns the grade that counts for a level, or empty if the level has no program. One program that passes is
      * enough. Among equal passes, the one with the fewest messages counts.
      */
-    public Optional<Grade> best(Challenge level) {
+    public Optional<Grade> bestGrade(Challenge level) {
         return grades.stream().filter(grade -> grade.level().equals(level)).min(BEST_FIRST);
     }
 
@@ -31,7 +31,7 @@ public record Scorecard(List<Grade> grades) {
     }
 
     /** Returns the levels that at least one program has passed. */
-    public List<Challenge> passed() {
+    public List<Challenge> passedLevels() {
         return grades.stream().filter(grade -> grade.result().isValid()).map(Grade::level).distinct().toList();
     }
 

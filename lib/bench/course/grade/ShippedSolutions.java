@@ -47,7 +47,7 @@ public final class ShippedSolutions {
         if (!file.toString().endsWith(".java")) {
             return false;
         }
-        String source = LenientText.headOrEmpty(file, MAX_BYTES);
+        String source = LenientText.readHeadOrEmpty(file, MAX_BYTES);
         String original = SCRIPT_BY_FINGERPRINT.get(fingerprint(source));
         if (original == null) {
             return false;

@@ -32,7 +32,7 @@ final class SideEffectDetector {
     }
 
     /** Whether the program is known to have no side effects. The first call may build the program. */
-    synchronized boolean areRuledOut(String bin) throws IOException {
+    synchronized boolean isKnownSideEffectFree(String bin) throws IOException {
         if (cachedResult == null) {
             cachedResult = isGoWithoutSideEffects(bin);
         }
@@ -51,7 +51,7 @@ final class SideEffectDetector {
                 return false;
             }
             Path binary = PatchedGoBuild.onPath(quiet, cache).build(source);
-            return !GoSideEffects.arePossible(binary);
+            return !GoSideEffects.mayOccurIn(binary);
         } catch (BuildException | GoPatchException e) {
             return false; // the program's test reports the reason
         }

@@ -57,7 +57,7 @@ final class StudentFolder {
         }
 
         String sourcesBefore = hashOfSources();
-        SubmissionFinder finder = grader.finder(top);
+        SubmissionFinder finder = grader.newSubmissionFinder(top);
         List<Submission> programs = finder.findOwn(ShippedSolutions::isCopy);
         Contents contents = new Contents(programs, finder.copies(), finder.notes());
         folderHash = ContentHash.ofTree(top); // the builds may have added files
@@ -72,7 +72,7 @@ final class StudentFolder {
     }
 
     /** Returns the result of a test from the cache, or else runs the test in the worker's process. */
-    TestResult test(Submission program, BatchTest test, Worker worker, Duration timeout)
+    TestResult runTestCached(Submission program, BatchTest test, Worker worker, Duration timeout)
             throws IOException, InterruptedException {
         // A self-contained JBang script names all files that it uses. Any other program may use the whole folder.
         boolean isScript = Builder.isSelfContained(program.file(), grader.context());

@@ -53,7 +53,7 @@ final class StudentResults {
         Scorecard scorecard = new Scorecard(grades);
         List<TestResult> bestResults =
                 Catalogue.challenges().stream()
-                        .flatMap(level -> scorecard.best(level).stream())
+                        .flatMap(level -> scorecard.bestGrade(level).stream())
                         .map(Grade::result)
                         .toList();
 

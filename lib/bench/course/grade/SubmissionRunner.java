@@ -63,14 +63,14 @@ final class SubmissionRunner {
      *
      * @param testedLevel the level whose test is run: this level, or an earlier one with the same test
      */
-    record PendingGrade(Challenge level, Submission submission, Challenge tested, Future<TestResult> test) {
+    record PendingGrade(Challenge level, Submission submission, Challenge testedLevel, Future<TestResult> test) {
 
         /** Waits for the test to end. */
         Grade await(Context context) throws IOException {
             try (var _ = context.activities().begin("testing level " + level.level())) {
                 TestResult result = BackgroundTask.await(test);
-                TestResult forThisLevel = tested.equals(level) ? result : result.reusedFor(level.level());
-                return new Grade(level, submission, tested, forThisLevel);
+                TestResult forThisLevel = testedLevel.equals(level) ? result : result.reusedFor(level.level());
+                return new Grade(level, submission, testedLevel, forThisLevel);
             }
         }
     }
@@ -105,7 +105,7 @@ final class SubmissionRunner {
         try {
             TestKey key = new TestKey(level.test().identity(), level.headerOf(submission.file()));
             PendingGrade earlier = scheduled.get(key);
-            if (earlier != null && !FailureMemory.hasAny(context.absoluteFolder(), level.level())) {
+            if (earlier != null && !FailureMemory.hasSavedFailure(context.absoluteFolder(), level.level())) {
                 return new PendingGrade(level, submission, earlier.level, earlier.test);
             }
 
@@ -122,7 +122,7 @@ final class SubmissionRunner {
     private TestSpec specFor(Challenge level) throws IOException {
         TestSpec spec =
                 switch (author) {
-                    case Author.User _ -> level.spec(submission.binIn(context.folder()));
+                    case Author.User _ -> level.spec(submission.binRelativeTo(context.folder()));
                     case Author.Student _ -> level.spec(submission.bin()).withSeed(CLASS_SEED).with(Policy.STATELESS);
                 };
         return grader.settings().apply(spec.thorough());
@@ -139,7 +139,7 @@ final class SubmissionRunner {
 
         @Override
         public boolean isIsolated() throws IOException {
-            return refusal.isEmpty() && sideEffects.areRuledOut(spec.bin());
+            return refusal.isEmpty() && sideEffects.isKnownSideEffectFree(spec.bin());
         }
 
         @Override
@@ -148,7 +148,7 @@ final class SubmissionRunner {
                 return refusal.get().reusedFor(spec.name());
             }
 
-            TestResult result = execute(new BatchTest(spec), becomeAlone).named(spec.name(), programName);
+            TestResult result = execute(new BatchTest(spec), becomeAlone).renamed(spec.name(), programName);
             if (result.ending() == Status.REFUSED && !result.hasBegun()) {
                 refusal = Optional.of(result);
             }
@@ -163,7 +163,7 @@ final class SubmissionRunner {
      */
     private TestResult execute(BatchTest test, Runnable becomeAlone) throws IOException, InterruptedException {
         if (author instanceof Author.Student student) {
-            return student.folder().test(submission, test, worker, student.timeout());
+            return student.folder().runTestCached(submission, test, worker, student.timeout());
         }
 
         // A Java program may be simulated in-process, and could then break the JVM that runs the scorecard.

@@ -33,7 +33,7 @@ final class ClientMatcher {
     private final Workload workload;
     private final Map<Integer, Match> matchesBySession;
 
-    /** An estimate of {@link #historyStartNanos} that needs no matches. It may be too late, but is never too early. */
+    /** An estimate of {@link #historyNanos} that needs no matches. It may be too late, but is never too early. */
     private final long estimatedOffsetNanos;
 
     /**

@@ -76,13 +76,13 @@ public final class ParityCheck implements AutoCloseable {
         if (command.classpath().isEmpty()) {
             return false;
         }
-        return ClassFiles.usesFiles(command.classpath().getFirst(), name -> !RedirectTable.LIBRARY.has(name));
+        return ClassFiles.usesFiles(command.classpath().getFirst(), name -> !RedirectTable.LIBRARY.includes(name));
     }
 
     /** Returns how a single node differs, or empty if it does not. */
-    public Optional<ProcessDifference> ofOneNode() {
+    public Optional<ProcessDifference> compareOneNode() {
         for (Comparison comparison : oneNode) {
-            Optional<ProcessDifference> difference = comparison.difference();
+            Optional<ProcessDifference> difference = comparison.compareUnlessKnown();
             if (difference.isPresent()) {
                 return difference;
             }
@@ -94,8 +94,8 @@ public final class ParityCheck implements AutoCloseable {
      * Returns how a single node differs, or else how two nodes do, which also covers the messages between nodes. Two
      * processes are started only if two simulated nodes throw an exception or crash where a single one does not.
      */
-    public Optional<ProcessDifference> ofCluster() {
-        Optional<ProcessDifference> ofOneNode = ofOneNode();
+    public Optional<ProcessDifference> compareCluster() {
+        Optional<ProcessDifference> ofOneNode = compareOneNode();
         if (ofOneNode.isPresent()) {
             return ofOneNode;
         }
@@ -107,24 +107,24 @@ public final class ParityCheck implements AutoCloseable {
                 return Optional.empty();
             }
         }
-        return twoNodes.difference();
+        return twoNodes.compareUnlessKnown();
     }
 
     /**
      * Returns how a single node differs, for a node that hangs in-process. Each simulated trial of such a node takes
      * seconds, so those trials are made only if the process does not hang as well.
      */
-    public Optional<ProcessDifference> ofHangingNode() {
+    public Optional<ProcessDifference> compareHangingNode() {
         Comparison first = oneNode.getFirst();
         try (var _ = context.activities().begin("trying the node as a process")) {
             if (!first.hasResult()) {
-                boolean processCompletes = first.startFirstProcess().completesPromptly();
+                boolean processCompletes = first.startFirstProcess().awaitPromptCompletion();
                 if (!processCompletes) {
                     return Optional.empty();
                 }
             }
         }
-        return ofOneNode();
+        return compareOneNode();
     }
 
     /** Whether a process did not get far enough to be compared, for example because it never answered. */
@@ -181,7 +181,7 @@ public final class ParityCheck implements AutoCloseable {
         }
 
         /** Returns the difference, and first makes the trials if it is not known yet. */
-        Optional<ProcessDifference> difference() {
+        Optional<ProcessDifference> compareUnlessKnown() {
             if (!hasResult()) {
                 try (var _ = context.activities().begin("comparing the node with a process")) {
                     result = Optional.of(new ParityCache.Result(compareAndStore()));
@@ -203,7 +203,7 @@ public final class ParityCheck implements AutoCloseable {
         /** Makes the trials, and stores their result if it is certain enough to hold for later tests. */
         private Optional<ProcessDifference> compareAndStore() {
             Trial simulated = firstSimulated.get();
-            Trial real = startFirstProcess().awaitMatchFor(simulated);
+            Trial real = startFirstProcess().awaitComparableTo(simulated);
             if (real.has(Trial.Flag.JVM_DID_NOT_START) && !launcher.isScript()) {
                 isIncomplete = true; // the bench chose that JDK, so the program is not to blame
                 return Optional.empty();
@@ -226,7 +226,8 @@ public final class ParityCheck implements AutoCloseable {
             }
             // An exception in the process may have an outside cause, such as a missing file. If the log is hidden, any
             // problem may come from an exception.
-            boolean mayHaveThrown = real.problems().anyMatch(problem -> launcher.hidesLog() || !problem.isOfRequest());
+            boolean mayHaveThrown =
+                    real.problems().anyMatch(problem -> launcher.hidesLog() || !problem.isRequestOutcome());
             return !mayHaveThrown;
         }
 
@@ -254,7 +255,7 @@ public final class ParityCheck implements AutoCloseable {
 
         private Trial runProcess(LaunchSpec launch) {
             try (ProcessTrial process = ProcessTrial.start(() -> launch, options)) {
-                return process.awaitMatchFor(firstSimulated.get());
+                return process.awaitComparableTo(firstSimulated.get());
             }
         }
 
@@ -263,7 +264,7 @@ public final class ParityCheck implements AutoCloseable {
          * this starts a process in a folder with copies of those files, and sees whether that process has it too.
          */
         private boolean isCausedByLeftoverFiles(Problem problem) {
-            if (!(sim.runtime(request) instanceof SharedJvm)) {
+            if (!(sim.chooseRuntime(request) instanceof SharedJvm)) {
                 // Other Java programs may use relative file names in-process only if their process has the same folder.
                 return false;
             }
@@ -296,7 +297,7 @@ public final class ParityCheck implements AutoCloseable {
          * one more trial, with such processes.
          */
         private boolean needsRealTime(Problem problem, boolean isOfProcess) {
-            if (!(sim.programs().runtime(request) instanceof Preloaded processes)) {
+            if (!(sim.programs().findRuntime(request) instanceof Preloaded processes)) {
                 return false;
             }
             Player player = new Player(sim.programs().nodesOf(processes), context.stuckTimeout());

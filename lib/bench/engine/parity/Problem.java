@@ -25,7 +25,7 @@ record Problem(Type type, String subject, int progress, String text) {
     }
 
     /** Whether the problem is the outcome of a request. An exception or a crash can also come from a timer. */
-    boolean isOfRequest() {
+    boolean isRequestOutcome() {
         return type != Type.LOGGED_EXCEPTION && type != Type.CRASH;
     }
 

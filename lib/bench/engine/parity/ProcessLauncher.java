@@ -35,7 +35,7 @@ record ProcessLauncher(Supplier<LaunchSpec> launch, boolean isScript, boolean hi
 
     private static LaunchSpec directLaunch(SimEngine sim, Request request, JavaCommand command) {
         Builder builder = sim.programs().builder();
-        List<String> java = request.build().map(builder::command).orElseGet(command::startOnOurJdk);
+        List<String> java = request.build().map(builder::command).orElseGet(command::commandLineForBenchJdk);
         List<String> commandLine = Stream.concat(java.stream(), command.args().stream()).toList();
         Path folder = command.folder().orElse(request.workingFolder(sim.context()));
         return new LaunchSpec(commandLine, folder, command.environment());

@@ -127,7 +127,7 @@ final class ProcessTrial implements AutoCloseable {
     /** Counts the idle time, and cancels the run if a node has crashed or the timeout has passed. */
     private void tick(EventLoop loop) {
         boolean isIdle = nodes.stream().noneMatch(node -> node.isStarved(TIMEOUT));
-        Trial trial = recorder.trial();
+        Trial trial = recorder.trialSoFar();
         sinceReply = sinceReply.afterTick(trial.progress(), isIdle);
         sinceRequest = sinceRequest.afterTick(trial.outcomes().size(), isIdle);
 
@@ -141,10 +141,10 @@ final class ProcessTrial implements AutoCloseable {
     // ---- on the caller's thread ----
 
     /** Waits until the processes can be compared with a simulated trial. Then kills them, and returns their trial. */
-    Trial awaitMatchFor(Trial simulated) {
+    Trial awaitComparableTo(Trial simulated) {
         awaitEndOr(real -> isComparable(real, simulated));
         close();
-        return recorder.trial();
+        return recorder.trialSoFar();
     }
 
     /**
@@ -163,21 +163,22 @@ final class ProcessTrial implements AutoCloseable {
     }
 
     /** Waits for the processes, and returns whether they answered all requests without ever being idle for long. */
-    boolean completesPromptly() {
+    boolean awaitPromptCompletion() {
         awaitEndOr(trial -> trial.has(Trial.Flag.COMPLETE) || hasIdledSinceReply(SHORT_GRACE_MILLIS));
-        return recorder.trial().has(Trial.Flag.COMPLETE);
+        return recorder.trialSoFar().has(Trial.Flag.COMPLETE);
     }
 
     private boolean hasIdledSinceReply(long millis) {
         IdleTime idle = sinceReply;
-        boolean isUpToDate = idle.count == recorder.trial().progress(); // a reply may have come since the last tick
+        boolean isUpToDate =
+                idle.count == recorder.trialSoFar().progress(); // a reply may have come since the last tick
         return isUpToDate && idle.millis >= millis;
     }
 
     /** Waits until the trial's thread has ended, or the trial so far meets a condition. */
     private void awaitEndOr(Predicate<Trial> condition) {
         try {
-            while (thread.isAlive() && !condition.test(recorder.trial())) {
+            while (thread.isAlive() && !condition.test(recorder.trialSoFar())) {
                 thread.join(POLL_INTERVAL);
             }
         } catch (InterruptedException e) {

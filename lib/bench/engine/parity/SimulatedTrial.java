@@ -59,7 +59,7 @@ record SimulatedTrial(long seed, int paceMillis, int serviceMillis, IntPredicate
         TestOptions options = baseOptions.withSeed(seed).with(TestOption.SERVICE_LATENCY, serviceMillis);
         NodeFactory nodes = player.nodes();
         if (nodes instanceof ThreadedProgram program) {
-            nodes = program.stallingAt(StallPlaces.inThreads(slowThreads));
+            nodes = program.withStallStrategy(StallPlaces.inThreads(slowThreads));
         }
 
         TrialRecorder recorder = new TrialRecorder();
@@ -75,11 +75,11 @@ record SimulatedTrial(long seed, int paceMillis, int serviceMillis, IntPredicate
 
             // If the simulator gave up, any run that reaches the same code falls back to processes by itself. So the
             // missing reply is not a problem.
-            boolean fallsBackToProcesses = run.gaveUp() && player.fallback().isPresent();
+            boolean fallsBackToProcesses = run.simulatorGaveUp() && player.fallback().isPresent();
             if (!fallsBackToProcesses) {
                 recorder.recordUnanswered();
             }
         }
-        return recorder.trial();
+        return recorder.trialSoFar();
     }
 }

@@ -65,7 +65,7 @@ record Trial(List<Outcome> outcomes, int progress, int requiredProgress, Set<Fla
             return progress > problem.progress();
         }
         // Both stopped at the same request. A problem that may come from a timer was passed if the timers could fire.
-        return has(Flag.WAITED_FOR_TIMERS) && !problem.isOfRequest();
+        return has(Flag.WAITED_FOR_TIMERS) && !problem.isRequestOutcome();
     }
 
     /** Whether this trial has a crash or an exception that the other trial does not have. */
@@ -73,7 +73,7 @@ record Trial(List<Outcome> outcomes, int progress, int requiredProgress, Set<Fla
         if (has(Flag.HIDDEN_EXCEPTION) && !other.has(Flag.HIDDEN_EXCEPTION)) {
             return true;
         }
-        return problems().anyMatch(problem -> !problem.isOfRequest() && !other.has(problem));
+        return problems().anyMatch(problem -> !problem.isRequestOutcome() && !other.has(problem));
     }
 
     /** Whether a problem has ended the requests. Every problem does so, except for a logged exception. */

@@ -70,7 +70,7 @@ final class TrialClient implements Transport {
     /** Sends a request of the model. The model's pause applies only before a retry. Returns empty to end the run. */
     @Override
     public Optional<Exchange> perform(Duration pause, String node, Invocation request) {
-        if (recorder.trial().progress() == MAX_PROGRESS || tries == MAX_TRIES) {
+        if (recorder.trialSoFar().progress() == MAX_PROGRESS || tries == MAX_TRIES) {
             return Optional.empty();
         }
         recorder.requestSent(typeOf(request));

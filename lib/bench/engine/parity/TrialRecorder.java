@@ -62,7 +62,7 @@ final class TrialRecorder implements Journal {
     private int requiredProgress = 1;
 
     /** Returns the trial as far as it has got. */
-    synchronized Trial trial() {
+    synchronized Trial trialSoFar() {
         List<Outcome> outcomes = Stream.concat(earlierOutcomes.stream(), Stream.of(currentOutcome())).toList();
         Trial trial = new Trial(outcomes, progress, Math.min(progress, requiredProgress), Set.copyOf(flags));
         // When the simulator stops a node that hangs, the journal reports a crash, but the node has not crashed.
@@ -84,7 +84,7 @@ final class TrialRecorder implements Journal {
         } else if (event instanceof Event.Log log) {
             Optional<Thrown> exception = logs.readJava(nanos, log);
             if (exception.isPresent()) {
-                recordException(exception.get(), HelperLine.withoutCodes(log.line()));
+                recordException(exception.get(), HelperLine.stripTags(log.line()));
             }
             if (JVM_START_FAILURE.matcher(log.line()).find()) {
                 flags.add(Flag.JVM_DID_NOT_START);
@@ -98,7 +98,7 @@ final class TrialRecorder implements Journal {
      */
     private void recordException(Thrown thrown, String logLine) {
         String subject = thrown.place() + thrown.type();
-        if (thrown.fate().isHidden()) {
+        if (thrown.fate().isSeenOnlyBySimulator()) {
             flags.add(Flag.HIDDEN_EXCEPTION);
             hiddenException = logLine;
         } else if (TimeoutMatcher.STRICT.matches(thrown)) {
@@ -199,7 +199,7 @@ final class TrialRecorder implements Journal {
      * have thrown a hidden exception, or have never answered a request of this type.
      */
     synchronized void recordUnanswered() {
-        if (flags.contains(Flag.COMPLETE) || trial().hasFailed()) {
+        if (flags.contains(Flag.COMPLETE) || trialSoFar().hasFailed()) {
             return;
         }
         if (flags.contains(Flag.HIDDEN_EXCEPTION)) {

@@ -39,7 +39,7 @@ final class DetailPolicy {
     }
 
     /** Returns the detail for a turn that begins now. This may count the turn against the {@link StateBudget}. */
-    Detail admit(Trigger trigger, long nowNanos) {
+    Detail chooseDetail(Trigger trigger, long nowNanos) {
         boolean isOnTrail = plan.isOnTrail(nowNanos);
         if (!mattersToTrace(trigger, nowNanos) && !isOnTrail) {
             return Detail.NONE;

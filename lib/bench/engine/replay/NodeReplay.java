@@ -226,7 +226,7 @@ final class NodeReplay {
         isRestarting = stateBeforeKill.isPresent() && input.isPresent() && isInit(input.get());
 
         TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger, plan.replayBudget());
-        Detail detail = detailPolicy.admit(trigger, launcher.loop.now());
+        Detail detail = detailPolicy.chooseDetail(trigger, launcher.loop.now());
         if (detail != Detail.NONE) {
             Optional<NodeState> beforeKill = isRestarting ? stateBeforeKill : Optional.empty();
             recorder.watchWith(new StateWatch(this::readState, plan.stateBudget(), goalOf(detail), beforeKill));
@@ -251,9 +251,9 @@ final class NodeReplay {
 
     /** Copies the node's fields and files, and charges that work to the state budget and to the replay budget. */
     private NodeState readState() {
-        long copiedBefore = plan.stateBudget().copied();
-        NodeState state = NodeState.of(id, node.orElseThrow(), disks.ifUsed(id), plan.stateBudget());
-        plan.replayBudget().spendOnReading(plan.stateBudget().copied() - copiedBefore, state.filesRead());
+        long copiedBefore = plan.stateBudget().copiedValues();
+        NodeState state = NodeState.of(id, node.orElseThrow(), disks.existingDisk(id), plan.stateBudget());
+        plan.replayBudget().spendOnStateCopy(plan.stateBudget().copiedValues() - copiedBefore, state.filesRead());
         return state;
     }
 

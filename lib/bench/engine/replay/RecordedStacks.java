@@ -42,7 +42,7 @@ public final class RecordedStacks {
     private final Map<String, TurnRecorder> recorders = new ConcurrentHashMap<>();
 
     private final List<Stall> stalls = new CopyOnWriteArrayList<>();
-    private volatile boolean hasOwnLoop;
+    private volatile boolean readsStdinInOwnLoop;
 
     /** What a line on stdout and a message in the journal have in common. */
     private record Content(String src, String dest, String body) {}
@@ -78,7 +78,7 @@ public final class RecordedStacks {
      * Removes and returns the stacks of a message. They are empty if the replay has not repeated the message. Messages
      * with equal content must be asked for in the order of the journal.
      */
-    public synchronized Write take(Event.Send send) {
+    public synchronized Write takeWriteOf(Event.Send send) {
         Deque<Write> sameContent = writes.get(new Content(send.claimedSrc(), send.dest(), send.body()));
         if (sameContent == null || sameContent.isEmpty() || !confirmedMessages.contains(send.id())) {
             return Write.UNKNOWN;
@@ -91,7 +91,7 @@ public final class RecordedStacks {
      *
      * @param why the text of the node error, as the journal has it
      */
-    public synchronized List<Frame> ofRefusedLine(String node, String why) {
+    public synchronized List<Frame> stackOfRefusedLine(String node, String why) {
         return stacksByError.getOrDefault(node, Map.of()).getOrDefault(why, List.of());
     }
 
@@ -148,8 +148,8 @@ public final class RecordedStacks {
     }
 
     /** Whether an in-process node reads stdin in a loop of its own, instead of leaving that to the helper library. */
-    public boolean hasOwnLoop() {
-        return hasOwnLoop;
+    public boolean readsStdinInOwnLoop() {
+        return readsStdinInOwnLoop;
     }
 
     /** Receives the reports of one start of a node, and assembles its writes to stdout into lines. */
@@ -188,7 +188,7 @@ public final class RecordedStacks {
 
         @Override
         public void readsInOwnLoop() {
-            hasOwnLoop = true;
+            readsStdinInOwnLoop = true;
         }
 
         @Override

@@ -57,7 +57,7 @@ public final class ReplayBudget {
     }
 
     /** Charges one copy of a node's state that has this many values and files. */
-    void spendOnReading(long values, int files) {
+    void spendOnStateCopy(long values, int files) {
         spend(READING_NANOS + values * VALUE_NANOS + files * FILE_NANOS);
     }
 

@@ -88,7 +88,7 @@ public final class ReplayPlan {
         this.scope = scope;
         this.mainMessages = wanted.stream().limit(MAIN_MESSAGES).collect(Collectors.toSet());
 
-        double budgetMillis = costs.replayMillis() * (scope.needsLongReplay() ? LONG_REPLAY_FACTOR : 1);
+        double budgetMillis = costs.replayBudgetMillis() * (scope.needsLongReplay() ? LONG_REPLAY_FACTOR : 1);
         this.timelines = new RunTimelines(wanted, costs, budgetMillis);
         events.accept(timelines);
         this.plannedSteps = new StepPlanner(timelines, scope, costs, budgetMillis).plan(culprit);
@@ -124,14 +124,14 @@ public final class ReplayPlan {
     }
 
     private boolean hasAllSteps(String node) {
-        NodeTimeline timeline = timelines.of(node);
+        NodeTimeline timeline = timelines.timelineOf(node);
         return timeline.isComplete() && plannedCount(node) == timeline.size();
     }
 
     /** Whether every node is replayed up to its last message in the trace. */
     public boolean coversTrace() {
         for (String node : timelines.nodes()) {
-            NodeTimeline timeline = timelines.of(node);
+            NodeTimeline timeline = timelines.timelineOf(node);
             if (!timeline.hasAllDecisiveSteps() || plannedCount(node) < timeline.decisiveSteps()) {
                 return false;
             }

@@ -140,7 +140,7 @@ final class RunTimelines implements Journal {
         return nodes().stream().filter(node -> condition.test(timelines.get(node)));
     }
 
-    NodeTimeline of(String node) {
+    NodeTimeline timelineOf(String node) {
         return timelines.get(node);
     }
 

@@ -50,7 +50,7 @@ public final class StackReplay {
      * @param loopingTurn the {@linkplain NodeFailure#loopingTurn turn} in which a node of the original run looped until
      *                    the simulator gave up; empty if none did
      */
-    public static boolean play(
+    public static boolean replayAndCompare(
             ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks, Optional<String> loopingTurn) {
         RecordingNodes recordingNodes = new RecordingNodes(player.nodes(), stacks);
         NodeFactory factory = recordingNodes.factory();
@@ -170,7 +170,7 @@ public final class StackReplay {
         if (plan.covers(id, launcher.loop.now())) {
             nodes.get(id).advance();
         } else {
-            launcher.skip(id);
+            launcher.skipStart(id);
         }
     }
 }

@@ -23,7 +23,7 @@ public final class StateBudget {
 
     private final long maxValues;
     private final ReplayBudget totalWork;
-    private long copied;
+    private long copiedValues;
     private boolean hasRefused;
 
     private StateBudget(long maxValues, ReplayBudget totalWork) {
@@ -42,17 +42,17 @@ public final class StateBudget {
     }
 
     void spend(int values) {
-        copied += values;
+        copiedValues += values;
     }
 
     /** Returns the number of values that have been copied so far. */
-    long copied() {
-        return copied;
+    long copiedValues() {
+        return copiedValues;
     }
 
     /** Returns whether the state may be copied during a turn that is not essential, and remembers a refusal. */
     boolean admitTurn() {
-        boolean isSpent = copied > maxValues || totalWork.isRunningShort();
+        boolean isSpent = copiedValues > maxValues || totalWork.isRunningShort();
         if (isSpent) {
             hasRefused = true;
         }
@@ -65,7 +65,7 @@ public final class StateBudget {
      * @param copiedBeforeTurn the value of {@link #copiedValues} when the turn began
      */
     boolean admitLine(long copiedBeforeTurn) {
-        if (copied - copiedBeforeTurn <= VALUES_PER_TURN) {
+        if (copiedValues - copiedBeforeTurn <= VALUES_PER_TURN) {
             return true;
         }
         return admitTurn();
@@ -73,7 +73,7 @@ public final class StateBudget {
 
     /** Whether the state may at least be copied before and after a turn in which a write may get lost. */
     boolean allowsTrail() {
-        return copied <= VALUES_PER_TRAIL;
+        return copiedValues <= VALUES_PER_TRAIL;
     }
 
     /** Whether any changes, or their lines, were left out because the budget was spent. */

@@ -67,7 +67,7 @@ final class StateWatch {
         this.budget = budget;
         this.goal = goal;
         this.hasReadEachLine = goal == Goal.CHANGES_AND_LINES;
-        this.copiedBeforeTurn = budget.copied(); // the first copy already counts for this turn
+        this.copiedBeforeTurn = budget.copiedValues(); // the first copy already counts for this turn
         this.latestState = reader.get();
         this.baseline = beforeKill.orElse(latestState);
     }

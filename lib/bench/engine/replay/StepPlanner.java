@@ -79,13 +79,13 @@ final class StepPlanner {
 
         if (scope.needsAllNodes() && !timelines.wantedEndpoints().isEmpty()) {
             planAllNodesThroughTrace();
-            millisLeft = Math.min(millisLeft, costs.replayMillis()); // the larger budget was only for the trace
+            millisLeft = Math.min(millisLeft, costs.replayBudgetMillis()); // the larger budget was only for the trace
         }
 
         // The rest goes to whole nodes. In a shrunk run, a single node may send too few types of message to show which
         // functions those types share.
         Stream.concat(involved.stream(), timelines.nodes().stream())
-                .filter(node -> timelines.of(node).isComplete())
+                .filter(node -> timelines.timelineOf(node).isComplete())
                 .forEach(this::planToEnd);
     }
 
@@ -102,7 +102,7 @@ final class StepPlanner {
     /** Plans every node until shortly after the time of the trace's last message. */
     private void planAllNodesThroughTrace() {
         for (String node : timelines.nodes()) {
-            NodeTimeline timeline = timelines.of(node);
+            NodeTimeline timeline = timelines.timelineOf(node);
             int count = timeline.stepsUntil(timelines.lastWantedNanos()) + EXTRA_STEPS;
             planIfAffordable(node, Math.min(count, timeline.size()));
         }
@@ -119,12 +119,12 @@ final class StepPlanner {
         senders.forEach(this::planDecisiveSteps);
         if (!senders.isEmpty()) {
             String first = senders.getFirst();
-            planIfAffordable(first, Math.min(MIN_SAMPLE_STEPS, timelines.of(first).size()));
+            planIfAffordable(first, Math.min(MIN_SAMPLE_STEPS, timelines.timelineOf(first).size()));
         }
     }
 
     private void planToEnd(String node) {
-        planIfAffordable(node, timelines.of(node).size());
+        planIfAffordable(node, timelines.timelineOf(node).size());
     }
 
     /**
@@ -132,7 +132,7 @@ final class StepPlanner {
      * is out of reach, only the first steps are planned. Their stacks at least lead to the program's source files.
      */
     private void planDecisiveSteps(String node) {
-        NodeTimeline timeline = timelines.of(node);
+        NodeTimeline timeline = timelines.timelineOf(node);
         int decisive = timeline.hasAllDecisiveSteps() ? timeline.decisiveSteps() : 0;
         int affordable = timeline.stepsWithin(millisLeft + timeline.costMillis(plannedCount(node)));
         planIfAffordable(node, Math.min(decisive + EXTRA_STEPS, affordable));
@@ -140,7 +140,7 @@ final class StepPlanner {
 
     /** Extends the replay of a node to its first {@code count} steps, unless that exceeds a limit. */
     private void planIfAffordable(String node, int count) {
-        NodeTimeline timeline = timelines.of(node);
+        NodeTimeline timeline = timelines.timelineOf(node);
         int alreadyPlanned = plannedCount(node);
         if (count <= alreadyPlanned) {
             return;

@@ -118,7 +118,7 @@ public record Turn(
      * Merges the consecutive turns of each node that happen at the same time and have equal keys. For example, with the
      * key {@code Turn::cause}, all tasks that one message wakes become a single turn.
      */
-    public static List<Turn> joined(List<Turn> turns, Function<Turn, ?> key) {
+    public static List<Turn> mergeConsecutive(List<Turn> turns, Function<Turn, ?> key) {
         List<Turn> joined = new ArrayList<>();
         Map<String, Integer> latestIndexByNode = new HashMap<>();
         for (Turn turn : turns) {
@@ -225,7 +225,7 @@ public record Turn(
             mapping.apply(entry.getValue()).ifPresent(line -> mappedLogged.put(entry.getKey(), line));
         }
 
-        Task mappedTask = task().with(mapAll.apply(task().setAt()));
+        Task mappedTask = task().withSetAt(mapAll.apply(task().setAt()));
         Optional<Wait> mappedEndedWait = trigger.endedWait.map(wait -> wait.withStacks(mapAll));
         return new Turn(
                 node,

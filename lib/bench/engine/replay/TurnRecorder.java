@@ -101,7 +101,7 @@ final class TurnRecorder implements LineListener {
         String name = exception.getClass().getSimpleName();
         if (!HelperClasses.contains(exception.getClass().getName())) {
             catchesAndCancellations.add(new Effect(name, node + " catches " + name, thrownAt));
-        } else if (cause() == Cause.TIMER && HelperInternals.isErrorOfRpc(exception)) {
+        } else if (cause() == Cause.TIMER && HelperInternals.isRpcError(exception)) {
             timeout = Optional.of(new Effect(name, Printable.brief(exception.getMessage()), thrownAt));
         }
     }

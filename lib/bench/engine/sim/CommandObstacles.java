@@ -23,7 +23,7 @@ final class CommandObstacles {
         String wrongJdk = "The program asks for the JDK in %s, and the bench runs on another one";
         return command.otherJdk()
                 .map(jdk -> wrongJdk.formatted(jdk.home()))
-                .or(() -> ProcessReasons.ofSpringBoot(command, context));
+                .or(() -> ProcessReasons.springBootReason(command, context));
     }
 
     /**
@@ -31,7 +31,7 @@ final class CommandObstacles {
      * their variable, as in "in JAVA_TOOL_OPTIONS".
      */
     private static List<String> optionsNeedingProcess(JavaCommand command, Set<Rule> rules, Context context) {
-        List<String> javaOptions = new ArrayList<>(new JavaOptions(command.options()).changingBehavior());
+        List<String> javaOptions = new ArrayList<>(new JavaOptions(command.options()).ignoredButSignificant());
         if (rules.contains(Rule.START_SCRIPTS_IN_JVM)) {
             javaOptions.remove(HEADLESS);
         }

@@ -19,10 +19,10 @@ final class DynamicLinking {
      *
      * @throws NotSimulatableException if no library can be loaded into the program
      */
-    static LaunchSpec ensure(LaunchSpec launch, Builder builder) {
+    static LaunchSpec ensureDynamicallyLinked(LaunchSpec launch, Builder builder) {
         try {
             Optional<GoBuildInfo> goBuild = GoBuildInfo.of(launch.program());
-            if (goBuild.isPresent() && goBuild.get().looksForRaces()) {
+            if (goBuild.isPresent() && goBuild.get().hasRaceDetector()) {
                 throw new NotSimulatableException(
                         "looks for data races, and virtual time has none: there, one thread runs at a time");
             }
@@ -38,7 +38,7 @@ final class DynamicLinking {
                 throw new NotSimulatableException(complaint);
             }
 
-            Path rebuilt = builder.dynamicallyLinked(goBuild.get().program());
+            Path rebuilt = builder.dynamicallyLinked(goBuild.get().toGoPackage());
             if (ElfFile.isStatic(rebuilt)) {
                 throw new NotSimulatableException(
                         "is linked statically even with cgo, and virtual time needs a program that loads "

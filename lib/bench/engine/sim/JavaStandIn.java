@@ -27,7 +27,7 @@ public final class JavaStandIn {
 
     /** Returns what the shell script in a command does, or empty if the command has no shell script. */
     public static Optional<StartScript> examine(LaunchSpec script) {
-        if (ShellScripts.in(script.commandLine(), script.folder()).findAny().isEmpty()) {
+        if (ShellScripts.namedByCommand(script.commandLine(), script.folder()).findAny().isEmpty()) {
             return Optional.empty();
         }
         boolean mentionsJava = ShellScripts.mayStartJava(script.commandLine(), script.folder());
@@ -52,12 +52,12 @@ public final class JavaStandIn {
             Call secondCall = StandInRun.recordCall(script);
             require(call.equals(secondCall), call.differenceFrom(secondCall) + " differs between two starts");
 
-            Optional<JavaCommand> command = JavaCommand.ofCall(call.args(), call.environment(), call.folder());
+            Optional<JavaCommand> command = JavaCommand.ofScriptCall(call.args(), call.environment(), call.folder());
             require(command.isPresent(), "with neither a main class nor a jar that has one");
 
             InstalledJava java = InstalledJava.find(call.java(), command.get());
             boolean redirectsLog = analysis.mayRedirectStderr() && call.redirectsStderr();
-            return new OnlyJava(script, command.get(), java.file(), java.whyNoStart(), redirectsLog);
+            return new OnlyJava(script, command.get(), java.file(), java.whyCannotStart(), redirectsLog);
         } catch (IOException e) {
             return needsProcesses(analysis, "starts Java, but " + e.getMessage());
         } catch (InterruptedException e) {

@@ -206,7 +206,7 @@ public final class JvmProbe {
      * exit in real time, and its output tells the user why.
      */
     private Optional<NodeFactory> asProcesses(Request request) {
-        if (!(processes.runtime(request) instanceof Preloaded process)) {
+        if (!(processes.findRuntime(request) instanceof Preloaded process)) {
             return Optional.empty();
         }
         Optional<NodeFailure> failure = process.silence();

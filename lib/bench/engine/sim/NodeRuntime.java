@@ -48,7 +48,7 @@ public sealed interface NodeRuntime {
     record Preloaded(
             LaunchSpec launch,
             Path library,
-            LaunchSpec answering,
+            LaunchSpec answeringProcess,
             Optional<String> whyUnpatched,
             Optional<NodeFailure> silence)
             implements NodeRuntime {}

@@ -22,7 +22,7 @@ record OwnLaunchers(Context context) {
      * @param command   what the user has typed
      * @param launchers the programs that have replaced themselves with exec on the way from the command to the node
      */
-    boolean precede(LaunchSpec node, LaunchSpec command, List<LaunchSpec> launchers) {
+    boolean runBeforeNode(LaunchSpec node, LaunchSpec command, List<LaunchSpec> launchers) {
         List<Path> userFiles = userFilesIn(command);
         boolean isShellCommand = LaunchSpec.isShell(command.commandLine().getFirst()); // "sh start" needs no shebang
         if (userFiles.stream().anyMatch(file -> isShellCommand || ShellScripts.hasShebang(file))) {

@@ -42,7 +42,7 @@ public final class ProcessFallback {
 
     /** Whether the simulator gave up on an in-process run, for a reason that processes may not have. */
     static boolean isNeededAfter(RunResult run) {
-        return run.gaveUp() && !NOT_HELPED_BY_PROCESSES.contains(run.failure().orElseThrow().kind());
+        return run.simulatorGaveUp() && !NOT_HELPED_BY_PROCESSES.contains(run.failure().orElseThrow().kind());
     }
 
     /**
@@ -81,7 +81,7 @@ public final class ProcessFallback {
     }
 
     /** Returns the note on the first run that needed processes, or empty if none has so far. */
-    public Optional<Finding> note() {
+    public Optional<Finding> firstFallbackNote() {
         return Optional.ofNullable(firstNote.get());
     }
 }

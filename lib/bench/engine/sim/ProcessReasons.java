@@ -36,14 +36,17 @@ public final class ProcessReasons {
      * @param probed  the result of trying the program in-process
      * @param runtime the result of trying it as a process, which shows the java command behind a wrapper
      */
-    public static Optional<String> of(JvmProbe.Result probed, NodeRuntime runtime, Request request, Context context) {
+    public static Optional<String> findReason(
+            JvmProbe.Result probed, NodeRuntime runtime, Request request, Context context) {
         Optional<LaunchSpec> answering =
-                runtime instanceof NodeRuntime.Preloaded process ? Optional.of(process.answering()) : Optional.empty();
+                runtime instanceof NodeRuntime.Preloaded process
+                        ? Optional.of(process.answeringProcess())
+                        : Optional.empty();
         if (answering.isPresent() && isClojure(answering.get())) {
             return Optional.of(CLOJURE_REASON);
         }
 
-        Optional<String> scriptReason = ofScript(request, context);
+        Optional<String> scriptReason = startScriptReason(request, context);
         if (scriptReason.isPresent()) {
             return scriptReason;
         }
@@ -52,7 +55,7 @@ public final class ProcessReasons {
         if (isCommandUnknown && answering.isPresent() && JavaCommand.isJava(answering.get().program())) {
             return Optional.of(ofUnknownCommand(request, context, answering.get()));
         }
-        return of(probed);
+        return findReason(probed);
     }
 
     private static boolean isClojure(LaunchSpec launch) {
@@ -63,7 +66,7 @@ public final class ProcessReasons {
      * Returns the reason if the program is a shell script that starts Java, but cannot be skipped. That is known from
      * the script alone, before any node is started.
      */
-    public static Optional<String> ofScript(Request request, Context context) {
+    public static Optional<String> startScriptReason(Request request, Context context) {
         Optional<RunsForEachNode> script = unskippableScript(request, context);
         if (script.isEmpty() || !script.get().mentionsJava()) {
             return Optional.empty();
@@ -81,7 +84,7 @@ public final class ProcessReasons {
     }
 
     /** Returns the reason that the in-process probe has found, if it has found one. This starts no process. */
-    public static Optional<String> of(JvmProbe.Result probed) {
+    public static Optional<String> findReason(JvmProbe.Result probed) {
         return switch (probed) {
             case JvmProbe.NeedsProcesses(String reason) -> Optional.of(reason);
             case JvmProbe.EarlierVersion _ -> Optional.of(ofEarlierVersion());
@@ -95,7 +98,7 @@ public final class ProcessReasons {
     }
 
     /** Returns the reason if the program is a Spring Boot jar, with the commands that unpack and test the jar. */
-    static Optional<String> ofSpringBoot(JavaCommand command, Context context) {
+    static Optional<String> springBootReason(JavaCommand command, Context context) {
         Optional<String> startClass = command.springBootStartClass();
         if (startClass.isEmpty()) {
             return Optional.empty();

@@ -27,7 +27,7 @@ public final class ShellScripts {
 
     /** Whether a file begins with a shebang that names a shell. */
     static boolean hasShebang(Path file) {
-        return SHEBANG.matcher(LenientText.headOrEmpty(file, MAX_SHEBANG_BYTES)).matches();
+        return SHEBANG.matcher(LenientText.readHeadOrEmpty(file, MAX_SHEBANG_BYTES)).matches();
     }
 
     /**
@@ -40,7 +40,7 @@ public final class ShellScripts {
 
     /** Whether a pattern occurs outside comment lines in a command's shell scripts, or in scripts that they name. */
     static boolean mentions(Pattern pattern, List<String> command, Path folder) {
-        return in(command, folder).anyMatch(script -> scriptMentions(pattern, script, new HashSet<>()));
+        return namedByCommand(command, folder).anyMatch(script -> scriptMentions(pattern, script, new HashSet<>()));
     }
 
     /**
@@ -48,7 +48,7 @@ public final class ShellScripts {
      *
      * @param folder the working folder, against which relative paths are resolved
      */
-    static Stream<Path> in(List<String> command, Path folder) {
+    static Stream<Path> namedByCommand(List<String> command, Path folder) {
         if (Platform.IS_WINDOWS) {
             return Stream.empty();
         }
@@ -65,7 +65,7 @@ public final class ShellScripts {
 
     /** @param visited the paths that were already followed, so that scripts which name each other end the search */
     private static boolean scriptMentions(Pattern pattern, Path script, Set<Path> visited) {
-        String text = LenientText.headOrEmpty(script, StartScriptReader.MAX_BYTES);
+        String text = LenientText.readHeadOrEmpty(script, StartScriptReader.MAX_BYTES);
         String code = COMMENT_LINE.matcher(text).replaceAll("");
         if (pattern.matcher(code).find()) {
             return true;

@@ -103,7 +103,7 @@ public final class SimulationProbe {
     public SimulationProbe(Builder builder) {
         this.builder = builder;
         this.syncReportingLibrary =
-                new Lazy<>(() -> new ShimBuild(builder.context(), builder.cache()).reportingSyncs());
+                new Lazy<>(() -> new ShimBuild(builder.context(), builder.cache()).buildSyncReportingLibrary());
     }
 
     public Builder builder() {
@@ -167,11 +167,11 @@ public final class SimulationProbe {
     // ---- finding the runtime ----
 
     /** Returns how the request's nodes run if each is a process. The first call for a program makes trial runs. */
-    public synchronized NodeRuntime runtime(Request request) {
+    public synchronized NodeRuntime findRuntime(Request request) {
         if (request.program() instanceof Program.GoPackage source) {
             return runtimeOfGoSource(request, source);
         }
-        return knownOrProbed(request.launch(builder), launch -> probe(new ChainLink(launch, 0), request.options()));
+        return probeUnlessKnown(request.launch(builder), launch -> probe(new ChainLink(launch, 0), request.options()));
     }
 
     /**
@@ -193,13 +193,14 @@ public final class SimulationProbe {
         } catch (GoPatchException e) {
             // If the source has an error, the ordinary build fails too, and that ends the command here.
             LaunchSpec ordinaryBuild = request.launch(builder);
-            return knownOrProbed(ordinaryBuild, launch -> probeOrdinaryBuild(launch, options, PatchFailure.ofBuild(e)));
+            return probeUnlessKnown(
+                    ordinaryBuild, launch -> probeOrdinaryBuild(launch, options, PatchFailure.ofBuild(e)));
         }
         if (patched.silence().isEmpty()) {
             return patched;
         }
 
-        return knownOrProbed(request.launch(builder), launch -> retryWithLibrary(launch, options, patched));
+        return probeUnlessKnown(request.launch(builder), launch -> retryWithLibrary(launch, options, patched));
     }
 
     /**
@@ -217,7 +218,7 @@ public final class SimulationProbe {
      * Returns the remembered runtime of a program, or probes the program and remembers the result. An unsupported
      * program is probed each time, because the user may have installed what was missing.
      */
-    private NodeRuntime knownOrProbed(LaunchSpec launch, Function<LaunchSpec, NodeRuntime> probe) {
+    private NodeRuntime probeUnlessKnown(LaunchSpec launch, Function<LaunchSpec, NodeRuntime> probe) {
         ProgramVersion program = ProgramVersion.of(launch);
         NodeRuntime runtime = knownRuntimes.containsKey(program) ? knownRuntimes.get(program) : probe.apply(launch);
         if (!(runtime instanceof Unsupported)) {
@@ -228,14 +229,14 @@ public final class SimulationProbe {
 
     private NodeRuntime probePatchedBuild(LaunchSpec patchedBuild, Program.GoPackage source, TestOptions options) {
         LaunchSpec withSettings = GoRuntimeProcess.withFixedSettings(patchedBuild);
-        return knownOrProbed(withSettings, launch -> tryPatchedNode(launch, source, options));
+        return probeUnlessKnown(withSettings, launch -> tryPatchedNode(launch, source, options));
     }
 
     /** Starts a node of a patched build, and returns its runtime, which says whether the node has answered. */
     private PatchedGo tryPatchedNode(LaunchSpec launch, Program.GoPackage source, TestOptions options) {
         StartupTrial trial = shortTrial(ExternalSimNode.patchedGo(launch), options, StartupTrial.WAITING_FOR_ANSWER);
         Optional<NodeFailure> failure = trial.runOneNode();
-        return new PatchedGo(source, launch, failure.filter(trial::persistsInCluster));
+        return new PatchedGo(source, launch, failure.filter(trial::confirmWithWholeCluster));
     }
 
     /** Tries the ordinary build of a Go package with the library, after its patched build has failed. */
@@ -276,8 +277,8 @@ public final class SimulationProbe {
         Path library;
         LaunchSpec launch;
         try {
-            library = new ShimBuild(builder.context(), builder.cache()).library().file();
-            launch = DynamicLinking.ensure(link.launch(), builder);
+            library = new ShimBuild(builder.context(), builder.cache()).buildWorkingLibrary().file();
+            launch = DynamicLinking.ensureDynamicallyLinked(link.launch(), builder);
         } catch (NotSimulatableException e) {
             return unsupported(link.reasonPrefix(), whyUnpatched, e.getMessage());
         }
@@ -289,9 +290,9 @@ public final class SimulationProbe {
         }
 
         NodeFailure failure = trialFailure.get();
-        boolean simulatorGaveUp = failure.isUnproven();
+        boolean simulatorGaveUp = failure.mayPassInRealTime();
         if (!simulatorGaveUp) { // the program can be simulated, and has failed by itself
-            Optional<NodeFailure> silence = trialFailure.filter(trial::persistsInCluster);
+            Optional<NodeFailure> silence = trialFailure.filter(trial::confirmWithWholeCluster);
             return new Preloaded(launch, library, launch, whyUnpatched, silence);
         }
         Optional<LaunchSpec> actualNode = failure.reader(); // another process that has read the node's messages
@@ -323,12 +324,13 @@ public final class SimulationProbe {
     private Preloaded withFastestLaunch(
             LaunchSpec command, StartupTrial trial, Path library, TestOptions options, Optional<String> whyUnpatched) {
         Optional<NodeFailure> noSilence = Optional.empty();
-        LaunchSpec answering = trial.answering().orElse(command);
+        LaunchSpec answering = trial.answeringProcess().orElse(command);
         if (answering.commandLine().equals(command.commandLine())) {
             return new Preloaded(command, library, answering, whyUnpatched, noSilence);
         }
 
-        boolean hasUserLauncher = new OwnLaunchers(builder.context()).precede(answering, command, trial.launchers());
+        boolean hasUserLauncher =
+                new OwnLaunchers(builder.context()).runBeforeNode(answering, command, trial.launchers());
         LaunchSpec launch = command;
         if (!hasUserLauncher) {
             NodeFactory directNodes = ExternalSimNode.preloaded(answering, library);
@@ -364,7 +366,7 @@ public final class SimulationProbe {
     /** Whether the executable was built by Go, and without the race detector, which is meant for real time. */
     private static boolean isPatchable(LaunchSpec launch) {
         Optional<GoBuildInfo> goBuild = goBuildOf(launch);
-        return goBuild.isPresent() && !goBuild.get().looksForRaces();
+        return goBuild.isPresent() && !goBuild.get().hasRaceDetector();
     }
 
     private static Optional<GoBuildInfo> goBuildOf(LaunchSpec launch) {
@@ -385,7 +387,7 @@ public final class SimulationProbe {
         if (!goBuild.isCurrent()) {
             throw new GoPatchException(goBuild.whyNotCurrent(builder.context()));
         }
-        Path patched = PatchedGoBuild.onPath(builder.context(), builder.cache()).build(goBuild.program());
-        return probePatchedBuild(launch.of(patched), goBuild.program(), options);
+        Path patched = PatchedGoBuild.onPath(builder.context(), builder.cache()).build(goBuild.toGoPackage());
+        return probePatchedBuild(launch.of(patched), goBuild.toGoPackage(), options);
     }
 }

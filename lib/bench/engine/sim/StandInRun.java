@@ -132,7 +132,8 @@ final class StandInRun {
      */
     private void installStandIns(Map<String, String> environment) throws IOException {
         Path link = Files.createDirectory(folder.resolve("path")).resolve("java");
-        Path realJava = InstalledJava.onPath("java", environment, folder).orElse(folder.resolve("missing/bin/java"));
+        Path realJava =
+                InstalledJava.findOnPath("java", environment, folder).orElse(folder.resolve("missing/bin/java"));
         Path realHome = realJava.toFile().getCanonicalFile().toPath().resolveSibling("..").normalize();
         Path fakeHome = createFakeJdk("jdk", realHome.toString(), realJava);
         Files.createSymbolicLink(link, fakeHome.resolve("bin/java"));

@@ -38,7 +38,7 @@ final class StartupTrial {
     private final Duration timeout;
     private final String activity;
 
-    private Optional<LaunchSpec> answering = Optional.empty();
+    private Optional<LaunchSpec> answeringProcess = Optional.empty();
     private List<LaunchSpec> launchers = List.of();
 
     /** Creates a trial with the usual timeout. */
@@ -68,17 +68,17 @@ final class StartupTrial {
      * Whether the failure of a single node also holds for the whole cluster. Some programs exit only because they have
      * no neighbours, so this starts all nodes, unless it was the simulator that gave up.
      */
-    boolean persistsInCluster(NodeFailure ofOneNode) {
+    boolean confirmWithWholeCluster(NodeFailure ofOneNode) {
         int nodeCount = options.settings().nodes().size();
-        if (nodeCount == 1 || ofOneNode.isUnproven()) {
+        if (nodeCount == 1 || ofOneNode.mayPassInRealTime()) {
             return true;
         }
         return run(nodeCount).isPresent();
     }
 
     /** Returns how to start the process that answered, or empty if that is unknown or is the one that was started. */
-    Optional<LaunchSpec> answering() {
-        return answering;
+    Optional<LaunchSpec> answeringProcess() {
+        return answeringProcess;
     }
 
     /** Returns the programs that replaced themselves with exec on the way to the process that answered. */
@@ -98,7 +98,7 @@ final class StartupTrial {
 
         Optional<String> setupType = options.newWorkload().setup().map(setup -> setup.path("type").asString());
         boolean gotSetup = setupType.isPresent() && requestTypes.contains(setupType.get());
-        return run.failure().filter(failure -> failure.isUnproven() || !gotSetup);
+        return run.failure().filter(failure -> failure.mayPassInRealTime() || !gotSetup);
     }
 
     /** Returns a journal that adds the type of each client request to a set. */
@@ -126,7 +126,7 @@ final class StartupTrial {
         AtomicReference<ExternalSimNode> node = new AtomicReference<>(); // the listener must exist before its node
         NodeContext observed =
                 nodeContext.with(line -> {
-                    answering = node.get().directLaunch();
+                    answeringProcess = node.get().directLaunch();
                     launchers = node.get().replacedPrograms();
                     nodeContext.output().hear(line);
                 });

@@ -147,7 +147,7 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
      */
     @Override
     public boolean kills(String node, String place) {
-        KillPoint point = places.pass(node, place);
+        KillPoint point = places.recordPass(node, place);
         String action = place + " " + Math.min(point.occurrence(), MAX_DISTINCT_PASSES);
         FaultTriggers.Kind moment = new FaultTriggers.Kind(stepCause(node), action, isHarmful(node, place, point));
 

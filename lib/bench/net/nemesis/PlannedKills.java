@@ -55,7 +55,7 @@ public final class PlannedKills implements Node.KillSwitch {
 
     @Override
     public boolean kills(String node, String place) {
-        KillPoint reached = places.pass(node, place);
+        KillPoint reached = places.recordPass(node, place);
         for (int i = 0; i < pending.size(); i++) {
             PendingKill candidate = pending.get(i);
             if (candidate.fromNanos > loop.now()) {

@@ -26,7 +26,7 @@ final class StepPlaces {
     }
 
     /** Counts that a node passes a place now, and returns the kill point that names this pass. */
-    KillPoint pass(String node, String place) {
+    KillPoint recordPass(String node, String place) {
         if (loop.now() != instantNanos) {
             instantNanos = loop.now();
             passes.clear();

@@ -27,7 +27,7 @@ final class ActivityProbe {
             return null;
         }
         ProcessHandle program = process.program();
-        boolean isBlocked = !cpuProbe.computes(program);
+        boolean isBlocked = !cpuProbe.isComputing(program);
         if (isBlocked && isWaitingForCompiler(program, childWaiter)) {
             return null;
         }
@@ -47,6 +47,6 @@ final class ActivityProbe {
 
     /** Whether a child is computing while the node starts, as when {@code make run} compiles the program first. */
     private boolean isWaitingForCompiler(ProcessHandle program, ChildProcessWaiter childWaiter) {
-        return childWaiter.mayBeCompiling() && program.descendants().anyMatch(cpuProbe::computes);
+        return childWaiter.mayBeCompiling() && program.descendants().anyMatch(cpuProbe::isComputing);
     }
 }

@@ -65,7 +65,7 @@ final class ChildProcessWaiter {
         long beginNanos = System.nanoTime();
         isWaiting = true;
         Thread.sleep(POLL_INTERVAL_MILLIS);
-        boolean isAnyChildBusy = parent.get().descendants().anyMatch(cpuProbe::computes);
+        boolean isAnyChildBusy = parent.get().descendants().anyMatch(cpuProbe::isComputing);
         idlePolls = isAnyChildBusy ? 0 : idlePolls + 1;
         isWaiting = false;
         waitedNanos += System.nanoTime() - beginNanos; // the poll can take much longer than the sleep

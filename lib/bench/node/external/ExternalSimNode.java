@@ -75,7 +75,7 @@ public final class ExternalSimNode extends SimulatedNode {
      * What the process reported when it last waited. It is {@link Question#UNASKED} before the first wait, and null
      * once the process has exited.
      */
-    private Question question = Question.UNASKED;
+    private Question lastQuestion = Question.UNASKED;
 
     private long turnCount;
 
@@ -162,7 +162,7 @@ public final class ExternalSimNode extends SimulatedNode {
 
     @Override
     public void prepare(long delayNanos) {
-        clock.setApart(context.id());
+        clock.applyNodeOffset(context.id());
         startNanos = clock.now() + delayNanos;
         childWaiter = new ChildProcessWaiter();
         try {
@@ -199,10 +199,10 @@ public final class ExternalSimNode extends SimulatedNode {
             if (continuesLastTurn) {
                 return attribution().cause(); // the cause of the last turn
             }
-            return hasOldInput() ? Cause.UNKNOWN : Cause.TIMER;
+            return hasLeftoverInput() ? Cause.UNKNOWN : Cause.TIMER;
         }
 
-        if (continuesLastTurn || hasOldInput() || isTimerDue()) {
+        if (continuesLastTurn || hasLeftoverInput() || isTimerDue()) {
             return Cause.UNKNOWN; // the process has other work besides the message
         }
         if (backlog().messages() > 1) {
@@ -212,17 +212,17 @@ public final class ExternalSimNode extends SimulatedNode {
     }
 
     /** Whether input from an earlier turn is still unread, or has been written only in part. */
-    private boolean hasOldInput() {
-        return (hasBooted() && question.unreadBytes() > 0) || input.hasPartialMessage();
+    private boolean hasLeftoverInput() {
+        return (hasBooted() && lastQuestion.unreadBytes() > 0) || input.hasPartialMessage();
     }
 
     private boolean isTimerDue() {
-        return hasBooted() && question.untilNanos() <= clock.now();
+        return hasBooted() && lastQuestion.untilNanos() <= clock.now();
     }
 
     /** Whether the process has got as far as its first wait, or has exited. */
     private boolean hasBooted() {
-        return question != Question.UNASKED;
+        return lastQuestion != Question.UNASKED;
     }
 
     /** Gives the process a turn. Returns when it needs the next one, by the node's clock. */
@@ -232,15 +232,15 @@ public final class ExternalSimNode extends SimulatedNode {
         try {
             turnCount++;
             if (turnCount == TURNS_BEFORE_PINNING) {
-                CpuAffinity.shareWith(process.program());
+                CpuAffinity.pinThreadAndProcess(process.program());
             }
 
             if (!hasBooted()) {
                 awaitBoot();
             }
             if (!hasExited()) {
-                input.write(process.stdin(), question.unreadBytes(), inboxLines);
-                answer();
+                input.write(process.stdin(), lastQuestion.unreadBytes(), inboxLines);
+                resumeProcess();
                 runUntilIdle();
             }
             return finishTurn();
@@ -259,7 +259,7 @@ public final class ExternalSimNode extends SimulatedNode {
         runUntilIdle();
         output.drainPipes();
         if (trace.isPresent()) {
-            trace.get().skipLines();
+            trace.get().discardExecutedLines();
         }
     }
 
@@ -267,7 +267,7 @@ public final class ExternalSimNode extends SimulatedNode {
     private long finishTurn() throws IOException {
         context.lossyDisk().ifPresent(this::readSyncs);
         if (trace.isPresent()) {
-            trace.get().reportLines();
+            trace.get().reportExecutedLines();
         }
 
         boolean mayHaveMoreOutput = output.forward(hasExited());
@@ -283,7 +283,7 @@ public final class ExternalSimNode extends SimulatedNode {
         boolean hasMoreInput = peek() != null || input.hasPartialMessage();
         if (!mayHaveMoreOutput && !hasMoreInput) {
             unfinishedTurns = 0;
-            return question.untilNanos();
+            return lastQuestion.untilNanos();
         }
         unfinishedTurns++;
         long delayNanos = unfinishedTurns > MAX_IMMEDIATE_TURNS ? FLOOD_DELAY_NANOS : 0;
@@ -291,17 +291,17 @@ public final class ExternalSimNode extends SimulatedNode {
     }
 
     private boolean hasExited() {
-        return question == null;
+        return lastQuestion == null;
     }
 
     /** Tells the disk, which simulates power failures, which files the process has synced in this turn. */
     private void readSyncs(LossyDisk disk) {
-        disk.readReports();
+        disk.applySyncReports();
         if (hadChildren) {
-            disk.syncUnknownFile(); // child processes do not report their syncs
+            disk.assumeAllFilesSynced(); // child processes do not report their syncs
         }
 
-        hadChildren = !hasExited() && question.hasChildren(); // the next turn begins with the present children
+        hadChildren = !hasExited() && lastQuestion.hasChildren(); // the next turn begins with the present children
         if (!hasExited()) {
             disk.releaseDeletedFiles(Optional.of(process.program()));
         }
@@ -319,7 +319,7 @@ public final class ExternalSimNode extends SimulatedNode {
     }
 
     /** Tells the process the time, which lets it continue. */
-    private void answer() {
+    private void resumeProcess() {
         process.answer(clock.now(), context.random().seed());
     }
 
@@ -333,22 +333,22 @@ public final class ExternalSimNode extends SimulatedNode {
                 return;
             }
             output.drainPipes();
-            answer();
+            resumeProcess();
             awaitQuestion();
         }
     }
 
     private void awaitQuestion() throws IOException, InterruptedException {
-        question = process.listen();
+        lastQuestion = process.listen();
         if (!hasExited()) {
-            output.note(question);
-            hadChildren |= question.hasChildren();
+            output.notePendingOutput(lastQuestion);
+            hadChildren |= lastQuestion.hasChildren();
         }
     }
 
     /** Aborts the simulation if the node's messages come from, or pass through, a program that runs in real time. */
     private void checkStaysInVirtualTime() throws IOException {
-        if (question.hasChildren() && output.hasStdoutFromChild()) {
+        if (lastQuestion.hasChildren() && output.hasStdoutFromChild()) {
             throw notSimulatable("has started another program that answers for it, and that program runs in real time");
         }
         if (!isStarting() && process.isInPipeline()) {
@@ -370,16 +370,16 @@ public final class ExternalSimNode extends SimulatedNode {
      */
     private boolean waitOutsideSimulation() throws IOException, InterruptedException {
         boolean isStarting = isStarting();
-        boolean hasWaited = childWaiter.waitBriefly(question.areChildrenRunning(), isStarting, processHandle);
+        boolean hasWaited = childWaiter.waitBriefly(lastQuestion.areChildrenRunning(), isStarting, processHandle);
         if (hasWaited) {
             return true;
         }
-        if (question.hasChildren() && !output.hasPrintedLine()) {
+        if (lastQuestion.hasChildren() && !output.hasPrintedLine()) {
             process.checkForRealTimeReader();
         }
 
         boolean hasUnreadFirstMessage = isStarting && input.writtenBytes() > 0;
-        boolean wakesWithinStartupLimit = question.untilNanos() < startNanos + MAX_STARTUP_NANOS;
+        boolean wakesWithinStartupLimit = lastQuestion.untilNanos() < startNanos + MAX_STARTUP_NANOS;
         if (hasUnreadFirstMessage && wakesWithinStartupLimit) {
             skipSleep();
             return true;
@@ -389,13 +389,13 @@ public final class ExternalSimNode extends SimulatedNode {
 
     /** Moves the node's clock ahead to the time at which the process wants to wake up. No other clock moves. */
     private void skipSleep() {
-        long sleepNanos = Math.max(0, question.untilNanos() - clock.now());
+        long sleepNanos = Math.max(0, lastQuestion.untilNanos() - clock.now());
         clock.skew(sleepNanos, NORMAL_RATE_PERCENT);
     }
 
     /** Whether the process has not read a single byte of its input yet. */
     private boolean isStarting() {
-        return question.unreadBytes() == input.writtenBytes();
+        return lastQuestion.unreadBytes() == input.writtenBytes();
     }
 
     /**
@@ -434,7 +434,7 @@ public final class ExternalSimNode extends SimulatedNode {
             trace.get().reportThreads(process.program(), isInTurn);
         }
         // During a turn, the last question is out of date: the process may have started a child since.
-        boolean hasNoChildren = !isInTurn && !hasExited() && !question.hasChildren();
+        boolean hasNoChildren = !isInTurn && !hasExited() && !lastQuestion.hasChildren();
         process.kill(hasNoChildren);
     }
 

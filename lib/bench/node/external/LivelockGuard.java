@@ -76,7 +76,7 @@ final class LivelockGuard {
         }
         messageBalance++;
         if (messageBalance > MAX_MESSAGES_PER_SECOND) {
-            throw overload(Type.MESSAGE_RATE.with(MAX_MESSAGES_PER_SECOND));
+            throw overloadException(Type.MESSAGE_RATE.with(MAX_MESSAGES_PER_SECOND));
         }
     }
 
@@ -107,11 +107,11 @@ final class LivelockGuard {
 
         Duration usedInWindow = sample.minus(firstCpuSample);
         if (usedInWindow.compareTo(maxCpuTimePerSecond) >= 0) {
-            throw overload(Type.BUSY_SECOND.with(maxCpuTimePerSecond.toSeconds()));
+            throw overloadException(Type.BUSY_SECOND.with(maxCpuTimePerSecond.toSeconds()));
         }
     }
 
-    private SimulationAbortedException overload(NodeError nodeError) {
+    private SimulationAbortedException overloadException(NodeError nodeError) {
         return new SimulationAbortedException(new NodeFailure(NodeFailure.Kind.OVERLOAD, nodeId, nodeError));
     }
 }

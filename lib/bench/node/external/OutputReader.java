@@ -37,7 +37,7 @@ final class OutputReader {
     }
 
     /** Remembers which streams may hold output, as the process reports whenever it waits. */
-    void note(Question question) {
+    void notePendingOutput(Question question) {
         mayHaveStdout |= question.mayHaveStdout();
         mayHaveStderr |= question.mayHaveStderr();
         wroteStdoutItself |= question.wroteStdoutItself();

@@ -36,13 +36,13 @@ record BackgroundBuild(Path folder) {
 
         String scriptName = "sh"; // the shell takes the first argument after the script as $0
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", SCRIPT, scriptName, folder.toString()));
-        command.addAll(go.words(arguments));
-        Process process = Children.startDetached(go.process(command));
+        command.addAll(go.commandLine(arguments));
+        Process process = Children.startDetached(go.processBuilder(command));
         AtomicFile.write(processFile, identityOf(process.toHandle()));
     }
 
     /** Returns the first error of the last command that has ended; empty if that succeeded, or none has ended. */
-    Optional<String> failure() throws IOException {
+    Optional<String> readLastError() throws IOException {
         String errors;
         try {
             errors = Files.readString(folder.resolve("failure"));

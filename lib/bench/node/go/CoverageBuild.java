@@ -41,7 +41,7 @@ public record CoverageBuild(Context context, Cache cache, Program.GoPackage sour
         try {
             PatchedGoBuild patchedBuild = PatchedGoBuild.onPath(context, cache);
             List<Path> files = listUserFiles(patchedBuild);
-            Map<Path, String> probedSources = new GoParser(context, cache, source.folder()).withProbes(files);
+            Map<Path, String> probedSources = new GoParser(context, cache, source.folder()).insertProbes(files);
             return Optional.of(patchedBuild.buildRewritten(source, VARIANT, probedSources, reportsSyncs));
         } catch (GoPatchException e) {
             return Optional.empty();
@@ -50,7 +50,7 @@ public record CoverageBuild(Context context, Cache cache, Program.GoPackage sour
 
     private List<Path> listUserFiles(PatchedGoBuild patchedBuild) throws IOException {
         GoCommand go = patchedBuild.commandIn(source.folder()).with("CGO_ENABLED", "0");
-        String listing = GoToolchain.output(go, GoArguments.listPackages(source, USER_FILES_TEMPLATE));
+        String listing = GoToolchain.runForStdout(go, GoArguments.listPackages(source, USER_FILES_TEMPLATE));
         return listing.lines().filter(line -> !line.isBlank()).map(Path::of).toList();
     }
 }

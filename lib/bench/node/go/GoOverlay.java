@@ -52,7 +52,7 @@ public final class GoOverlay {
     }
 
     /** Returns the patch that gives programs virtual time. */
-    static GoOverlay virtualTime() {
+    static GoOverlay virtualTimePatch() {
         return new GoOverlay(VIRTUAL_TIME_PATCH);
     }
 

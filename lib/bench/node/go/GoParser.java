@@ -26,7 +26,7 @@ public record GoParser(Context context, Cache cache, Path folder) {
      *
      * @throws GoPatchException if the parser cannot be built
      */
-    Map<Path, String> withProbes(List<Path> files) throws IOException {
+    Map<Path, String> insertProbes(List<Path> files) throws IOException {
         return run("probes", files, new TypeReference<>() {});
     }
 
@@ -34,7 +34,7 @@ public record GoParser(Context context, Cache cache, Path folder) {
      * Returns for each file the outlines of its lines, in order. A file that cannot be parsed is left out, and the
      * result is empty if the parser cannot be built or run.
      */
-    public Map<Path, List<LineOutline>> outlines(List<Path> files) {
+    public Map<Path, List<LineOutline>> parseOutlines(List<Path> files) {
         if (files.isEmpty()) {
             return Map.of();
         }
@@ -56,7 +56,7 @@ public record GoParser(Context context, Cache cache, Path folder) {
 
     private Path buildIfMissing() throws IOException {
         GoCommand go = PatchedGoBuild.onPath(context, cache).commandIn(folder);
-        GoToolchain toolchain = GoToolchain.patched(go, cache);
+        GoToolchain toolchain = GoToolchain.createPatched(go, cache);
         Path parser = toolchain.overlay().resolveSibling("parser-" + Cache.key(List.of(PARSER_SOURCE)));
         if (Files.exists(parser)) {
             return parser;
@@ -67,7 +67,7 @@ public record GoParser(Context context, Cache cache, Path folder) {
         Files.deleteIfExists(unfinished);
         try (var _ = context.activities().begin("building a parser for Go's source (once)")) {
             // Without the toolchain's overlay, because a program with the patched runtime needs a simulator.
-            GoToolchain.output(toolchain.go(), List.of("build", "-o", unfinished.toString(), source.toString()));
+            GoToolchain.runForStdout(toolchain.go(), List.of("build", "-o", unfinished.toString(), source.toString()));
         }
         return Platform.move(unfinished, parser);
     }
@@ -77,7 +77,7 @@ public record GoParser(Context context, Cache cache, Path folder) {
             throws IOException {
         List<String> arguments = Stream.concat(Stream.of(subcommand), files.stream().map(Path::toString)).toList();
         GoCommand parser = new GoCommand(context, build(), Map.of()); // a GoCommand can run any executable
-        String json = GoToolchain.output(parser, arguments);
+        String json = GoToolchain.runForStdout(parser, arguments);
 
         Map<String, T> resultsByName = JsonMapper.shared().readValue(json, outputType);
         Map<Path, T> results = new TreeMap<>();

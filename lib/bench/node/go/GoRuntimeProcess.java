@@ -89,8 +89,8 @@ public final class GoRuntimeProcess implements SteppedProcess {
     /** Starts the program with its clock at {@code startNanos}, and lets it run until its first question. */
     public GoRuntimeProcess(NodeContext context, LaunchSpec launch, long startNanos) throws IOException {
         nodeId = context.id();
-        nextAnswer = new GoAnswer(MAX_PAYLOAD_BYTES, context.stalls());
-        wallLag = context.wallLag();
+        nextAnswer = new GoAnswer(MAX_PAYLOAD_BYTES, context.allowsStalls());
+        wallLag = context.wallClockLagNanos();
         trace = context.stacks().map(listener -> new GoTrace(nodeId, listener));
         loopTime = context.loop()::now;
 
@@ -276,7 +276,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
     /** Sends SIGQUIT, on which Go prints the stacks of its goroutines and exits. */
     @Override
     public List<Frame> interrupt() throws InterruptedException {
-        return stackDump.request(process.pid());
+        return stackDump.quitAndReadStack(process.pid());
     }
 
     @Override

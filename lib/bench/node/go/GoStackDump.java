@@ -30,7 +30,7 @@ final class GoStackDump {
     private final CountDownLatch killed = new CountDownLatch(1);
 
     /** Makes a program quit, and returns the frames that it was running; empty if it prints no traceback in time. */
-    List<Frame> request(long pid) throws InterruptedException {
+    List<Frame> quitAndReadStack(long pid) throws InterruptedException {
         isRequested = true;
         try {
             Children.complaint(new ProcessBuilder("/bin/sh", "-c", "kill -s QUIT " + pid));

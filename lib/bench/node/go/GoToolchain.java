@@ -49,9 +49,9 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
      *
      * @throws GoPatchException if the patch does not support this toolchain
      */
-    static GoToolchain patched(GoCommand command, Cache cache) throws IOException {
+    static GoToolchain createPatched(GoCommand command, Cache cache) throws IOException {
         GoCommand go = command.with("CGO_ENABLED", "0");
-        String settingsJson = output(go, GoArguments.concat(List.of("env", "-json"), SETTINGS));
+        String settingsJson = runForStdout(go, GoArguments.concat(List.of("env", "-json"), SETTINGS));
         JsonNode settings = JSON.readTree(settingsJson);
         String version = settings.path("GOVERSION").asString();
         String system = settings.path("GOOS").asString();
@@ -103,12 +103,12 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
      *
      * @throws GoPatchException if the further patch, {@code sync_changes.txt}, does not support this toolchain
      */
-    GoToolchain reportingSyncs() throws IOException {
+    GoToolchain createSyncReportingVariant() throws IOException {
         if (!isLinux()) {
             throw new GoPatchException("a Go program reports its syncs only on Linux");
         }
         String patch = Resource.text("bench/node/go/sync_changes.txt");
-        GoToolchain reporting = variant(go, "syncs-" + Cache.key(List.of(patch)));
+        GoToolchain reporting = createVariant(go, "syncs-" + Cache.key(List.of(patch)));
         if (!Files.exists(reporting.overlay)) {
             reporting.writeOverlayOnTopOf(overlay, patch, Map.of(), List.of());
         }
@@ -116,7 +116,7 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
     }
 
     /** Returns a copy of this toolchain whose overlay is in a subfolder. The caller must write that overlay. */
-    GoToolchain variant(GoCommand command, String folderName) throws IOException {
+    GoToolchain createVariant(GoCommand command, String folderName) throws IOException {
         Path folder = Files.createDirectories(overlay.resolveSibling(folderName));
         return new GoToolchain(command, version, system, goFlags, folder.resolve("overlay.json"));
     }
@@ -126,8 +126,8 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
     }
 
     /** Returns the folder with the source of the standard library, as stack traces name it. */
-    Path library() throws IOException {
-        return Path.of(output(go, List.of("env", "GOROOT")).strip(), "src");
+    Path queryLibraryFolder() throws IOException {
+        return Path.of(runForStdout(go, List.of("env", "GOROOT")).strip(), "src");
     }
 
     /** Returns the flags that compile the library as a program's build does, so that Go's cache serves that build. */
@@ -148,7 +148,7 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
      *
      * @throws GoPatchException with the first error if the command fails
      */
-    static String output(GoCommand go, List<String> arguments) throws IOException {
+    static String runForStdout(GoCommand go, List<String> arguments) throws IOException {
         GoCommand.Result result = go.run(arguments);
         if (!result.isSuccess()) {
             throw new GoPatchException("go %s failed: %s".formatted(arguments.getFirst(), result.firstError()));
@@ -157,7 +157,7 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
     }
 
     private void writeVirtualTimeOverlay(Path library) throws IOException {
-        GoOverlay patch = GoOverlay.virtualTime();
+        GoOverlay patch = GoOverlay.virtualTimePatch();
         ObjectNode noReplacements = JSON.createObjectNode();
         Map<Path, String> sources = readSources(library, patch.packages(), List.of(), noReplacements);
 
@@ -176,7 +176,7 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
     void writeOverlayOnTopOf(Path baseOverlay, String patchText, Map<Path, String> addedFiles, List<String> buildFlags)
             throws IOException {
         ObjectNode baseReplacements = (ObjectNode) JSON.readTree(Files.readString(baseOverlay)).get(REPLACE_FIELD);
-        Path library = library();
+        Path library = queryLibraryFolder();
         GoOverlay patch = new GoOverlay(patchText);
         List<String> listFlags = GoArguments.concat(buildFlags, List.of("-overlay", baseOverlay.toString()));
         Map<Path, String> sources = readSources(library, patch.packages(), listFlags, baseReplacements);
@@ -197,7 +197,7 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
         List<String> arguments = new ArrayList<>(List.of("list", "-e", "-tags", BUILD_TAG, "-f", FILES_TEMPLATE));
         arguments.addAll(buildFlags);
         arguments.addAll(packages);
-        List<String> names = output(go, arguments).lines().filter(line -> !line.isBlank()).toList();
+        List<String> names = runForStdout(go, arguments).lines().filter(line -> !line.isBlank()).toList();
 
         Map<Path, String> sources = new HashMap<>();
         for (String name : names) {
@@ -212,7 +212,7 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
         try {
             return patch.apply(library, sources);
         } catch (GoPatchException e) {
-            throw unsupported("apply to", e.getMessage());
+            throw unsupportedVersionException("apply to", e.getMessage());
         }
     }
 
@@ -235,10 +235,10 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
 
     /** Returns the exception for a patched library that this toolchain fails to compile. */
     GoPatchException patchDoesNotCompile(String compilerError) {
-        return unsupported("compile with", compilerError);
+        return unsupportedVersionException("compile with", compilerError);
     }
 
-    private GoPatchException unsupported(String verb, String detail) {
+    private GoPatchException unsupportedVersionException(String verb, String detail) {
         return new GoPatchException(
                 "the patch does not %s %s: %s. Update maelstrom, or use an older Go".formatted(verb, version, detail));
     }

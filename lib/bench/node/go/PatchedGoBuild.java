@@ -70,7 +70,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
 
     /** Returns where the ordinary patched build of a program goes. */
     private Path cachedExecutable(Program.GoPackage source) throws IOException {
-        return new GoBuild(context, cache).patchedFile(source);
+        return new GoBuild(context, cache).patchedBinaryPath(source);
     }
 
     /**
@@ -141,7 +141,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
             Path overlay = writeOverlay(folder, newTexts);
 
             GoToolchain ordinaryToolchain = toolchainFor(source.folder());
-            GoToolchain toolchain = reportsSyncs ? ordinaryToolchain.reportingSyncs() : ordinaryToolchain;
+            GoToolchain toolchain = reportsSyncs ? ordinaryToolchain.createSyncReportingVariant() : ordinaryToolchain;
             return build(toolchain, source, folder.resolve(ordinaryExecutable.getFileName()), overlay);
         });
     }
@@ -190,7 +190,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      *
      * @throws GoPatchException if the patch does not support the Go that this folder selects
      */
-    public void prepare(Path folder) {
+    public void precompileLibrary(Path folder) {
         cache.exclusively(() -> {
             new PatchedLibrary(toolchainFor(folder)).compile(COMMON_PACKAGES);
             return folder; // ignored, but the action must have a result
@@ -202,7 +202,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      *
      * @throws GoPatchException if the patch does not apply, or did not compile in the last build
      */
-    public String check(Path folder) {
+    public String checkSupportedVersion(Path folder) {
         return cache.exclusively(() -> {
             GoToolchain toolchain = toolchainFor(folder);
             new PatchedLibrary(toolchain).checkHasNotFailed();
@@ -216,6 +216,6 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     }
 
     private GoToolchain toolchainFor(Path folder) throws IOException {
-        return GoToolchain.patched(commandIn(folder), cache);
+        return GoToolchain.createPatched(commandIn(folder), cache);
     }
 }

@@ -19,7 +19,7 @@ import bench.program.go.GoCommand;
 public record RaceBuild(Context context, Cache cache) {
 
     /** The environment variable that turns race detection off if it is set to {@code off}. */
-    public static final String SWITCH = "MAELSTROM_RACES";
+    public static final String SWITCH_VARIABLE = "MAELSTROM_RACES";
 
     /**
      * The library counts as compiled if at most this many of the needed packages are still to be compiled. A program
@@ -57,7 +57,7 @@ public record RaceBuild(Context context, Cache cache) {
 
     private Binary compile(Program.GoPackage source, boolean waitsForLibrary) throws IOException {
         GoToolchain toolchain = toolchainFor(source.folder());
-        Path ordinaryExecutable = new GoBuild(context, cache).patchedFile(source);
+        Path ordinaryExecutable = new GoBuild(context, cache).patchedBinaryPath(source);
         Path folder = Files.createDirectories(ordinaryExecutable.getParent().resolveSibling("clock-race"));
         Path executable = folder.resolve(ordinaryExecutable.getFileName());
 
@@ -70,7 +70,7 @@ public record RaceBuild(Context context, Cache cache) {
             compileLibrary(toolchain, arguments, waitsForLibrary);
         }
         cache.exclusively(() -> run(toolchain, concat(List.of("build", "-o", executable.toString()), arguments)));
-        return new Binary(executable, toolchain.library());
+        return new Binary(executable, toolchain.queryLibraryFolder());
     }
 
     /**
@@ -102,26 +102,26 @@ public record RaceBuild(Context context, Cache cache) {
     private Optional<String> startInBackground(GoToolchain toolchain, List<String> arguments) {
         BackgroundBuild build = backgroundBuild(toolchain);
         return cache.exclusively(() -> {
-            Optional<String> earlierFailure = build.failure();
+            Optional<String> earlierFailure = build.readLastError();
             build.start(toolchain.go(), arguments);
             return earlierFailure;
         });
     }
 
     /** Compiles the common packages of the standard library in advance, so that the first race search can use them. */
-    public void prepare(Path folder) throws IOException {
+    public void precompileLibrary(Path folder) throws IOException {
         GoToolchain toolchain = toolchainFor(folder);
         run(toolchain, concat(List.of("build"), libraryArguments(toolchain, PatchedGoBuild.COMMON_PACKAGES)));
     }
 
     /** Checks, without compiling, that race builds are possible. Returns whether the library is compiled for them. */
-    public boolean check(Path folder) throws IOException {
+    public boolean checkLibraryReady(Path folder) throws IOException {
         GoToolchain toolchain = toolchainFor(folder);
         if (isLibraryCompiled(toolchain, libraryArguments(toolchain, List.of("encoding/json")))) {
             return true;
         }
 
-        Optional<String> failure = backgroundBuild(toolchain).failure();
+        Optional<String> failure = backgroundBuild(toolchain).readLastError();
         if (failure.isPresent()) {
             throw buildFailed(failure.get());
         }
@@ -130,11 +130,11 @@ public record RaceBuild(Context context, Cache cache) {
 
     /** Returns the toolchain for race builds in a folder, whose {@code go.mod} may select the version of Go. */
     private GoToolchain toolchainFor(Path folder) {
-        if ("off".equals(context.environment().get(SWITCH))) {
-            throw new GoPatchException(SWITCH + " is off. Unset that variable to check them");
+        if ("off".equals(context.environment().get(SWITCH_VARIABLE))) {
+            throw new GoPatchException(SWITCH_VARIABLE + " is off. Unset that variable to check them");
         }
         GoCommand go = PatchedGoBuild.onPath(context, cache).commandIn(folder);
-        return cache.exclusively(() -> RaceToolchain.of(GoToolchain.patched(go, cache)));
+        return cache.exclusively(() -> RaceToolchain.of(GoToolchain.createPatched(go, cache)));
     }
 
     /** Returns the arguments that select these packages of the patched library, with the race detector. */
@@ -149,7 +149,7 @@ public record RaceBuild(Context context, Cache cache) {
      */
     private static boolean isLibraryCompiled(GoToolchain toolchain, List<String> buildArguments) throws IOException {
         List<String> arguments = concat(List.of("list", "-deps", "-f", UNCOMPILED_TEMPLATE), buildArguments);
-        String listing = GoToolchain.output(toolchain.go(), arguments);
+        String listing = GoToolchain.runForStdout(toolchain.go(), arguments);
         long uncompiledPackages = listing.lines().filter(line -> !line.isBlank()).count();
         return uncompiledPackages <= MAX_UNCOMPILED_PACKAGES;
     }

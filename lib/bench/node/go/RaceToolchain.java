@@ -33,9 +33,10 @@ final class RaceToolchain {
             go = go.with("CGO_ENABLED", "1").with("CC", findCompiler(patched.go()));
         }
 
-        GoToolchain race = patched.variant(go, "race-" + Cache.key(List.of(RACE_PATCH, HOOKS_SOURCE)));
+        GoToolchain race = patched.createVariant(go, "race-" + Cache.key(List.of(RACE_PATCH, HOOKS_SOURCE)));
         if (!Files.exists(race.overlay())) {
-            Map<Path, String> addedFiles = Map.of(race.library().resolve("runtime/zz_race_hooks.go"), HOOKS_SOURCE);
+            Map<Path, String> addedFiles =
+                    Map.of(race.queryLibraryFolder().resolve("runtime/zz_race_hooks.go"), HOOKS_SOURCE);
             race.writeOverlayOnTopOf(patched.overlay(), RACE_PATCH, addedFiles, List.of("-race"));
         }
         return race;
@@ -43,7 +44,7 @@ final class RaceToolchain {
 
     /** Returns the command of the C compiler that Go is configured for, or else of any that is installed. */
     private static String findCompiler(GoCommand go) throws IOException {
-        String configured = GoToolchain.output(go, List.of("env", "CC")).strip();
+        String configured = GoToolchain.runForStdout(go, List.of("env", "CC")).strip();
         for (String command : GoArguments.concat(List.of(configured), FALLBACK_COMPILERS)) {
             String executable = command.split(" ")[0]; // CC may have arguments, as in "zig cc"
             if (go.context().onPath(executable).isPresent()) {

@@ -21,7 +21,7 @@ public record StallingBuild(Context context, Cache cache, Program.GoPackage sour
      * Returns how {@code --stall-at} names a source line, such as {@code main.go:42}. Empty if no stall can be inserted
      * there.
      */
-    public Optional<String> name(Path file, int line) {
+    public Optional<String> stallLocationOf(Path file, int line) {
         boolean isRewritable = file.isAbsolute() && !file.toString().contains(MODULE_CACHE) && Files.isReadable(file);
         if (!isRewritable || !rewriterFor(file).canStall(line)) {
             return Optional.empty();

@@ -19,7 +19,7 @@ public final class AbandonedThreads {
     }
 
     /** Returns whether any thread that was added since the last call is still running, and forgets them all. */
-    public static synchronized boolean pollRunning() {
+    public static synchronized boolean clearAndCheckAnyRunning() {
         boolean isAnyRunning = THREADS.stream().anyMatch(thread -> thread.getState() == Thread.State.RUNNABLE);
         THREADS.clear();
         return isAnyRunning;

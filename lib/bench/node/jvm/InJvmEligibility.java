@@ -31,7 +31,7 @@ public final class InJvmEligibility {
      *
      * @param classpath the script's own jar, followed by its libraries
      */
-    public static List<String> reasons(List<Path> classpath, JavaOptions options) {
+    public static List<String> reasonsAgainst(List<Path> classpath, JavaOptions options) {
         return REASONS_BY_JAR.computeIfAbsent(classpath.getFirst(), _ -> findReasons(classpath, options));
     }
 

@@ -59,7 +59,7 @@ public record JavaOptions(List<String> options) {
     }
 
     /** Returns the options that are {@linkplain #ignoredWithThreads ignored}, although they may change behaviour. */
-    public List<String> changingBehavior() {
+    public List<String> ignoredButSignificant() {
         return ignoredWithThreads().stream().filter(option -> !HARMLESS.matcher(option).matches()).toList();
     }
 

@@ -54,12 +54,12 @@ public final class RewrittenClasses {
     }
 
     /** Returns how many classes have been rewritten so far. */
-    public int size() {
+    public int rewrittenCount() {
         return (int) definitions.values().stream().filter(Optional::isPresent).count();
     }
 
     /** Returns the index of the first jar or folder on the class path that contains this class. */
-    public Optional<Integer> entryOf(String name) {
+    public Optional<Integer> classpathIndexOf(String name) {
         for (int entry = 0; entry < entries.size(); entry++) {
             if (locate(entry, name) != null) {
                 return Optional.of(entry);
@@ -74,7 +74,7 @@ public final class RewrittenClasses {
     }
 
     private Optional<Definition> load(String name) {
-        return entryOf(name).map(entry -> readAndRewrite(entry, name));
+        return classpathIndexOf(name).map(entry -> readAndRewrite(entry, name));
     }
 
     private Definition readAndRewrite(int entry, String name) {

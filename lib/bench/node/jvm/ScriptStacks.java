@@ -61,7 +61,7 @@ final class ScriptStacks implements LineListener {
     }
 
     /** Reports that the last executed line cancels a timer. */
-    void cancels(Task timer) {
+    void reportCancel(Task timer) {
         lastLine.ifPresent(line -> listener.lines().cancels(timer, line));
     }
 
@@ -81,7 +81,7 @@ final class ScriptStacks implements LineListener {
      */
     void sent(String message) {
         byte[] bytes = (message + "\n").getBytes(StandardCharsets.UTF_8);
-        listener.wrote(bytes, ofCurrentTask(), lastLine.stream().toList());
+        listener.wrote(bytes, framesOfCurrentTask(), lastLine.stream().toList());
     }
 
     /** Reports the stacks of the handlers and timers that wait when the node is killed. Idle threads are left out. */
@@ -102,7 +102,7 @@ final class ScriptStacks implements LineListener {
     }
 
     /** Returns the stack of the handler or timer that the current thread runs, without the frames of the helper. */
-    static List<Frame> ofCurrentTask() {
+    static List<Frame> framesOfCurrentTask() {
         List<StackTraceElement> trace = HelperInternals.framesOfTask(new Throwable().getStackTrace());
         return withoutJdkAndBench(trace.stream().filter(frame -> !isInHelper(frame)).toList());
     }

@@ -79,7 +79,7 @@ final class ScriptTasks {
 
     /** Creates the task of a timer. In a replay, also reports that the script's current line sets a timer. */
     private Task newTimerTask() {
-        List<Frame> scriptFrames = stacks.isPresent() ? ScriptStacks.ofCurrentTask() : List.of();
+        List<Frame> scriptFrames = stacks.isPresent() ? ScriptStacks.framesOfCurrentTask() : List.of();
         if (scriptFrames.isEmpty()) {
             // Either this is no replay, or the helper itself schedules the next run of a periodic timer. That run keeps
             // the line at which the script first set the timer.
@@ -118,7 +118,7 @@ final class ScriptTasks {
     /** Records that the script cancels the timer with this token from {@link #plan}. */
     void cancel(Object token) {
         if (stacks.isPresent()) {
-            stacks.get().cancels(((PlannedTask) token).task);
+            stacks.get().reportCancel(((PlannedTask) token).task);
         }
     }
 
@@ -130,7 +130,7 @@ final class ScriptTasks {
     void await(String method, Object... details) {
         if (stacks.isPresent()) {
             Wait.Target target = targetOfWait(method, details);
-            stacks.get().waits(new Wait("node." + method, target, ScriptStacks.ofCurrentTask()));
+            stacks.get().waits(new Wait("node." + method, target, ScriptStacks.framesOfCurrentTask()));
         }
     }
 
@@ -160,7 +160,8 @@ final class ScriptTasks {
     /** Records a {@code Thread.sleep} of the current task, runs it, and continues the task with a timer as cause. */
     void block(long nanos, Runnable sleep) {
         if (stacks.isPresent()) {
-            stacks.get().waits(new Wait("Thread.sleep", new Wait.BlockingSleep(nanos), ScriptStacks.ofCurrentTask()));
+            stacks.get()
+                    .waits(new Wait("Thread.sleep", new Wait.BlockingSleep(nanos), ScriptStacks.framesOfCurrentTask()));
         }
         sleep.run();
         switchTo(Cause.TIMER, current);

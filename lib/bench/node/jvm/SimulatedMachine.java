@@ -65,7 +65,7 @@ public abstract class SimulatedMachine extends Machine {
 
     @Override
     protected Instant wallTime() {
-        long nanosSince1970 = NodeClock.WALL_EPOCH_NANOS + nanoTime() - context.wallLag().getAsLong();
+        long nanosSince1970 = NodeClock.WALL_EPOCH_NANOS + nanoTime() - context.wallClockLagNanos().getAsLong();
         return Instant.EPOCH.plusNanos(nanosSince1970);
     }
 

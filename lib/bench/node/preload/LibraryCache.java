@@ -31,7 +31,7 @@ record LibraryCache(Context context, Cache cache) {
     }
 
     /** Returns a copy of a prebuilt library in the cache. */
-    Path copyOf(Path prebuilt) throws IOException {
+    Path getOrCopy(Path prebuilt) throws IOException {
         return getOrCreate(List.of(Files.readAllBytes(prebuilt)), file -> Files.copy(prebuilt, file));
     }
 
@@ -41,7 +41,7 @@ record LibraryCache(Context context, Cache cache) {
      *
      * @throws NotSimulatableException if the compiler fails
      */
-    Path compiled(Path compiler, byte[] source, List<String> options) throws IOException {
+    Path getOrCompile(Path compiler, byte[] source, List<String> options) throws IOException {
         Path executable = compiler.toRealPath();
         long size = Files.size(executable);
         FileTime modified = Files.getLastModifiedTime(executable);

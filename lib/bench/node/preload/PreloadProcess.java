@@ -104,7 +104,7 @@ public final class PreloadProcess implements SteppedProcess {
             throws IOException {
         this.nodeId = context.id();
         this.startNanos = startNanos;
-        this.wallLag = context.wallLag();
+        this.wallLag = context.wallClockLagNanos();
         this.startWallLagNanos = wallLag.getAsLong();
         ShimSocket socket = ShimSocket.open();
         registration = socket.register(this::accept);
@@ -118,7 +118,7 @@ public final class PreloadProcess implements SteppedProcess {
         synchronized (startLock) {
             process = Children.start(builder);
         }
-        process.onExit().thenRun(() -> pendingConnections.add(ShimConnection.END));
+        process.onExit().thenRun(() -> pendingConnections.add(ShimConnection.PROCESS_EXITED));
 
         readerGuard = new RealTimeReaderGuard(nodeId, library, process);
         stdin = new StdinBuffer(process.getOutputStream());
@@ -179,7 +179,7 @@ public final class PreloadProcess implements SteppedProcess {
         // Every program that a shell script starts connects, even grep in "echo $x | grep y". It must stay in real
         // time, because its wait for the shell would look like the node's wait for a message.
         if (ProcessPipes.readsFromElsewhere(incoming.pid())) {
-            incoming.dismiss();
+            incoming.leaveInRealTime();
             return;
         }
         synchronized (startLock) {
@@ -204,7 +204,7 @@ public final class PreloadProcess implements SteppedProcess {
     }
 
     private boolean sharesStdinWithNode(long pid) {
-        return ProcessPipes.stdin(pid).equals(ProcessPipes.stdin(process.pid()));
+        return ProcessPipes.stdinName(pid).equals(ProcessPipes.stdinName(process.pid()));
     }
 
     /** Records what kind of program has connected, and lets it run until its first question. */
@@ -219,7 +219,7 @@ public final class PreloadProcess implements SteppedProcess {
         launch.ifPresent(programs::add);
 
         byte[] handover = handoversByPid.getOrDefault(pid, ShimConnection.NO_HANDOVER);
-        incoming.begin(startNanos, startWallLagNanos, handover);
+        incoming.admitToVirtualTime(startNanos, startWallLagNanos, handover);
     }
 
     @Override
@@ -243,7 +243,7 @@ public final class PreloadProcess implements SteppedProcess {
             if (connection == null) {
                 connection = pendingConnections.poll(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
             }
-            if (connection == ShimConnection.END) {
+            if (connection == ShimConnection.PROCESS_EXITED) {
                 return null;
             }
 
@@ -354,7 +354,7 @@ public final class PreloadProcess implements SteppedProcess {
     @Override
     public ProcessHandle program() {
         ShimConnection current = connection;
-        if (current == null || current == ShimConnection.END) {
+        if (current == null || current == ShimConnection.PROCESS_EXITED) {
             return process.toHandle();
         }
         return ProcessHandle.of(current.pid()).orElse(process.toHandle());
@@ -408,7 +408,7 @@ public final class PreloadProcess implements SteppedProcess {
         }
 
         Stream.concat(Stream.ofNullable(connection), pendingConnections.stream())
-                .filter(open -> open != ShimConnection.END)
+                .filter(open -> open != ShimConnection.PROCESS_EXITED)
                 .forEach(ShimConnection::close);
     }
 }

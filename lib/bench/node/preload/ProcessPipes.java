@@ -20,13 +20,13 @@ final class ProcessPipes {
     private ProcessPipes() {}
 
     /** Returns the name of the process's stdin, such as {@code pipe:[4711]}, or an empty string if it is unknown. */
-    static String stdin(long pid) {
+    static String stdinName(long pid) {
         return target(link(pid, STDIN));
     }
 
     /** Whether the process's stdin is known to be something other than a pipe from the bench. */
     static boolean readsFromElsewhere(long pid) {
-        String stdin = stdin(pid);
+        String stdin = stdinName(pid);
         if (stdin.isEmpty()) {
             return false;
         }

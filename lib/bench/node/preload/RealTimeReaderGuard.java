@@ -46,10 +46,10 @@ final class RealTimeReaderGuard {
      * descendant of that process.
      */
     void checkForReaderWithoutShim() throws IOException {
-        String nodeStdin = ProcessPipes.stdin(process.pid());
+        String nodeStdin = ProcessPipes.stdinName(process.pid());
         List<ProcessHandle> family = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
         for (ProcessHandle member : family) {
-            if (waitsWithoutShim(member.pid()) && ProcessPipes.stdin(member.pid()).equals(nodeStdin)) {
+            if (waitsWithoutShim(member.pid()) && ProcessPipes.stdinName(member.pid()).equals(nodeStdin)) {
                 abortUnlessExited(member.pid(), "reads its messages outside of virtual time");
             }
         }

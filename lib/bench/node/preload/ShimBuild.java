@@ -65,7 +65,7 @@ public record ShimBuild(Context context, Cache cache) {
      *
      * @throws NotSimulatableException if none works
      */
-    public Library library() {
+    public Library buildWorkingLibrary() {
         Library library = cache.exclusively(this::firstWorkingLibrary);
         ShimSocket.open(); // the shim needs the socket; if that fails now, the caller can still choose real time
         return library;
@@ -73,7 +73,7 @@ public record ShimBuild(Context context, Cache cache) {
 
     private Library firstWorkingLibrary() throws IOException {
         checkPlatform();
-        libraries().checkFolder();
+        libraryCache().checkFolder();
 
         List<NotSimulatableException> failures = new ArrayList<>();
         for (Path compiler : installedCompilers(hostArchitecture())) {
@@ -111,7 +111,7 @@ public record ShimBuild(Context context, Cache cache) {
      *
      * @throws NotSimulatableException if there is no compiler, or the preferred one does not build a working library
      */
-    public Path reportingSyncs() {
+    public Path buildSyncReportingLibrary() {
         List<String> options = Stream.concat(Stream.of("-DREPORTS_SYNCS"), SHIM_OPTIONS.stream()).toList();
         return cache.exclusively(() -> {
             List<Path> compilers = installedCompilers(hostArchitecture());
@@ -123,7 +123,7 @@ public record ShimBuild(Context context, Cache cache) {
     }
 
     /** Builds another library from this C source text, to be preloaded beside the shim, and returns its file. */
-    public Path companion(String source) throws IOException {
+    public Path buildCompanionLibrary(String source) throws IOException {
         List<Path> compilers = installedCompilers(hostArchitecture());
         if (compilers.isEmpty()) {
             throw new IOException("there is no C compiler (install gcc)");
@@ -132,7 +132,7 @@ public record ShimBuild(Context context, Cache cache) {
         Path compiler = compilers.getFirst();
         byte[] sourceBytes = source.getBytes(StandardCharsets.UTF_8);
         try {
-            return cache.exclusively(() -> libraries().compiled(compiler, sourceBytes, COMPANION_OPTIONS));
+            return cache.exclusively(() -> libraryCache().getOrCompile(compiler, sourceBytes, COMPANION_OPTIONS));
         } catch (NotSimulatableException e) {
             throw new IOException(compiler + " cannot build a library", e);
         }
@@ -142,7 +142,7 @@ public record ShimBuild(Context context, Cache cache) {
      * Writes the prebuilt copies for a release package into a folder, one for each architecture that has an installed
      * compiler. Returns the names of those architectures.
      */
-    public List<String> pack(Path folder) throws IOException {
+    public List<String> writePrebuiltCopies(Path folder) throws IOException {
         List<String> packed = new ArrayList<>();
         if (!Capability.PRELOADED_LIBRARY.isAvailable()) {
             return packed;
@@ -150,7 +150,7 @@ public record ShimBuild(Context context, Cache cache) {
         for (String architecture : new TreeSet<>(CROSS_COMPILERS.keySet())) {
             List<Path> compilers = installedCompilers(architecture);
             if (!compilers.isEmpty()) {
-                Path library = libraries().compiled(compilers.getFirst(), shimSource(), SHIM_OPTIONS);
+                Path library = libraryCache().getOrCompile(compilers.getFirst(), shimSource(), SHIM_OPTIONS);
                 Files.copy(library, folder.resolve(prebuiltName(architecture)));
                 packed.add(architecture);
             }
@@ -159,21 +159,21 @@ public record ShimBuild(Context context, Cache cache) {
     }
 
     private Library compileAndTest(Path compiler, List<String> options) throws IOException {
-        Path library = libraries().compiled(compiler, shimSource(), options);
-        return test(library, "that " + compiler + " has built");
+        Path library = libraryCache().getOrCompile(compiler, shimSource(), options);
+        return runSelfTest(library, "that " + compiler + " has built");
     }
 
     private Library copyAndTest(Path prebuilt) throws IOException {
-        Path library = libraries().copyOf(prebuilt);
-        return test(library, "of this package (install gcc to get one for this machine)");
+        Path library = libraryCache().getOrCopy(prebuilt);
+        return runSelfTest(library, "of this package (install gcc to get one for this machine)");
     }
 
-    private Library test(Path library, String origin) throws IOException {
+    private Library runSelfTest(Path library, String origin) throws IOException {
         new ShimSelfTest(context).check(library, origin);
         return new Library(library, origin);
     }
 
-    private LibraryCache libraries() {
+    private LibraryCache libraryCache() {
         return new LibraryCache(context, cache);
     }
 

@@ -35,7 +35,7 @@ final class ShimConnection {
     private static final long NOT_THE_NODE = Long.MIN_VALUE;
 
     /** A marker in a queue of connections, which says that the node's process has exited. It has no socket. */
-    static final ShimConnection END = new ShimConnection(null, ByteBuffer.allocate(GREETING_BYTES));
+    static final ShimConnection PROCESS_EXITED = new ShimConnection(null, ByteBuffer.allocate(GREETING_BYTES));
 
     private final SocketChannel socket;
     private final long pid;
@@ -84,7 +84,7 @@ final class ShimConnection {
      * @param wallLagNanos how far the node's wall clock is behind
      * @param handover     what the previous program of this process has saved, or {@link #NO_HANDOVER}
      */
-    void begin(long startNanos, long wallLagNanos, byte[] handover) {
+    void admitToVirtualTime(long startNanos, long wallLagNanos, byte[] handover) {
         boolean usesPipes = tryToOpenPipes();
         sendWelcome(startNanos, wallLagNanos, usesPipes, handover);
         if (usesPipes) {
@@ -93,7 +93,7 @@ final class ShimConnection {
     }
 
     /** Tells the program that it is not the node, and disconnects. The program then runs in real time. */
-    void dismiss() {
+    void leaveInRealTime() {
         long wallLagNanos = 0;
         boolean usesPipes = false;
         sendWelcome(NOT_THE_NODE, wallLagNanos, usesPipes, NO_HANDOVER);

@@ -16,7 +16,7 @@ import bench.history.Cause;
 public record Stall(String node, long beginNanos, long endNanos, Cause origin, List<Frame> stack) {
 
     /** Returns a copy with another stack. */
-    public Stall with(List<Frame> otherStack) {
+    public Stall withStack(List<Frame> otherStack) {
         return new Stall(node, beginNanos, endNanos, origin, otherStack);
     }
 }

@@ -19,7 +19,7 @@ public record Task(long number, long parent, Cause origin, List<Frame> setAt) {
     public static final Task UNKNOWN = new Task(0, 0, Cause.UNKNOWN, List.of());
 
     /** Returns a copy with another stack as {@link #setAt}. */
-    public Task with(List<Frame> otherStack) {
+    public Task withSetAt(List<Frame> otherStack) {
         return new Task(number, parent, origin, otherStack);
     }
 }

@@ -92,7 +92,7 @@ public record CallStack(ThreadedProgram program) {
     }
 
     /** Returns the method that the program's innermost frame has called, such as {@code CompletableFuture.get}. */
-    String lastCall(StackTraceElement[] trace) {
+    String methodCalledByProgram(StackTraceElement[] trace) {
         StackTraceElement callee = framesAboveProgram(trace).toList().getLast();
         String simpleClassName = callee.getClassName().replaceFirst(".*[.$]", "");
         return simpleClassName + "." + callee.getMethodName();

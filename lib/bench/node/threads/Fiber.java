@@ -201,7 +201,7 @@ public final class Fiber {
     }
 
     /** Clears the interrupt flag, and throws if it was set. */
-    public void checkInterrupt() throws InterruptedException {
+    public void throwIfInterrupted() throws InterruptedException {
         if (takeInterrupt()) {
             throw new InterruptedException();
         }

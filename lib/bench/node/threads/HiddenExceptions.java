@@ -43,7 +43,7 @@ public final class HiddenExceptions {
     }
 
     /** Handles an exception that has ended a task, and that an executor or a future now stores. */
-    public void keptInFuture(Throwable exception) {
+    public void onStoredInFuture(Throwable exception) {
         checkLinkage(exception);
         Throwable cause = rootCauseOf(exception);
         if (cause instanceof InterruptedException || cause instanceof CancellationException) {
@@ -64,13 +64,13 @@ public final class HiddenExceptions {
      * Handles an exception that the program has caught. It is logged only if it shows a race, which would otherwise go
      * unnoticed if the program just drops the request.
      */
-    public void caught(Throwable exception) {
+    public void onCaught(Throwable exception) {
         checkLinkage(exception);
         logIfRace(exception, Fate.CAUGHT);
     }
 
     /** Handles an exception that has ended a thread. */
-    void uncaught(Throwable exception) {
+    void onUncaught(Throwable exception) {
         checkLinkage(exception);
         recordFatal(rootCauseOf(exception));
         logIfRace(exception, Fate.UNCAUGHT);
@@ -126,7 +126,7 @@ public final class HiddenExceptions {
     }
 
     private static boolean isTypeOfJdkOrJsonLibrary(Class<?> type) {
-        return type.getModule().isNamed() || RedirectTable.SHARED.has(type.getName());
+        return type.getModule().isNamed() || RedirectTable.SHARED.includes(type.getName());
     }
 
     private void logIfRace(Throwable exception, Fate fate) {

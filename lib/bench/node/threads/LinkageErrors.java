@@ -35,7 +35,7 @@ final class LinkageErrors {
         if (pointsToRewrittenClass(rootCause, message)
                 || hasCopyFailedToLink(exception)
                 || hasCopyFailedToLink(rootCause)) {
-            node.scheduler.refuseAndUnwind(describe(rootCause, message));
+            node.scheduler.abortWithoutBlocking(describe(rootCause, message));
         }
     }
 
@@ -48,7 +48,7 @@ final class LinkageErrors {
             // If the message names no class that rewriting replaces, the mismatch is the program's own, as between two
             // of its jars. Older versions of the simulator, without EXACT_FALLBACK, do not make that distinction.
             boolean namesReplacedClass = ORIGINAL_OF_COPY.matcher(message).find() || message.contains("bench.node.");
-            return namesReplacedClass || !node.follows(Rule.EXACT_FALLBACK);
+            return namesReplacedClass || !node.followsRule(Rule.EXACT_FALLBACK);
         }
         if (error instanceof ClassCastException) {
             return JdkCopyNames.mentionsCopy(message) && ORIGINAL_OF_COPY.matcher(message).find();

@@ -14,7 +14,7 @@ public final class Monitors {
             new ClassValue<>() {
                 @Override
                 protected Boolean computeValue(Class<?> type) {
-                    if (RedirectTable.LOCKING.has(type.getName())) {
+                    if (RedirectTable.LOCKING.includes(type.getName())) {
                         return true;
                     }
                     return type.getSuperclass() != null && get(type.getSuperclass());
@@ -53,7 +53,7 @@ public final class Monitors {
 
     /** Takes an object's monitor, and waits first if another thread holds it. */
     public void enter(Object object) {
-        Fiber fiber = scheduler.running();
+        Fiber fiber = scheduler.runningFiber();
         Monitor monitor = monitors.computeIfAbsent(object, _ -> new Monitor());
         if (!monitor.isFree() && monitor.owner != fiber) {
             monitor.entrySet.add(fiber);
@@ -68,7 +68,7 @@ public final class Monitors {
         monitor.holdCount++;
         if (monitor.holdCount == 1) {
             monitor.owner = fiber;
-            observer.locked(object);
+            observer.noteLocked(object);
             if (IS_SELF_LOCKING.get(object.getClass())) {
                 fiber.heldSelfLockingObjects.add(object);
             }
@@ -89,7 +89,7 @@ public final class Monitors {
             return;
         }
 
-        observer.unlocked(object);
+        observer.noteUnlocked(object);
         // Compare by identity, because equals could run the program's code.
         monitor.owner.heldSelfLockingObjects.removeIf(held -> held == object);
         if (!monitor.entrySet.isEmpty()) {
@@ -110,14 +110,14 @@ public final class Monitors {
     /** Whether the running thread holds an object's monitor. */
     public boolean isHeld(Object object) {
         Monitor monitor = monitors.get(object);
-        return monitor != null && !monitor.isFree() && monitor.owner == scheduler.running();
+        return monitor != null && !monitor.isFree() && monitor.owner == scheduler.runningFiber();
     }
 
     /** Implements {@code Object.wait}: releases the monitor, waits until notified or timed out, and takes it again. */
     public void await(Object object, long deadlineNanos) throws InterruptedException {
-        Monitor monitor = held(object);
+        Monitor monitor = requireHeld(object);
         Fiber fiber = monitor.owner;
-        fiber.checkInterrupt();
+        fiber.throwIfInterrupted();
 
         int holdCount = monitor.holdCount;
         monitor.waitSet.add(fiber);
@@ -128,17 +128,17 @@ public final class Monitors {
         boolean wasNotified = !monitor.waitSet.remove(fiber); // a notification would already have removed the thread
 
         enter(object);
-        held(object).holdCount = holdCount;
+        requireHeld(object).holdCount = holdCount;
 
         // A notified thread must return normally, or the notification would be lost (JLS 17.2.4).
         if (!wasNotified) {
-            fiber.checkInterrupt();
+            fiber.throwIfInterrupted();
         }
     }
 
     /** Implements {@code Object.notify} and {@code notifyAll}: wakes up to this many threads, the earliest first. */
     public void signal(Object object, int maxThreads) {
-        wakeWaiters(held(object), maxThreads);
+        wakeWaiters(requireHeld(object), maxThreads);
     }
 
     /** Wakes all threads that wait on the monitor of a thread that has ended, as the JVM does. */
@@ -156,7 +156,7 @@ public final class Monitors {
     }
 
     /** Returns an object's monitor. Throws what the JVM would throw if the running thread does not hold it. */
-    private Monitor held(Object object) {
+    private Monitor requireHeld(Object object) {
         Objects.requireNonNull(object);
         if (!isHeld(object)) {
             throw new IllegalMonitorStateException("current thread is not owner");

@@ -35,7 +35,7 @@ final class NodeLookup {
 
         ThreadedNode node = CURRENT.get();
         if (node != null) {
-            node.checkThread();
+            node.requireSimulatedThread();
             CURRENT_CACHE[slot] = node.scheduler.hasStopped() ? null : node;
         }
         return node;

@@ -31,7 +31,9 @@ public final class NodeSingletons {
                 default -> shared.getClass().getConstructor().newInstance();
             };
         } catch (ReflectiveOperationException e) {
-            throw ThreadedNode.current().scheduler.refuse("uses a shared " + shared.getClass().getSimpleName());
+            throw ThreadedNode.current()
+                    .scheduler
+                    .abortAsUnsupported("uses a shared " + shared.getClass().getSimpleName());
         }
     }
 

@@ -44,7 +44,7 @@ public final class NodeStdin extends InputStream {
     }
 
     /** Whether this thread has read the latest message. In most programs, one thread reads all of them. */
-    public boolean isReader(Fiber fiber) {
+    public boolean isLastReader(Fiber fiber) {
         return fiber == lastReader;
     }
 
@@ -97,8 +97,8 @@ public final class NodeStdin extends InputStream {
     /** Returns the rest of the current message. If nothing is left of it, waits for the next message. */
     private ByteArrayInputStream awaitLine() throws IOException {
         requireOpen();
-        node.checkThread();
-        Fiber reader = node.scheduler.running();
+        node.requireSimulatedThread();
+        Fiber reader = node.scheduler.runningFiber();
         while (line.available() == 0) {
             Optional<Message> next = node.takeNextMessage();
             if (next.isPresent()) {
@@ -116,7 +116,7 @@ public final class NodeStdin extends InputStream {
         line = new ByteArrayInputStream(bytesOf(message));
         lastReader = reader;
         messagesRead++;
-        node.tasks.reads(message);
+        node.tasks.noteMessageRead(message);
     }
 
     private static byte[] bytesOf(Message message) {

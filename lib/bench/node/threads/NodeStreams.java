@@ -77,8 +77,8 @@ public final class NodeStreams {
 
     /** Waits until no other thread holds the simulated monitor of the current node's {@code System.err}. */
     public static void awaitStderr() {
-        ThreadedNode node = ThreadedNode.active();
-        if (node != null && node.follows(Rule.SIMULATE_JDK_MONITORS)) {
+        ThreadedNode node = ThreadedNode.currentIfSimulating();
+        if (node != null && node.followsRule(Rule.SIMULATE_JDK_MONITORS)) {
             node.monitors.awaitFree(node.streams.err);
         }
     }
@@ -98,7 +98,7 @@ public final class NodeStreams {
     /** Adds a line to the node's log, unless the node has stopped. */
     void log(String line) {
         if (!node.scheduler.hasStopped()) {
-            node.observer.logs(line);
+            node.observer.reportLog(line);
             context.log().accept(line);
         }
     }
@@ -148,7 +148,7 @@ public final class NodeStreams {
 
         @Override
         public void write(byte[] bytes, int offset, int length) {
-            node.checkThread();
+            node.requireSimulatedThread();
             if (node.scheduler.hasStopped()) {
                 throw node.scheduler.halt();
             }
@@ -158,7 +158,7 @@ public final class NodeStreams {
                     throw node.scheduler.halt();
                 }
             }
-            node.observer.writes(bytes, offset, length);
+            node.observer.reportWrite(bytes, offset, length);
             super.write(bytes, offset, length);
         }
 

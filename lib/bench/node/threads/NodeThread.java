@@ -58,7 +58,7 @@ public class NodeThread extends Thread {
     public NodeThread(ThreadGroup group, Runnable task, String name, long stackSize, boolean inheritsLocals) {
         super(group, task, name, stackSize, inheritsLocals);
         ThreadedNode node = ThreadedNode.current();
-        Thread parent = node.scheduler.running().thread;
+        Thread parent = node.scheduler.runningFiber().thread;
         fiber = node.scheduler.newFiber(this);
         setDaemon(parent.isDaemon());
         super.setContextClassLoader(inheritsLocals ? parent.getContextClassLoader() : node.process.loader);
@@ -77,7 +77,7 @@ public class NodeThread extends Thread {
             throw new IllegalThreadStateException("Already started");
         }
         ThreadedNode node = ThreadedNode.current();
-        node.tasks.starts(fiber);
+        node.tasks.noteThreadStart(fiber);
         node.scheduler.start(fiber);
     }
 

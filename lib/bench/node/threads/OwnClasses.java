@@ -21,7 +21,7 @@ final class OwnClasses {
     OwnClasses(RewrittenClasses classes, List<Path> classpath, String mainClass) {
         this.classes = classes;
         this.classpath = classpath;
-        this.mainEntry = classes.entryOf(mainClass).orElse(0);
+        this.mainEntry = classes.classpathIndexOf(mainClass).orElse(0);
     }
 
     /** Looks a class up on the class path, and returns whether it is the program's own. Remembers the answer. */
@@ -36,10 +36,10 @@ final class OwnClasses {
 
     /** Whether a class is in the main class's jar or in a folder, and belongs to no known library or to the helper. */
     private boolean looksLikeOwnClass(String className) {
-        if (RedirectTable.LIBRARY.has(className) || HelperClasses.contains(className)) {
+        if (RedirectTable.LIBRARY.includes(className) || HelperClasses.contains(className)) {
             return false;
         }
-        Optional<Integer> entry = classes.entryOf(className);
+        Optional<Integer> entry = classes.classpathIndexOf(className);
         if (entry.isEmpty()) {
             return false;
         }

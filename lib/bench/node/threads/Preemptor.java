@@ -53,12 +53,12 @@ public final class Preemptor {
             new ClassValue<>() {
                 @Override
                 protected Boolean computeValue(Class<?> type) {
-                    return RedirectTable.LOCKING.has(type.getName());
+                    return RedirectTable.LOCKING.includes(type.getName());
                 }
             };
 
     private final ThreadedNode node;
-    private final StallStrategy stalls;
+    private final StallStrategy stallStrategy;
 
     /** The limit for {@link #busyIterations}, beyond which the node is stopped. */
     private final long maxIterations;
@@ -68,7 +68,7 @@ public final class Preemptor {
 
     Preemptor(ThreadedNode node, StallStrategy stalls, long maxIterations) {
         this.node = node;
-        this.stalls = stalls;
+        this.stallStrategy = stalls;
         this.maxIterations = maxIterations;
     }
 
@@ -76,7 +76,7 @@ public final class Preemptor {
 
     /** Counts a poll: the running thread has checked something that only time or another thread can change. */
     public void countPoll() {
-        Fiber fiber = node.scheduler.running();
+        Fiber fiber = node.scheduler.runningFiber();
         ThreadProgress progress = fiber.progress();
         progress.polls++;
         if (progress.polls % POLLS_PER_SLICE == 0) {
@@ -87,7 +87,7 @@ public final class Preemptor {
 
     /** Implements {@code Thread.yield}: the running thread gives up the remaining polls of its time slice. */
     public void yieldProcessor() {
-        ThreadProgress progress = node.scheduler.running().progress();
+        ThreadProgress progress = node.scheduler.runningFiber().progress();
         long pollsOfEarlierSlices = progress.polls - progress.polls % POLLS_PER_SLICE;
         progress.polls = pollsOfEarlierSlices + POLLS_PER_SLICE - 1; // the next poll is the last of the slice
         countPoll();
@@ -95,11 +95,11 @@ public final class Preemptor {
 
     /** Counts a caught exception. A thread that catches many may be retrying until another thread has done its part. */
     public void countCaughtException() {
-        Fiber fiber = node.scheduler.running();
+        Fiber fiber = node.scheduler.runningFiber();
         fiber.progress().caughtExceptions++;
         long count = fiber.progress().caughtExceptions;
         boolean endsSlice = count % EXCEPTIONS_PER_SLICE == 0;
-        if (!endsSlice || !node.follows(Rule.YIELD_IN_RETRY_LOOPS) || !hasOtherThreads()) {
+        if (!endsSlice || !node.followsRule(Rule.YIELD_IN_RETRY_LOOPS) || !hasOtherThreads()) {
             return;
         }
 
@@ -115,7 +115,7 @@ public final class Preemptor {
 
     /** Counts a batch of loop iterations of the running thread. */
     void countIterations(int count) {
-        Fiber fiber = node.scheduler.running();
+        Fiber fiber = node.scheduler.runningFiber();
         fiber.progress().iterations += count;
         if (node.scheduler.hasStopped()) {
             throw node.scheduler.halt();
@@ -129,7 +129,7 @@ public final class Preemptor {
 
         // A loop such as "while (!done) {}" may wait for a stalled thread. Skip ahead to the end of that stall.
         boolean maySpin = hasPassedMultiple(ITERATIONS_OF_A_SPIN, iterations, count);
-        if (maySpin && node.scheduler.hasStalledThread() && node.follows(Rule.YIELD_IN_RETRY_LOOPS)) {
+        if (maySpin && node.scheduler.hasStalledThread() && node.followsRule(Rule.YIELD_IN_RETRY_LOOPS)) {
             preempt(fiber, node.scheduler.stallsEndNanos() - node.now());
         }
     }
@@ -147,7 +147,7 @@ public final class Preemptor {
         if (busyIterations > maxIterations) { // the node may be making progress, but the run would take hours
             throw abortBusyNode(fiber);
         }
-        long nanos = node.follows(Rule.YIELD_IN_RETRY_LOOPS) ? cost : ITERATIONS_PER_SLICE;
+        long nanos = node.followsRule(Rule.YIELD_IN_RETRY_LOOPS) ? cost : ITERATIONS_PER_SLICE;
         preempt(fiber, nanos);
     }
 
@@ -160,7 +160,7 @@ public final class Preemptor {
         long iterations = fiber.progress().iterations;
         boolean loopsForever = iterations >= maxIterations / ENDLESS_LOOP_DIVISOR;
         if (!loopsForever) {
-            return node.scheduler.refuse("keeps a processor busy");
+            return node.scheduler.abortAsUnsupported("keeps a processor busy");
         }
         String location = node.stack.locationSuffix(new Throwable()).strip();
         NodeError error = NodeError.Type.MANY_ITERATIONS.with(iterations, location);
@@ -175,21 +175,21 @@ public final class Preemptor {
      * Counts that the running thread passes a stall site, and stalls it if the strategy says so. A stall takes virtual
      * time, so the next request can arrive meanwhile.
      */
-    public void mayStall(int site) {
-        Fiber fiber = node.scheduler.running();
+    public void passStallSite(int site) {
+        Fiber fiber = node.scheduler.runningFiber();
         fiber.progress().stepsInSlice++;
         if (!hasOtherThreads()) {
             return;
         }
-        long nanos = stalls.nanosBefore(fiber, site);
+        long nanos = stallStrategy.nanosBefore(fiber, site);
         if (nanos > 0 && mayPreempt(fiber)) {
-            stalls.begins(fiber, nanos);
+            stallStrategy.begins(fiber, nanos);
             node.scheduler.stall(nanos);
         }
     }
 
     private boolean hasOtherThreads() {
-        return node.scheduler.alive().size() > 1;
+        return node.scheduler.aliveFibers().size() > 1;
     }
 
     private void preempt(Fiber fiber, long nanos) {

@@ -67,7 +67,7 @@ public final class ProcessState {
     }
 
     /** Returns an environment variable, or null if it is not set. Opens the disk only for the disk's variable. */
-    public String variable(String name) {
+    public String environmentVariable(String name) {
         Map<String, String> variables = name.equals(LaunchSpec.DISK) ? environment() : environmentWithoutDisk;
         return variables.get(name);
     }

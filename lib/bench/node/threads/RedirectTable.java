@@ -79,7 +79,7 @@ public enum RedirectTable {
     }
 
     /** Whether this list has a class, such as {@code java.lang.Thread}, or a member: {@code java.lang.Thread#join}. */
-    public boolean has(String name) {
+    public boolean includes(String name) {
         return anyMatches(included, name) && !anyMatches(excluded, name);
     }
 

@@ -40,7 +40,7 @@ public final class Scheduler {
     private final Semaphore simulatorsTurn = new Semaphore(0);
 
     /** The threads that have been started and have not ended. */
-    private final Set<Fiber> alive = new LinkedHashSet<>();
+    private final Set<Fiber> aliveFibers = new LinkedHashSet<>();
 
     /** The threads that wait only for the turn. */
     private final List<Fiber> ready = new ArrayList<>();
@@ -49,7 +49,7 @@ public final class Scheduler {
     private final NavigableSet<Fiber> timedWaiters = new TreeSet<>(Scheduler::compareDeadlines);
 
     /** The thread that has the turn, or null if the simulator has it. The watchdog's thread also reads this. */
-    private volatile Fiber running;
+    private volatile Fiber runningFiber;
 
     private volatile boolean hasStopped;
 
@@ -83,16 +83,16 @@ public final class Scheduler {
     // ---- Queries ----
 
     /** Returns the thread that has the turn, or null if the simulator has it. */
-    public Fiber running() {
-        return running;
+    public Fiber runningFiber() {
+        return runningFiber;
     }
 
-    Collection<Fiber> alive() {
-        return alive;
+    Collection<Fiber> aliveFibers() {
+        return aliveFibers;
     }
 
     /** Whether the program has ever created a thread besides its main thread. */
-    boolean hasHadThreads() {
+    boolean hasHadOtherThreads() {
         return threadsCreated > 1;
     }
 
@@ -127,7 +127,7 @@ public final class Scheduler {
      * Runs threads until all of them wait. Returns the time of the node's next turn, or {@link #NEVER} if no thread
      * waits with a deadline. The simulator calls this.
      */
-    long runAll() {
+    long runUntilAllWait() {
         while (!timedWaiters.isEmpty() && timedWaiters.first().deadlineNanos <= node.now()) {
             Fiber expired = timedWaiters.first();
             // A preempted thread continues its earlier work, so it keeps its cause.
@@ -160,12 +160,12 @@ public final class Scheduler {
         // The choice depends on the time and not on earlier choices, so that it stays the same when a run is shrunk.
         long hash = SplitMix.mix(node.seed() + node.now() + switches);
         Fiber next = ready.remove((int) (hash % ready.size()));
-        running = next;
+        runningFiber = next;
         next.turn.release();
     }
 
     private void returnTurnToSimulator() {
-        running = null;
+        runningFiber = null;
         simulatorsTurn.release();
     }
 
@@ -184,7 +184,7 @@ public final class Scheduler {
             try {
                 node.runThread(fiber);
             } finally {
-                end(fiber);
+                endThread(fiber);
             }
         });
         return fiber;
@@ -197,14 +197,14 @@ public final class Scheduler {
         }
         fiber.state = Thread.State.RUNNABLE;
         fiber.resetProgress(node.now());
-        alive.add(fiber);
+        aliveFibers.add(fiber);
         ready.add(fiber);
     }
 
-    private void end(Fiber fiber) {
+    private void endThread(Fiber fiber) {
         fiber.state = Thread.State.TERMINATED;
         fiber.carrier = Optional.empty();
-        alive.remove(fiber);
+        aliveFibers.remove(fiber);
 
         fiber.joiners.forEach(this::wake);
         node.monitors.signalEnd(fiber.thread);
@@ -222,21 +222,22 @@ public final class Scheduler {
 
     /** Blocks the running thread until another thread wakes it, or until the node's clock reaches the deadline. */
     public void await(WaitReason reason, long deadlineNanos) {
-        Fiber fiber = running;
-        waitChecker.check(fiber, reason);
+        Fiber fiber = runningFiber;
+        waitChecker.requireSafeWait(fiber, reason);
         fiber.beginWait(reason, deadlineNanos);
         if (deadlineNanos != NEVER) {
             timedWaiters.add(fiber);
         }
         node.observer.waits(fiber);
 
-        List<Object> realMonitors = node.follows(Rule.SIMULATE_JDK_MONITORS) ? fiber.heldSelfLockingObjects : List.of();
+        List<Object> realMonitors =
+                node.followsRule(Rule.SIMULATE_JDK_MONITORS) ? fiber.heldSelfLockingObjects : List.of();
         park(fiber, realMonitors);
 
         if (reason != WaitReason.PREEMPTION) {
             fiber.resetProgress(node.now());
         }
-        node.tasks.runs(fiber);
+        node.tasks.noteRunning(fiber);
     }
 
     /**
@@ -267,7 +268,7 @@ public final class Scheduler {
 
     /** Makes a waiting thread ready, with the cause of the running thread. Does nothing if it does not wait. */
     public void wake(Fiber fiber) {
-        wake(fiber, running.cause);
+        wake(fiber, runningFiber.cause);
     }
 
     /** Makes a waiting thread ready, because of this message or timer. Does nothing if it does not wait. */
@@ -302,7 +303,7 @@ public final class Scheduler {
      */
     public Stopped halt() {
         stop();
-        Fiber fiber = running;
+        Fiber fiber = runningFiber;
         if (fiber.initializerDepth == 0) {
             passTurn();
             fiber.turn.acquireUninterruptibly();
@@ -316,8 +317,8 @@ public final class Scheduler {
      *
      * @param what the rest of a sentence that begins with the node's name
      */
-    public Stopped refuse(String what) {
-        refuseAndUnwind(what);
+    public Stopped abortAsUnsupported(String what) {
+        abortWithoutBlocking(what);
         return halt();
     }
 
@@ -325,8 +326,8 @@ public final class Scheduler {
      * Aborts the simulation like {@link #abortAsUnsupported}, but does not block. The caller throws the returned error
      * to unwind its thread. This is for a thread that must not block, as in a class loader.
      */
-    public Stopped refuseAndUnwind(String what) {
-        stop(node.refusal(what + node.stack.locationSuffix(new Throwable())));
+    public Stopped abortWithoutBlocking(String what) {
+        stop(node.notSimulatableFailure(what + node.stack.locationSuffix(new Throwable())));
         return new Stopped();
     }
 }

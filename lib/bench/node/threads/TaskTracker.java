@@ -35,8 +35,8 @@ public final class TaskTracker {
     }
 
     /** Notes that the running thread starts another thread. */
-    void starts(Fiber child) {
-        Fiber parent = node.scheduler.running();
+    void noteThreadStart(Fiber child) {
+        Fiber parent = node.scheduler.runningFiber();
         // A library's own subclass of Thread serves any request, and not the one that happened to start it.
         Class<?> type = child.thread.getClass();
         boolean inheritsRequest = type == NodeThread.class || node.program.isOwnClass(type.getName());
@@ -47,34 +47,34 @@ public final class TaskTracker {
     }
 
     /** Notes that a thread has got the turn or a new task. What the node does next is attributed to its task. */
-    void runs(Fiber fiber) {
+    void noteRunning(Fiber fiber) {
         node.observer.forgetLine();
         node.attributeTo(fiber);
     }
 
     /** Notes that the running thread reads a message from stdin. */
-    void reads(Message message) {
-        node.observer.readsMessage();
+    void noteMessageRead(Message message) {
+        node.observer.noteMessageRead();
 
-        Fiber fiber = node.scheduler.running();
+        Fiber fiber = node.scheduler.runningFiber();
         fiber.cause = new Cause.Arrival(message.id());
         assign(fiber, new Task(fiber.number, Task.UNKNOWN.number(), fiber.cause, List.of()));
     }
 
     /** Notes that the running thread puts work into a queue, for another thread to take at once. */
-    public void handsOver(Object work) {
+    public void noteEnqueued(Object work) {
         recordHandover(work, /* isScheduled= */ false);
     }
 
     /** Notes that the running thread puts work into a timer's queue. A periodic task keeps its first handover. */
-    public void schedules(Object work) {
+    public void noteScheduled(Object work) {
         if (!handovers.containsKey(work)) {
             recordHandover(work, /* isScheduled= */ true);
         }
     }
 
     private void recordHandover(Object work, boolean isScheduled) {
-        Task giver = node.scheduler.running().task;
+        Task giver = node.scheduler.runningFiber().task;
         handovers.put(work, new Handover(giver, node.now(), isScheduled, node.observer.stackIfReplay()));
     }
 
@@ -82,7 +82,7 @@ public final class TaskTracker {
      * Notes that the running thread takes work from a queue. The thread now works for the same request as the task that
      * has queued the work. If the work has waited in a timer's queue, the thread works for that timer instead.
      */
-    public void takesOver(Object work) {
+    public void noteDequeued(Object work) {
         Handover handover = handovers.get(work);
         if (handover == null) {
             return;
@@ -91,8 +91,8 @@ public final class TaskTracker {
             handovers.remove(work);
         }
 
-        Fiber fiber = node.scheduler.running();
-        node.observer.takesFromQueue(fiber, work, handover.stack);
+        Fiber fiber = node.scheduler.runningFiber();
+        node.observer.noteDequeued(fiber, work, handover.stack);
 
         // Work that was scheduled with a delay of zero, and runs at once, still belongs to its request.
         boolean isTimer = handover.isScheduled && node.now() > handover.nanos;
@@ -104,6 +104,6 @@ public final class TaskTracker {
     private void assign(Fiber fiber, Task task) {
         fiber.task = task;
         fiber.resetProgress(node.now());
-        runs(fiber);
+        noteRunning(fiber);
     }
 }

@@ -19,7 +19,7 @@ public final class ThreadObserver implements LineListener {
     private final ThreadedNode node;
 
     /** Empty outside a replay. */
-    private final Optional<StackListener> replay;
+    private final Optional<StackListener> replayListener;
 
     /** Empty outside a replay. */
     private final Optional<WaitReporter> waitReporter;
@@ -31,7 +31,7 @@ public final class ThreadObserver implements LineListener {
     private final Map<Fiber, List<Frame>> queuedAt = new HashMap<>();
 
     /** The objects in whose fields a replay looks for the node's state; see {@link #stateRoots()}. */
-    private final List<Object> roots = new ArrayList<>();
+    private final List<Object> stateRoots = new ArrayList<>();
 
     private boolean hasReadMessage;
 
@@ -40,8 +40,8 @@ public final class ThreadObserver implements LineListener {
 
     ThreadObserver(ThreadedNode node, NodeContext context) {
         this.node = node;
-        this.replay = context.stacks();
-        this.waitReporter = replay.map(listener -> new WaitReporter(node, listener));
+        this.replayListener = context.stacks();
+        this.waitReporter = replayListener.map(listener -> new WaitReporter(node, listener));
     }
 
     // ---- Changes of task ----
@@ -52,14 +52,14 @@ public final class ThreadObserver implements LineListener {
     }
 
     /** Notes that the running thread reads a message from stdin. */
-    void readsMessage() {
+    void noteMessageRead() {
         hasReadMessage = true;
-        replay.ifPresent(StackListener::readsInOwnLoop);
+        replayListener.ifPresent(StackListener::readsInOwnLoop);
     }
 
     /** Notes that a thread takes a task or data from a queue. {@code queuingStack} is where that was queued. */
-    void takesFromQueue(Fiber fiber, Object work, List<Frame> queuingStack) {
-        if (replay.isPresent()) {
+    void noteDequeued(Fiber fiber, Object work, List<Frame> queuingStack) {
+        if (replayListener.isPresent()) {
             boolean isData = !(work instanceof Runnable);
             queuedAt.put(fiber, isData ? queuingStack : List.of());
         }
@@ -68,31 +68,31 @@ public final class ThreadObserver implements LineListener {
     // ---- Locks and waits ----
 
     /** Notes that the running thread has taken a lock or a monitor. */
-    public void locked(Object lock) {
-        Fiber fiber = node.scheduler.running();
+    public void noteLocked(Object lock) {
+        Fiber fiber = node.scheduler.runningFiber();
         fiber.progress().hasJustUnlocked = false;
         if (waitReporter.isPresent()) {
-            waitReporter.get().locked(lock, fiber, stackIfReplay());
+            waitReporter.get().noteLocked(lock, fiber, stackIfReplay());
         }
     }
 
     /** Notes that the running thread has released a lock or a monitor. */
-    public void unlocked(Object lock) {
-        node.scheduler.running().progress().hasJustUnlocked = true;
+    public void noteUnlocked(Object lock) {
+        node.scheduler.runningFiber().progress().hasJustUnlocked = true;
         if (waitReporter.isPresent()) {
-            waitReporter.get().unlocked(lock);
+            waitReporter.get().noteUnlocked(lock);
         }
     }
 
     /** Notes that the running thread begins to wait. */
     void waits(Fiber fiber) {
         if (waitReporter.isPresent()) {
-            waitReporter.get().waits(fiber);
+            waitReporter.get().reportWait(fiber);
         }
     }
 
     /** Notes that the node has been killed while all its threads wait. */
-    void killed() {
+    void reportThreadsAtKill() {
         waitReporter.ifPresent(WaitReporter::reportThreadsAtEnd);
     }
 
@@ -102,28 +102,28 @@ public final class ThreadObserver implements LineListener {
      * Returns the objects of the program's classes that were created before the first message was read. A replay finds
      * the node's state in their fields. An object comes before those that its constructor has created.
      */
-    List<Object> roots() {
-        return roots;
+    List<Object> stateRoots() {
+        return stateRoots;
     }
 
     /** Notes that a constructor of the program has ended. */
-    public void constructed(Object object) {
-        if (!hasReadMessage && roots.size() < MAX_ROOTS && !(object instanceof Enum<?>)) {
-            roots.addFirst(object);
+    public void noteConstructed(Object object) {
+        if (!hasReadMessage && stateRoots.size() < MAX_ROOTS && !(object instanceof Enum<?>)) {
+            stateRoots.addFirst(object);
         }
     }
 
     /** Reports that the running thread writes these bytes to stdout. */
-    void writes(byte[] bytes, int offset, int length) {
-        if (replay.isPresent()) {
+    void reportWrite(byte[] bytes, int offset, int length) {
+        if (replayListener.isPresent()) {
             byte[] written = Arrays.copyOfRange(bytes, offset, offset + length);
-            List<Frame> origin = queuedAt.getOrDefault(node.scheduler.running(), List.of());
-            replay.get().wrote(written, stackIfReplay(), origin);
+            List<Frame> origin = queuedAt.getOrDefault(node.scheduler.runningFiber(), List.of());
+            replayListener.get().wrote(written, stackIfReplay(), origin);
         }
     }
 
     /** Reports that the last executed line has added this text to the log. */
-    void logs(String text) {
+    void reportLog(String text) {
         if (lastLine.isPresent()) {
             Frame line = lastLine.get();
             report(listener -> listener.logged(text, line));
@@ -157,17 +157,17 @@ public final class ThreadObserver implements LineListener {
 
     /** Passes an event to the replay's listener, which may read the node's state. Does nothing outside a replay. */
     private void report(Consumer<LineListener> event) {
-        if (replay.isPresent()) {
-            node.runOutsideSimulation(() -> event.accept(replay.get().lines()));
+        if (replayListener.isPresent()) {
+            node.runOutsideSimulation(() -> event.accept(replayListener.get().lines()));
         }
     }
 
     /** Returns the program's frames of the running thread. Reading them is slow, so they are empty outside a replay. */
     List<Frame> stackIfReplay() {
-        if (replay.isEmpty()) {
+        if (replayListener.isEmpty()) {
             return List.of();
         }
-        replay.get().lines().readsStack();
+        replayListener.get().lines().readsStack();
         return node.stack.currentFrames();
     }
 }

@@ -29,7 +29,7 @@ public final class ThreadedMachine extends SimulatedMachine {
         super(context, program.command().options(), program.leftovers());
         this.node = node;
         properties().setProperty("user.dir", program.command().folder().toString());
-        if (node.follows(Rule.LOGGING_IN_JVM)) {
+        if (node.followsRule(Rule.LOGGING_IN_JVM)) {
             // All nodes would share their MBeans. Since Log4j 2.24, JMX is off by default anyway.
             properties().putIfAbsent("log4j2.disable.jmx", "true");
         }
@@ -40,7 +40,7 @@ public final class ThreadedMachine extends SimulatedMachine {
     /** Returns the node's time. As on a real machine, the program never reads the same value twice. */
     @Override
     protected long nanoTime() {
-        if (ThreadedNode.active() == null) {
+        if (ThreadedNode.currentIfSimulating() == null) {
             return node.now();
         }
         node.preemptor.countPoll();
@@ -58,21 +58,21 @@ public final class ThreadedMachine extends SimulatedMachine {
 
     @Override
     protected void sleep(long nanos) throws InterruptedException {
-        Fiber fiber = ThreadedNode.current().scheduler.running();
-        fiber.checkInterrupt();
+        Fiber fiber = ThreadedNode.current().scheduler.runningFiber();
+        fiber.throwIfInterrupted();
         if (nanos <= 0) {
             node.preemptor.yieldProcessor();
         } else {
             node.scheduler.await(WaitReason.SLEEP, deadlineAfter(nanos));
         }
-        fiber.checkInterrupt();
+        fiber.throwIfInterrupted();
     }
 
     // ---- Loops ----
 
     @Override
     protected void countIterations(int count, int line) {
-        if (ThreadedNode.active() != null) {
+        if (ThreadedNode.currentIfSimulating() != null) {
             node.preemptor.countIterations(count);
         }
     }
@@ -86,13 +86,13 @@ public final class ThreadedMachine extends SimulatedMachine {
 
     @Override
     protected boolean hasKillPoints() {
-        return node.hasKillPoints() && ThreadedNode.active() != null;
+        return node.hasKillPoints() && ThreadedNode.currentIfSimulating() != null;
     }
 
     /** Whether the nemesis kills the node here. It never does in a static initializer, where a thread cannot halt. */
     @Override
     protected boolean diesAt(String place) {
-        return node.scheduler.running().initializerDepth == 0 && node.diesAt(place);
+        return node.scheduler.runningFiber().initializerDepth == 0 && node.diesAt(place);
     }
 
     @Override

@@ -49,14 +49,14 @@ public final class ThreadedNode extends SimulatedNode {
     private Optional<Object> mainObject = Optional.empty();
 
     /** Describes the exception that has ended the main method, if one has. */
-    private Optional<String> failureOfMain = Optional.empty();
+    private Optional<String> exceptionOfMain = Optional.empty();
 
     ThreadedNode(ThreadedProgram program, NodeContext context, StallStrategy.Factory strategies) {
         super(context.loop());
         this.program = program;
         this.context = context;
         this.stack = new CallStack(program);
-        StallStrategy stalls = strategies.create(this, context.stalls());
+        StallStrategy stalls = strategies.create(this, context.allowsStalls());
         this.machine = new ThreadedMachine(this, context, program);
         this.preemptor = new Preemptor(this, stalls, machine.maxIterations());
         this.process = new ProcessState(program, context);
@@ -79,7 +79,7 @@ public final class ThreadedNode extends SimulatedNode {
     }
 
     /** Whether a rule applies to this run. The run's {@code --sim-version} decides which rules apply. */
-    public boolean follows(Rule rule) {
+    public boolean followsRule(Rule rule) {
         return program.rules().contains(rule);
     }
 
@@ -88,7 +88,7 @@ public final class ThreadedNode extends SimulatedNode {
      *
      * @param what the rest of a sentence that begins with the node's name
      */
-    NodeFailure refusal(String what) {
+    NodeFailure notSimulatableFailure(String what) {
         return new SimulationAbortedException(id(), what, /* reader= */ null).failure();
     }
 
@@ -96,7 +96,7 @@ public final class ThreadedNode extends SimulatedNode {
 
     @Override
     public void start() {
-        clock.setApart(id());
+        clock.applyNodeOffset(id());
         NodeThread mainThread = new NodeThread(scheduler, this::runMain);
         mainThread.setContextClassLoader(process.loader);
         scheduler.start(mainThread.fiber);
@@ -109,7 +109,7 @@ public final class ThreadedNode extends SimulatedNode {
         if (next != null) {
             streams.stdin.wakeReaderFor(next.message());
         }
-        return scheduler.runAll();
+        return scheduler.runUntilAllWait();
     }
 
     @Override
@@ -127,9 +127,9 @@ public final class ThreadedNode extends SimulatedNode {
         NodeLookup.clearCache();
         program.clearLibraryCaches();
 
-        boolean areAllThreadsWaiting = scheduler.running() == null;
+        boolean areAllThreadsWaiting = scheduler.runningFiber() == null;
         if (areAllThreadsWaiting) {
-            observer.killed();
+            observer.reportThreadsAtKill();
         }
     }
 
@@ -140,12 +140,12 @@ public final class ThreadedNode extends SimulatedNode {
 
     @Override
     public Collection<?> handlers() {
-        return observer.roots();
+        return observer.stateRoots();
     }
 
     @Override
     public Optional<Code> unseenRaces() {
-        boolean isConcurrent = scheduler.hasHadThreads() || hasUsedParallelStream;
+        boolean isConcurrent = scheduler.hasHadOtherThreads() || hasUsedParallelStream;
         return isConcurrent ? Optional.of(Code.MEMORY_MODEL) : Optional.empty();
     }
 
@@ -173,7 +173,7 @@ public final class ThreadedNode extends SimulatedNode {
 
     @Override
     public boolean continuesLoop() {
-        Fiber fiber = scheduler.running();
+        Fiber fiber = scheduler.runningFiber();
         return fiber != null && fiber.progress().iterations >= Preemptor.ITERATIONS_PER_SLICE;
     }
 
@@ -189,7 +189,7 @@ public final class ThreadedNode extends SimulatedNode {
 
     /** Returns the virtual thread that has the turn, or empty if the simulator has it. */
     Optional<Thread> runningCarrier() {
-        Fiber fiber = scheduler.running();
+        Fiber fiber = scheduler.runningFiber();
         return fiber == null ? Optional.empty() : fiber.carrier;
     }
 
@@ -204,15 +204,15 @@ public final class ThreadedNode extends SimulatedNode {
      * Returns the node for which a hook should act. That is the node of the calling thread, or null for a thread of the
      * bench and for a thread that is {@linkplain #isOutsideSimulation outside the simulation}.
      */
-    public static ThreadedNode active() {
+    public static ThreadedNode currentIfSimulating() {
         ThreadedNode node = current();
         return node == null || node.isOutsideSimulation() ? null : node;
     }
 
     /** Aborts the simulation if the caller is a real thread, which reflection or code of the JDK can start. */
-    void checkThread() {
+    void requireSimulatedThread() {
         if (!isCallersTurn()) {
-            throw scheduler.refuseAndUnwind("runs on a thread that the simulator has not started");
+            throw scheduler.abortWithoutBlocking("runs on a thread that the simulator has not started");
         }
     }
 
@@ -247,7 +247,7 @@ public final class ThreadedNode extends SimulatedNode {
      *     so the initializer runs outside the simulation
      */
     public void beginInitializer(boolean isShared) {
-        scheduler.running().initializerDepth++;
+        scheduler.runningFiber().initializerDepth++;
         if (isShared) {
             outsideSimulationDepth++;
         }
@@ -255,7 +255,7 @@ public final class ThreadedNode extends SimulatedNode {
 
     /** Undoes {@link #beginInitializer}. */
     public void endInitializer(boolean isShared) {
-        scheduler.running().initializerDepth--;
+        scheduler.runningFiber().initializerDepth--;
         if (isShared) {
             outsideSimulationDepth--;
         }
@@ -280,7 +280,7 @@ public final class ThreadedNode extends SimulatedNode {
     void runThread(Fiber fiber) {
         NodeLookup.bindCurrentThread(this);
         Thread.currentThread().setContextClassLoader(fiber.thread.getContextClassLoader());
-        tasks.runs(fiber);
+        tasks.noteRunning(fiber);
         Machine.call(
                 () -> machine,
                 () -> {
@@ -303,14 +303,14 @@ public final class ThreadedNode extends SimulatedNode {
         } catch (Throwable e) {
             boolean isWrapped = e instanceof ExceptionInInitializerError && e.getCause() != null;
             Throwable cause = isWrapped ? e.getCause() : e;
-            failureOfMain = Optional.of(cause + stack.locationSuffix(cause));
-            uncaughtExceptions.handle(scheduler.running().thread, e);
+            exceptionOfMain = Optional.of(cause + stack.locationSuffix(cause));
+            uncaughtExceptions.handle(scheduler.runningFiber().thread, e);
         }
     }
 
     /** Exits as a JVM does when its last non-daemon thread ends: with status 1 if main has thrown, and otherwise 0. */
     void exitAfterLastThread() {
-        exitWith(failureOfMain.isPresent() ? 1 : 0, failureOfMain);
+        exitWith(exceptionOfMain.isPresent() ? 1 : 0, exceptionOfMain);
     }
 
     /**

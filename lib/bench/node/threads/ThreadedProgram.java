@@ -87,7 +87,7 @@ public final class ThreadedProgram implements NodeFactory {
 
     /** Whether any class has static state, apart from those of the libraries that all nodes share anyway. */
     private static boolean hasStaticState(List<Path> classpath) {
-        Predicate<String> isLoadedPerNode = className -> !RedirectTable.SHARED.has(className);
+        Predicate<String> isLoadedPerNode = className -> !RedirectTable.SHARED.includes(className);
         return classpath.stream().anyMatch(entry -> ClassFiles.hasStatics(entry, isLoadedPerNode));
     }
 
@@ -115,7 +115,7 @@ public final class ThreadedProgram implements NodeFactory {
     }
 
     /** Returns a factory for nodes of this program that use another stall strategy. */
-    public NodeFactory stallingAt(StallStrategy.Factory otherStalls) {
+    public NodeFactory withStallStrategy(StallStrategy.Factory otherStalls) {
         return new NodeFactory() {
             @Override
             public SimulatedNode create(NodeContext context) {
@@ -124,7 +124,7 @@ public final class ThreadedProgram implements NodeFactory {
 
             @Override
             public NodeFactory reportingLines() {
-                return ThreadedProgram.this.reportingLines().stallingAt(otherStalls);
+                return ThreadedProgram.this.reportingLines().withStallStrategy(otherStalls);
             }
         };
     }
@@ -146,7 +146,7 @@ public final class ThreadedProgram implements NodeFactory {
 
     /** Returns how many classes each node loads for itself. The number counts only what runs have needed so far. */
     public int classesPerNode() {
-        return commonLoader.isPresent() ? 0 : classes.size();
+        return commonLoader.isPresent() ? 0 : classes.rewrittenCount();
     }
 
     Set<Rule> rules() {

@@ -44,11 +44,11 @@ final class TurnInspector {
             return Optional.empty();
         }
         String blockedIn = trace[0].getClassName();
-        if (!RedirectTable.LOCKING.has(blockedIn) || blockedIn.startsWith("java.util.concurrent.")) {
+        if (!RedirectTable.LOCKING.includes(blockedIn) || blockedIn.startsWith("java.util.concurrent.")) {
             return Optional.empty();
         }
         String location = node.stack.innermostLine(trace).map(line -> ", at " + line).orElse("");
         String what = "needs a monitor inside %s while another thread has it%s".formatted(blockedIn, location);
-        return Optional.of(node.refusal(what));
+        return Optional.of(node.notSimulatableFailure(what));
     }
 }

@@ -16,7 +16,7 @@ final class UncaughtExceptions {
     /** Passes the exception to the thread's own handler, or else to the default handler, or else prints it. */
     void handle(Thread thread, Throwable exception) {
         Thread.UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler();
-        node.exceptions.uncaught(exception);
+        node.exceptions.onUncaught(exception);
         if (node.scheduler.hasStopped()) {
             return;
         }
@@ -49,6 +49,6 @@ final class UncaughtExceptions {
         exception.printStackTrace(node.streams.err());
 
         // If the program has redirected its stderr, nothing has reached the log, and the announcement must be dropped.
-        node.takeAnnounced();
+        node.takeAnnouncedException();
     }
 }

@@ -22,16 +22,17 @@ final class WaitChecker {
     }
 
     /** Aborts the simulation if this wait could hang it, or could lead to a schedule that no JVM allows. */
-    void check(Fiber fiber, WaitReason reason) {
+    void requireSafeWait(Fiber fiber, WaitReason reason) {
         if (node.isOutsideSimulation()) {
             throw new IllegalStateException("the bench reads a collection that a thread has locked");
         }
         if (fiber.initializerDepth > 0) {
-            throw node.scheduler.refuse("waits in a static initializer");
+            throw node.scheduler.abortAsUnsupported("waits in a static initializer");
         }
         for (Object locked : fiber.heldSelfLockingObjects) {
             if (!mayWaitWhileHolding(locked)) {
-                throw node.scheduler.refuse("waits while it has the monitor of a " + locked.getClass().getSimpleName());
+                throw node.scheduler.abortAsUnsupported(
+                        "waits while it has the monitor of a " + locked.getClass().getSimpleName());
             }
         }
 
@@ -43,7 +44,7 @@ final class WaitChecker {
         }
         boolean isInParallelStream = fiber.recheckParallelStream();
         if (isInParallelStream) {
-            throw node.scheduler.refuse("waits in a parallel stream");
+            throw node.scheduler.abortAsUnsupported("waits in a parallel stream");
         }
     }
 
@@ -53,14 +54,14 @@ final class WaitChecker {
             return true;
         }
         Object blocker = fiber.thread.parkBlocker;
-        return node.follows(Rule.EXACT_FALLBACK)
+        return node.followsRule(Rule.EXACT_FALLBACK)
                 && blocker != null
                 && blocker.getClass().getName().startsWith(REENTRANT_LOCKS);
     }
 
     /** Whether a thread may wait while it holds the monitor of an object that also locks itself inside the JDK. */
     private boolean mayWaitWhileHolding(Object locked) {
-        if (node.follows(Rule.SIMULATE_JDK_MONITORS)) {
+        if (node.followsRule(Rule.SIMULATE_JDK_MONITORS)) {
             return locked instanceof Closeable || locked instanceof StringBuffer || locked instanceof File;
         }
         // In older versions, another thread can write to a locked stream. That matters only in the middle of a line.

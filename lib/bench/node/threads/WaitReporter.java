@@ -36,11 +36,11 @@ final class WaitReporter {
         this.listener = listener;
     }
 
-    void locked(Object lock, Fiber holder, List<Frame> stack) {
+    void noteLocked(Object lock, Fiber holder, List<Frame> stack) {
         holds.put(lock, new Hold(holder, stack));
     }
 
-    void unlocked(Object lock) {
+    void noteUnlocked(Object lock) {
         holds.remove(lock);
     }
 
@@ -48,7 +48,7 @@ final class WaitReporter {
      * Reports that the running thread begins to wait. A thread that waits for input, or outside the program's code, is
      * idle, and is not reported.
      */
-    void waits(Fiber fiber) {
+    void reportWait(Fiber fiber) {
         StackTraceElement[] trace = new Throwable().getStackTrace();
         List<Frame> stack = fiber.waitsFor(WaitReason.INPUT) ? List.of() : node.stack.programFrames(trace);
         lastWaitStacks.put(fiber, stack);
@@ -68,7 +68,7 @@ final class WaitReporter {
     /** Reports the threads that are waiting when the node is killed. Preempted threads are left out. */
     void reportThreadsAtEnd() {
         List<ThreadState> states =
-                node.scheduler.alive().stream()
+                node.scheduler.aliveFibers().stream()
                         .filter(fiber -> fiber.isWaiting() && !fiber.waitsFor(WaitReason.PREEMPTION))
                         .map(this::stateOf)
                         .toList();
@@ -88,7 +88,7 @@ final class WaitReporter {
             case JOIN -> "Thread.join";
             case NOTIFICATION -> "Object.wait";
             case PREEMPTION -> "a stall";
-            case PARK, INPUT -> node.stack.lastCall(trace);
+            case PARK, INPUT -> node.stack.methodCalledByProgram(trace);
         };
     }
 

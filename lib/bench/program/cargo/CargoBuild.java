@@ -39,7 +39,7 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
      *
      * @param targets options that select what to build, such as {@code --examples}
      */
-    public static CargoBuild of(Path manifest, List<String> targets, Context context)
+    public static CargoBuild buildProject(Path manifest, List<String> targets, Context context)
             throws IOException, InterruptedException {
         if (context.onPath("cargo").isEmpty()) {
             return failed("there is no cargo on the PATH");

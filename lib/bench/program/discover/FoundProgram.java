@@ -10,7 +10,7 @@ import module java.base;
  * @param commandLine the command that starts it, with absolute paths
  * @param source the file with its source code, if that is known; otherwise the same as {@code file}
  */
-public record FoundProgram(String name, Path file, List<String> words, Kind kind, Path source) {
+public record FoundProgram(String name, Path file, List<String> commandLine, Kind kind, Path source) {
 
     /** What kind of file a program is. The order matters: the kind that is most likely to run comes first. */
     public enum Kind {
@@ -22,12 +22,12 @@ public record FoundProgram(String name, Path file, List<String> words, Kind kind
         UNBUILT
     }
 
-    FoundProgram(String name, Path file, List<String> words, Kind kind) {
-        this(name, file, words, kind, file);
+    FoundProgram(String name, Path file, List<String> commandLine, Kind kind) {
+        this(name, file, commandLine, kind, file);
     }
 
     /** Returns the same program with another command. */
-    public FoundProgram startedBy(List<String> command) {
+    public FoundProgram withCommand(List<String> command) {
         return new FoundProgram(name, file, command, kind, source);
     }
 
@@ -36,12 +36,12 @@ public record FoundProgram(String name, Path file, List<String> words, Kind kind
      * {@code node --workload echo} is called "echo".
      */
     public FoundProgram withArguments(List<String> arguments) {
-        List<String> command = Stream.concat(words.stream(), arguments.stream()).toList();
+        List<String> command = Stream.concat(commandLine.stream(), arguments.stream()).toList();
         return new FoundProgram(arguments.getLast(), file, command, kind, source);
     }
 
     /** Returns a label for the user: the given path, followed by the program's name if that is not the file's. */
-    public String shownAt(Path path) {
+    public String labelWithPath(Path path) {
         return name.equals(file.getFileName().toString()) ? path.toString() : path + " " + name;
     }
 

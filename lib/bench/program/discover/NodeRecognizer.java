@@ -113,7 +113,7 @@ public final class NodeRecognizer {
     private static boolean isLikelyNodeScript(FoundProgram program) throws IOException {
         Path file = program.file();
         String text = LenientText.head(file, MAX_SOURCE_BYTES);
-        boolean commandHasInterpreter = program.words().size() > 1;
+        boolean commandHasInterpreter = program.commandLine().size() > 1;
         boolean hasInterpreter = commandHasInterpreter || text.startsWith("#!") || program.name().endsWith(".java");
         if (!hasInterpreter || SHELL_SHEBANG.matcher(text).lookingAt()) {
             return false;
@@ -131,7 +131,7 @@ public final class NodeRecognizer {
 
     /** Returns the root of the Go module around a package, or the package's folder if it is in no module. */
     private static Path goModuleRoot(Path folder) {
-        return FileTree.nearestWith("go.mod", folder).orElse(folder);
+        return FileTree.nearestFolderContaining("go.mod", folder).orElse(folder);
     }
 
     private static boolean sourcesMentionProtocol(Path folder) throws IOException {

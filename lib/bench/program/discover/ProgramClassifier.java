@@ -63,7 +63,7 @@ record ProgramClassifier(Path searchedFolder, Context context) {
             return Optional.empty(); // each of the files is a program of its own
         }
         Path program = isAtTop ? fileOrFolder : GoSource.programPath(fileOrFolder);
-        return Optional.of(found(NO_PREFIX, program, Kind.ENTRY_POINT));
+        return Optional.of(newProgram(NO_PREFIX, program, Kind.ENTRY_POINT));
     }
 
     private static boolean isFolderWithSeveralMains(Path fileOrFolder) {
@@ -74,22 +74,22 @@ record ProgramClassifier(Path searchedFolder, Context context) {
     private Optional<FoundProgram> classifyJava(Path file) throws IOException {
         boolean isPartOfProject = !isAtTop(file) && JAVA_PACKAGE.matcher(LenientText.head(file, HEAD_BYTES)).find();
         if (!isPartOfProject) {
-            return Optional.of(found(NO_PREFIX, file, Kind.ENTRY_POINT));
+            return Optional.of(newProgram(NO_PREFIX, file, Kind.ENTRY_POINT));
         }
-        return NodeRecognizer.hasMain(file) ? Optional.of(found(NO_PREFIX, file, Kind.UNBUILT)) : Optional.empty();
+        return NodeRecognizer.hasMain(file) ? Optional.of(newProgram(NO_PREFIX, file, Kind.UNBUILT)) : Optional.empty();
     }
 
     private Optional<FoundProgram> classifyOther(Path file) {
         Optional<List<String>> commandPrefix = ExecDiagnostics.commandPrefix(file, context);
         if (commandPrefix.isEmpty()) {
             boolean needsBuild = ExecDiagnostics.isUnbuilt(file, context);
-            return needsBuild ? Optional.of(found(NO_PREFIX, file, Kind.UNBUILT)) : Optional.empty();
+            return needsBuild ? Optional.of(newProgram(NO_PREFIX, file, Kind.UNBUILT)) : Optional.empty();
         }
         if (isTestScript(file)) {
             return Optional.empty();
         }
         Kind kind = ExecDiagnostics.isProgram(file) ? Kind.ENTRY_POINT : Kind.SCRIPT_OR_MODULE;
-        return Optional.of(found(commandPrefix.get(), file, kind));
+        return Optional.of(newProgram(commandPrefix.get(), file, kind));
     }
 
     /** Whether a file lies directly in the searched folder. */
@@ -108,12 +108,12 @@ record ProgramClassifier(Path searchedFolder, Context context) {
      * probably a node that only quotes this command.
      */
     private static boolean isTestScript(Path file) {
-        String head = LenientText.headOrEmpty(file, HEAD_BYTES);
+        String head = LenientText.readHeadOrEmpty(file, HEAD_BYTES);
         return MAELSTROM_TEST.matcher(head).find() && !NodeRecognizer.mentionsProtocol(head);
     }
 
     /** Returns a program that is named after its file, and whose command is this prefix followed by the file. */
-    private static FoundProgram found(List<String> commandPrefix, Path file, Kind kind) {
+    private static FoundProgram newProgram(List<String> commandPrefix, Path file, Kind kind) {
         List<String> command = Stream.concat(commandPrefix.stream(), Stream.of(file.toString())).toList();
         return new FoundProgram(file.getFileName().toString(), file, command, kind);
     }

@@ -55,7 +55,7 @@ public final class ProgramFinder {
         }
         return file.toString().endsWith(".java")
                 || Files.isExecutable(file)
-                || LenientText.headOrEmpty(file, SHEBANG_PROBE_BYTES).startsWith("#!");
+                || LenientText.readHeadOrEmpty(file, SHEBANG_PROBE_BYTES).startsWith("#!");
     }
 
     /**
@@ -64,13 +64,13 @@ public final class ProgramFinder {
      * @param top    the repository's top folder
      * @param isDeep whether to search subfolders, too
      */
-    public static List<FoundProgram> in(Path top, boolean isDeep, Context context) throws IOException {
+    public static List<FoundProgram> findInRepository(Path top, boolean isDeep, Context context) throws IOException {
         List<Path> files = isDeep ? ProjectWalker.filesBelow(top) : ProjectWalker.entriesOf(top);
         return find(top, top, files, context);
     }
 
     /** Returns the programs in and below one folder of a repository, even if a search usually skips that folder. */
-    public static List<FoundProgram> below(Path top, Path folder, Context context) throws IOException {
+    public static List<FoundProgram> findInSubfolder(Path top, Path folder, Context context) throws IOException {
         return find(top, folder, ProjectWalker.filesBelow(folder), context);
     }
 

@@ -32,7 +32,7 @@ final class PythonEnvironment {
             return program;
         }
         Stream<String> pythonArguments = command.stream().skip(1);
-        return program.startedBy(Stream.concat(python.get().stream(), pythonArguments).toList());
+        return program.withCommand(Stream.concat(python.get().stream(), pythonArguments).toList());
     }
 
     /**
@@ -65,14 +65,14 @@ final class PythonEnvironment {
 
     /** Returns the program's command. If that is just a file, the interpreter of its shebang line is put in front. */
     private static List<String> commandWithInterpreter(FoundProgram program) {
-        if (program.words().size() > 1) {
-            return program.words();
+        if (program.commandLine().size() > 1) {
+            return program.commandLine();
         }
-        Matcher shebang = ENV_SHEBANG.matcher(LenientText.headOrEmpty(program.file(), SHEBANG_BYTES));
+        Matcher shebang = ENV_SHEBANG.matcher(LenientText.readHeadOrEmpty(program.file(), SHEBANG_BYTES));
         if (!shebang.lookingAt()) {
-            return program.words();
+            return program.commandLine();
         }
         Stream<String> interpreter = Stream.of(shebang.group("command").split("\\s+"));
-        return Stream.concat(interpreter, program.words().stream()).toList();
+        return Stream.concat(interpreter, program.commandLine().stream()).toList();
     }
 }

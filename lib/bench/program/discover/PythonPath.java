@@ -30,12 +30,12 @@ public final class PythonPath {
         }
         String inherited = context.environment().getOrDefault("PYTHONPATH", "");
         String path = inherited.isEmpty() ? top.toString() : inherited + File.pathSeparator + top;
-        List<String> command = Stream.concat(Stream.of("PYTHONPATH=" + path), program.words().stream()).toList();
+        List<String> command = Stream.concat(Stream.of("PYTHONPATH=" + path), program.commandLine().stream()).toList();
         return new FoundProgram(program.name(), program.file(), command, program.kind());
     }
 
     private static boolean importsFromTop(Path script, Path top) {
-        Matcher imports = ABSOLUTE_IMPORT.matcher(LenientText.headOrEmpty(script, HEAD_BYTES));
+        Matcher imports = ABSOLUTE_IMPORT.matcher(LenientText.readHeadOrEmpty(script, HEAD_BYTES));
         return imports.results()
                 .map(match -> match.group("module"))
                 .anyMatch(module -> hasModule(top, module) && !hasModule(script.getParent(), module));

@@ -107,7 +107,7 @@ public record GoBuild(Context context, Cache cache) {
     }
 
     /** Returns where to put the binary that is built with the bench's patched Go runtime, which has virtual time. */
-    public Path patchedFile(GoPackage source) throws IOException {
+    public Path patchedBinaryPath(GoPackage source) throws IOException {
         return Files.createDirectories(outputFolder(source).resolve("clock")).resolve(binaryName(source));
     }
 

@@ -21,7 +21,7 @@ import bench.program.ShellWords;
  * @param files         the user's own source files that the binary was built from
  */
 public record GoBuildInfo(
-        String name, Path source, List<String> flags, boolean isCurrent, boolean looksForRaces, List<Path> files) {
+        String name, Path source, List<String> flags, boolean isCurrent, boolean hasRaceDetector, List<Path> files) {
 
     /** The magic bytes with which the build information begins. */
     private static final String BUILD_INFO_MAGIC = "\u00FF Go buildinf:";
@@ -80,7 +80,7 @@ public record GoBuildInfo(
     }
 
     /** Returns the source and the flags with which to rebuild the binary. The source must be on this machine. */
-    public GoPackage program() {
+    public GoPackage toGoPackage() {
         GoPackage found = GoSource.of(source, List.of()).orElseThrow();
         return new GoPackage(found.file(), found.args(), found.folder(), found.targets(), flags);
     }

@@ -41,12 +41,12 @@ public record GoCommand(Context context, Path go, Map<String, String> environmen
     }
 
     /** Returns the command line that runs {@code go} with these arguments. */
-    public List<String> words(List<String> arguments) {
+    public List<String> commandLine(List<String> arguments) {
         return Stream.concat(Stream.of(go.toAbsolutePath().toString()), arguments.stream()).toList();
     }
 
     /** Prepares a process with the folder and the environment of this command. */
-    public ProcessBuilder process(List<String> command) {
+    public ProcessBuilder processBuilder(List<String> command) {
         ProcessBuilder builder = context.process(command);
         builder.environment().putAll(environment);
         builder.environment().putIfAbsent("GOGC", GC_TARGET_PERCENT);
@@ -61,7 +61,7 @@ public record GoCommand(Context context, Path go, Map<String, String> environmen
     public Result run(List<String> arguments) throws IOException {
         Process process;
         try {
-            process = Children.start(process(words(arguments)));
+            process = Children.start(processBuilder(commandLine(arguments)));
         } catch (IOException e) {
             return new Result(false, "", e.getMessage());
         }

@@ -25,7 +25,7 @@ public final class GoModules {
     }
 
     /** Returns the modules of the program that has this source file, or empty if the file is in no module. */
-    public static Optional<GoModules> around(Path file, Context context) {
+    public static Optional<GoModules> ofSourceFile(Path file, Context context) {
         return moduleOf(file).map(module -> new GoModules(module, context));
     }
 
@@ -58,7 +58,7 @@ public final class GoModules {
 
     private static Optional<Path> moduleOf(Path file) {
         try {
-            return FileTree.nearestWith("go.mod", file.toRealPath().getParent());
+            return FileTree.nearestFolderContaining("go.mod", file.toRealPath().getParent());
         } catch (IOException e) {
             return Optional.empty(); // the file is missing, because the program was built on another machine
         }

@@ -41,7 +41,7 @@ public final class GoSideEffects {
      *
      * @param binary must have been built without cgo, because calls from C code are not detected
      */
-    public static boolean arePossible(Path binary) throws IOException {
+    public static boolean mayOccurIn(Path binary) throws IOException {
         String bytes = Files.readString(binary, StandardCharsets.ISO_8859_1);
         boolean hasReadableNames = bytes.contains(MAIN_FUNCTION);
         return !hasReadableNames || FUNCTION_PREFIXES.stream().anyMatch(bytes::contains);

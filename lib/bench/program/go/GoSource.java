@@ -89,7 +89,7 @@ public final class GoSource {
 
     /** Returns the targets with which {@code go build} builds a whole folder. Outside a module, Go needs the files. */
     private static List<String> targetsFor(Path folder) {
-        boolean isInModule = FileTree.nearestWith("go.mod", folder).isPresent();
+        boolean isInModule = FileTree.nearestFolderContaining("go.mod", folder).isPresent();
         if (isInModule && !contains(folder.resolve("go.mod"), SHADOWED_MODULE)) {
             return List.of(".");
         }
@@ -111,6 +111,6 @@ public final class GoSource {
     }
 
     private static boolean contains(Path file, Pattern pattern) {
-        return pattern.matcher(LenientText.headOrEmpty(file, MAX_SEARCHED_BYTES)).find();
+        return pattern.matcher(LenientText.readHeadOrEmpty(file, MAX_SEARCHED_BYTES)).find();
     }
 }

@@ -47,7 +47,7 @@ final class GarbageCollector {
 
     /**
      * Returns the last lines of a shell script that starts the JVM, and passes its own arguments on. The script makes
-     * the decision of {@link #withoutConflictingCollector} each time it runs, because its environment is not known yet.
+     * the decision of {@link #command} each time it runs, because its environment is not known yet.
      */
     static String script(List<String> command) {
         String variables = String.join(" $", UserOptions.VARIABLES);

@@ -67,7 +67,7 @@ public final class HelperInternals {
     }
 
     /** Whether this is the exception that the helper's {@code rpc} throws after an error reply or a timeout. */
-    public static boolean isErrorOfRpc(Throwable exception) {
+    public static boolean isRpcError(Throwable exception) {
         Class<?> type = exception.getClass();
         return HelperClasses.contains(type.getName()) && type.getSimpleName().equals("RemoteRpcError");
     }

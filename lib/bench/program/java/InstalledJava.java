@@ -29,11 +29,11 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
      * @param name a path, or a name to look for on the command's PATH
      */
     public static InstalledJava find(String name, JavaCommand command) {
-        return new InstalledJava(onPath(name, command.environment(), command.folder().orElseThrow()), command);
+        return new InstalledJava(findOnPath(name, command.environment(), command.folder().orElseThrow()), command);
     }
 
     /** Returns the file that a shell with this environment and this working folder would start for a name. */
-    public static Optional<Path> onPath(String name, Map<String, String> environment, Path folder) {
+    public static Optional<Path> findOnPath(String name, Map<String, String> environment, Path folder) {
         return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(entry -> folder.resolve(entry, name))
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
@@ -41,7 +41,7 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
     }
 
     /** Returns a reason if this Java is missing or too old for the main class, and otherwise empty. */
-    public Optional<String> whyNoStart() throws IOException, InterruptedException {
+    public Optional<String> whyCannotStart() throws IOException, InterruptedException {
         if (file.isEmpty()) {
             return Optional.of("the java that the script calls is not installed");
         }

@@ -124,7 +124,7 @@ public record JavaCommand(
     }
 
     /** Returns the command of a shell script that has called {@code java} with these arguments in this folder. */
-    public static Optional<JavaCommand> ofCall(List<String> args, Map<String, String> environment, Path folder) {
+    public static Optional<JavaCommand> ofScriptCall(List<String> args, Map<String, String> environment, Path folder) {
         try {
             return new JavaArgumentParser(args, environment, folder).parse().map(command -> command.inFolder(folder));
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
@@ -143,7 +143,7 @@ public record JavaCommand(
 
     /** Whether a file has the name of the {@code java} executable. */
     public static boolean isJava(Path file) {
-        return file.endsWith("java") || Platform.fileNames("java").anyMatch(file::endsWith);
+        return file.endsWith("java") || Platform.executableNames("java").anyMatch(file::endsWith);
     }
 
     /**
@@ -172,7 +172,7 @@ public record JavaCommand(
     }
 
     /** Returns the command line that starts the program on the bench's JDK, without the program's arguments. */
-    public List<String> startOnOurJdk() {
+    public List<String> commandLineForBenchJdk() {
         List<String> java = List.of(Build.Jdk.current().java().toString(), QUICK_COMPILER_ONLY);
         List<String> program = List.of("-cp", Compiler.join(classpath), mainClass);
         return Stream.of(java, options, program).flatMap(List::stream).toList();

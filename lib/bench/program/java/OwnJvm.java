@@ -26,7 +26,7 @@ public final class OwnJvm {
      *
      * @param lifetime selects the JVM's options
      */
-    public static ProcessBuilder process(Context context, BenchJvm.Lifetime lifetime, List<String> arguments) {
+    public static ProcessBuilder processBuilder(Context context, BenchJvm.Lifetime lifetime, List<String> arguments) {
         List<String> command = of(context).process(lifetime, arguments).command();
         return context.process(command);
     }

@@ -80,7 +80,7 @@ public enum BuildTool {
 
     private static boolean lacksNodeModules(Path packageJson) throws IOException {
         boolean hasDependencies = NPM_DEPENDENCY.matcher(LenientText.head(packageJson, MAX_MANIFEST_BYTES)).find();
-        return hasDependencies && FileTree.nearestWith("node_modules", packageJson.getParent()).isEmpty();
+        return hasDependencies && FileTree.nearestFolderContaining("node_modules", packageJson.getParent()).isEmpty();
     }
 
     /** Whether Go would refuse to build a module because {@code go.sum} is missing. Many people do not commit it. */
@@ -88,7 +88,7 @@ public enum BuildTool {
         boolean hasDependencies = LenientText.head(goMod, MAX_MANIFEST_BYTES).contains("\nrequire");
         boolean isResolved =
                 Files.exists(goMod.resolveSibling("go.sum")) || Files.exists(goMod.resolveSibling("vendor"));
-        boolean isInWorkspace = FileTree.nearestWith("go.work", goMod.getParent()).isPresent();
+        boolean isInWorkspace = FileTree.nearestFolderContaining("go.work", goMod.getParent()).isPresent();
         return hasDependencies && !isResolved && !isInWorkspace;
     }
 

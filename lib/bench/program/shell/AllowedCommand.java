@@ -99,7 +99,7 @@ enum AllowedCommand {
      * space follows each argument, and an underscore replaces whitespace inside an argument: {@code -e 'a b'} becomes
      * {@code "-e a_b "}.
      */
-    static boolean haveForm(List<Values> args, String form) {
+    static boolean argumentsMatch(List<Values> args, String form) {
         Values lines = Values.EMPTY;
         for (Values arg : args) {
             lines = lines.concat(arg.map(AllowedCommand::asPartOfLine));
@@ -114,7 +114,7 @@ enum AllowedCommand {
 
     /** Whether this command may have these arguments, whichever of their possible values they take. */
     boolean allows(List<Values> args) {
-        return haveForm(args, form) && ownFields(args).allMatch(this::isOperandOrAllowedOption);
+        return argumentsMatch(args, form) && ownFields(args).allMatch(this::isOperandOrAllowedOption);
     }
 
     /**

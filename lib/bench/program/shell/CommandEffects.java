@@ -35,13 +35,13 @@ final class CommandEffects {
     }
 
     /** Returns the reason for refusing an allowed command that has other arguments than the allowed ones. */
-    static String otherUseOf(String name) {
+    static String disallowedUseReason(String name) {
         return "calls %s in a way that may do more than start Java".formatted(name);
     }
 
     /** Refuses the script if a command's arguments are not allowed, or if the command must not run after Java. */
     void requireAllowed(AllowedCommand command, String name, List<Values> args) {
-        cursor.require(command.allows(args), otherUseOf(name));
+        cursor.require(command.allows(args), disallowedUseReason(name));
         cursor.require(command.mayFollowJava() || !mayHaveStartedJava(), AFTER_JAVA);
     }
 
@@ -69,7 +69,7 @@ final class CommandEffects {
             case EXIT -> state.jump(Jump.EXIT);
             case RETURN -> state.jump(Jump.RETURN);
             case CONTINUE -> state.jump(Jump.CONTINUE);
-            case MKDIR -> cursor.require(args.stream().anyMatch(arg -> arg.isAlways("-p")), otherUseOf(name));
+            case MKDIR -> cursor.require(args.stream().anyMatch(arg -> arg.isAlways("-p")), disallowedUseReason(name));
             case JAVA -> startJava();
             case SOURCE, SHELL, EXEC, PREFIX -> throw new IllegalArgumentException(name + " runs another command");
         }
@@ -92,8 +92,8 @@ final class CommandEffects {
 
     /** Models {@code echo} and {@code printf}. After Java has started, they may only print to the node's stderr. */
     private void echo(String name, List<Values> args, Values operand) {
-        if (streams.isReadBack() && printsTime(name, args)) {
-            variables.readVaryingValue();
+        if (streams.isStdoutCaptured() && printsTime(name, args)) {
+            variables.reportVaryingValue();
         }
         cursor.require(!mayHaveStartedJava() || streams.leadsToNodeStderr(Slot.STDOUT), AFTER_JAVA);
 
@@ -105,13 +105,13 @@ final class CommandEffects {
     }
 
     private static boolean printsTime(String name, List<Values> args) {
-        return name.equals("printf") && AllowedCommand.haveForm(args, TIME_FORMAT);
+        return name.equals("printf") && AllowedCommand.argumentsMatch(args, TIME_FORMAT);
     }
 
     /** Models {@code date}. Its output differs between starts, which matters only if the script reads that output. */
     private void date() {
-        if (streams.isReadBack()) {
-            variables.readVaryingValue();
+        if (streams.isStdoutCaptured()) {
+            variables.reportVaryingValue();
         }
         streams.printLine(Values.UNKNOWN);
     }

@@ -27,7 +27,7 @@ record RedirectionParser(ShellScanner in, WordParser words) {
     /** Parses the redirections that come next. The list is empty if there are none. */
     List<Redirection> parseAll() {
         List<Redirection> redirections = new ArrayList<>();
-        while (in.skipBlanks().sees(START_OF_REDIRECTION)) {
+        while (in.skipBlanks().lookingAt(START_OF_REDIRECTION)) {
             if (in.accept(HERE_DOCUMENT)) {
                 redirections.add(Redirection.toFile(Redirection.STDIN, hereDocument()));
             } else if (in.accept(STDOUT_AND_STDERR)) {

@@ -71,7 +71,7 @@ final class ScriptFiles {
         boolean isBash = BASH.matcher(shell.orElse(firstLine)).matches();
         Values bashEnv = state.get("BASH_ENV");
         if (isBash && !bashEnv.isAlways("")) {
-            state.branch(bashEnv.all(), this::sourceBashEnv);
+            state.followBranches(bashEnv.all(), this::sourceBashEnv);
         }
     }
 
@@ -79,7 +79,7 @@ final class ScriptFiles {
     private void sourceBashEnv(String value) {
         ShellScanner scanner = new ShellScanner(value.replaceFirst("^~/", "\\$HOME/"), Line.USER_COMMAND.number());
         Word fileName = new WordParser(scanner).quotedUntil(ShellScanner.END_OF_TEXT);
-        state.branch(paths.absolute(variables.expand(fileName)).all(), this::source);
+        state.followBranches(paths.absolute(variables.expand(fileName)).all(), this::source);
     }
 
     /** Follows a script that runs in the current shell, and so needs no particular first line. */
@@ -105,7 +105,7 @@ final class ScriptFiles {
             boolean isFound = files.stream().map(File::new).anyMatch(File::exists);
             cursor.require(isFound, "needs a PATH that the script does not show");
         }
-        state.branch(files, file -> followFile(file, onFirstLine));
+        state.followBranches(files, file -> followFile(file, onFirstLine));
     }
 
     private void followFile(String file, Consumer<String> onFirstLine) {
@@ -115,7 +115,7 @@ final class ScriptFiles {
         }
         cursor.require(Files.isRegularFile(path) && Files.isReadable(path), "runs something that is no readable file");
 
-        String script = LenientText.headOrEmpty(path, StartScriptReader.MAX_BYTES);
+        String script = LenientText.readHeadOrEmpty(path, StartScriptReader.MAX_BYTES);
         onFirstLine.accept(script.split("\n", 2)[0]);
         enter(new Line(file, script, 1), () -> followCommands(file, script));
     }
@@ -139,6 +139,6 @@ final class ScriptFiles {
                     state.set("BASH_SOURCE", Values.of(callee.file()));
                     commands.run();
                 };
-        cursor.visit(callee, () -> state.restoring(List.of("BASH_SOURCE"), commandsInFile));
+        cursor.visit(callee, () -> state.runAndRestore(List.of("BASH_SOURCE"), commandsInFile));
     }
 }

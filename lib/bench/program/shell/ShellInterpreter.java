@@ -72,8 +72,8 @@ final class ShellInterpreter {
             case Simple simple -> followSimple(simple);
             case Redirected redirected -> followRedirected(redirected);
             case Sequence(List<Command> commands) -> commands.forEach(this::follow);
-            case Choice(List<Command> branches) -> state.branch(branches, this::follow);
-            case Loop(Command body) -> state.repeat(() -> follow(body));
+            case Choice(List<Command> branches) -> state.followBranches(branches, this::follow);
+            case Loop(Command body) -> state.repeatToFixedPoint(() -> follow(body));
             case Subshell(Command body) -> state.inSubshell(() -> follow(body));
             case Pipeline(List<Command> stages) -> followPipeline(stages);
             case FunctionDefinition(String name, Command body) ->
@@ -131,7 +131,7 @@ final class ShellInterpreter {
      */
     private List<Values> expandCommand(List<Word> words) {
         AllowedCommand command = literalCommand(words.getFirst()).orElse(null);
-        boolean printsToLog = command == AllowedCommand.ECHO && !streams.isReadBack();
+        boolean printsToLog = command == AllowedCommand.ECHO && !streams.isStdoutCaptured();
         boolean isForLog = printsToLog || command == AllowedCommand.MKDIR; // as in mkdir -p logs/$(date +%F)
 
         List<Values> expanded = new ArrayList<>();
@@ -160,7 +160,7 @@ final class ShellInterpreter {
         cursor.moveTo(redirected.line());
         // The redirections of a bare exec, as in "exec 2> log", last for the rest of the script.
         List<Slot> restored = isBareExec(redirected.command()) ? List.of() : Slot.STREAMS;
-        state.restoring(
+        state.runAndRestore(
                 restored,
                 () -> {
                     redirected.redirections().forEach(this::redirect);
@@ -194,7 +194,7 @@ final class ShellInterpreter {
             return;
         }
         List<Values> otherWords = command.subList(1, command.size());
-        state.branch(command.getFirst().all(), firstWord -> dispatchOne(firstWord, otherWords, callee));
+        state.followBranches(command.getFirst().all(), firstWord -> dispatchOne(firstWord, otherWords, callee));
     }
 
     /** Dispatches one value of the first word, which the shell may split into several fields, or into none. */
@@ -223,7 +223,7 @@ final class ShellInterpreter {
         if (mayBeProgram) {
             alternatives.add(() -> callProgram(name, args));
         }
-        state.branch(alternatives, Runnable::run);
+        state.followBranches(alternatives, Runnable::run);
     }
 
     private void followFunctionBody(Command body) {
@@ -251,7 +251,7 @@ final class ShellInterpreter {
         String shownName = Values.isKnown(name) ? Printable.brief(name) : "a command that it does not name";
         cursor.require(allowed.isPresent(), "calls %s, which may do more than start Java".formatted(shownName));
         alternatives.add(() -> callAllowed(allowed.orElseThrow(), name, args));
-        state.branch(alternatives, Runnable::run);
+        state.followBranches(alternatives, Runnable::run);
     }
 
     /** Follows a file as an allowed command if it is installed, or is a {@code java} binary; otherwise as a script. */
@@ -272,7 +272,7 @@ final class ShellInterpreter {
             callAllowed(AllowedCommand.WHICH, "which", args.subList(1, args.size()));
             return;
         }
-        if (command == AllowedCommand.JAVA && AllowedCommand.haveForm(args, JAVA_VERSION_QUERY)) {
+        if (command == AllowedCommand.JAVA && AllowedCommand.argumentsMatch(args, JAVA_VERSION_QUERY)) {
             callAllowed(AllowedCommand.READER, name, args);
             return;
         }
@@ -290,7 +290,7 @@ final class ShellInterpreter {
 
     /** Follows {@code sh script}. Without a script, the shell would read commands from stdin. */
     private void callShell(String shell, List<Values> operands) {
-        cursor.require(!operands.isEmpty(), CommandEffects.otherUseOf(shell));
+        cursor.require(!operands.isEmpty(), CommandEffects.disallowedUseReason(shell));
         dispatch(operands, (script, _) -> scripts.call(script, Optional.of(shell)));
     }
 

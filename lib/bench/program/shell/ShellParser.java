@@ -59,7 +59,7 @@ final class ShellParser {
     }
 
     boolean hasNext() {
-        return !in.skipLineBreaks().sees(ShellScanner.END_OF_TEXT);
+        return !in.skipLineBreaks().lookingAt(ShellScanner.END_OF_TEXT);
     }
 
     /** Parses one command. Like a shell, it looks no further, because a jar may follow the script's last command. */
@@ -82,7 +82,7 @@ final class ShellParser {
 
     private Command list() {
         List<Command> commands = new ArrayList<>();
-        while (!in.skipLineBreaks().sees(END_OF_LIST)) {
+        while (!in.skipLineBreaks().lookingAt(END_OF_LIST)) {
             commands.add(next());
         }
         return new Sequence(commands);
@@ -105,7 +105,7 @@ final class ShellParser {
         }
 
         if (in.accept(START_OF_COMPOUND)) {
-            Command compound = compound(in.accepted());
+            Command compound = compound(in.lastToken());
             return withRedirections(line, compound, redirectionParser.parseAll());
         }
         return simple(line);

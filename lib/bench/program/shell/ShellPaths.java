@@ -102,7 +102,7 @@ record ShellPaths(ShellState state) {
     boolean mayBeScript(String name) {
         return absolute(Values.of(name)).all().stream()
                 .filter(Values::isKnown)
-                .anyMatch(file -> LenientText.headOrEmpty(Path.of(file), "#!".length()).equals("#!"));
+                .anyMatch(file -> LenientText.readHeadOrEmpty(Path.of(file), "#!".length()).equals("#!"));
     }
 
     private static Stream<String> foldersOf(Values pathVariable) {

@@ -44,7 +44,7 @@ final class ShellScanner {
     }
 
     /** Whether a token comes next. Consumes nothing. */
-    boolean sees(String regex) {
+    boolean lookingAt(String regex) {
         return matcherAtPosition(regex).lookingAt();
     }
 
@@ -64,11 +64,11 @@ final class ShellScanner {
         if (!accept(regex)) {
             throw error();
         }
-        return accepted();
+        return lastToken();
     }
 
     /** Returns the token that was consumed last. */
-    String accepted() {
+    String lastToken() {
         return lastAccepted.group();
     }
 

@@ -83,7 +83,7 @@ final class ShellState {
     }
 
     /** Follows each alternative from the current state, and merges the resulting states. */
-    <T> void branch(Collection<T> alternatives, Consumer<T> follow) {
+    <T> void followBranches(Collection<T> alternatives, Consumer<T> follow) {
         Map<Object, Values> start = current;
         List<Map<Object, Values>> ends = new ArrayList<>();
         for (T alternative : alternatives) {
@@ -95,13 +95,13 @@ final class ShellState {
     }
 
     /** Follows the body of a loop again and again, until another iteration adds no values (a fixed point). */
-    void repeat(Runnable body) {
+    void repeatToFixedPoint(Runnable body) {
         Runnable iterate = () -> withJumpTarget(Jump.CONTINUE, body);
         Runnable skip = () -> {};
         Map<Object, Values> before;
         do {
             before = Map.copyOf(current);
-            branch(List.of(iterate, skip), Runnable::run);
+            followBranches(List.of(iterate, skip), Runnable::run);
         } while (!current.equals(before));
     }
 
@@ -164,7 +164,7 @@ final class ShellState {
     }
 
     /** Follows commands, and then gives these keys their previous values again. */
-    void restoring(List<?> keys, Runnable commands) {
+    void runAndRestore(List<?> keys, Runnable commands) {
         Map<Object, Values> saved = new HashMap<>();
         keys.forEach(key -> saved.put(key, get(key)));
         commands.run();

@@ -78,7 +78,7 @@ record ShellStreams(ShellState state) {
     }
 
     /** Whether the script itself may read what is printed on stdout now, through a substitution or a pipe. */
-    boolean isReadBack() {
+    boolean isStdoutCaptured() {
         Values stdout = state.get(Slot.STDOUT);
         return stdout.mayBe(SUBSTITUTION) || stdout.mayBe(PIPE);
     }

@@ -88,7 +88,7 @@ final class ShellVariables {
     /** Carries out an expanded assignment. Each of its possible values has the form {@code NAME=value}. */
     void assign(Values assignment) {
         cursor.require(assignment.allMatch(ASSIGNMENT), "sets variables whose names the script does not show");
-        state.branch(assignment.all(), this::assignOne);
+        state.followBranches(assignment.all(), this::assignOne);
     }
 
     private void assignOne(String assignment) {
@@ -98,14 +98,14 @@ final class ShellVariables {
     }
 
     /** Reports that the script reads a varying value here, such as the output of {@code date}. */
-    void readVaryingValue() {
+    void reportVaryingValue() {
         onVaryingValue.run();
     }
 
     private void checkRead(String variable) {
         requireNotDisk(variable);
         if (varying.contains(variable)) {
-            readVaryingValue();
+            reportVaryingValue();
         }
     }
 

@@ -74,7 +74,7 @@ record WordParser(ShellScanner in) {
     private static final boolean UNQUOTED = false;
 
     boolean hasNext() {
-        return in.skipBlanks().sees(WORD_CHARACTER);
+        return in.skipBlanks().lookingAt(WORD_CHARACTER);
     }
 
     /** Parses the next word, which must exist. */
@@ -87,7 +87,7 @@ record WordParser(ShellScanner in) {
         if (isAssignment) {
             parts.addAll(startOfAssignment());
         }
-        while (in.sees(WORD_CHARACTER)) {
+        while (in.lookingAt(WORD_CHARACTER)) {
             parts.addAll(unquotedPiece(parts.isEmpty()));
         }
         return new Word(parts, isAssignment);
@@ -131,8 +131,8 @@ record WordParser(ShellScanner in) {
         int openParentheses = 0;
         while (openParentheses > 0 || !in.accept("\\)\\)")) {
             if (in.accept(NAME)) {
-                inputs.add(Parameter.plain(in.accepted(), QUOTED));
-            } else if (in.sees("[$`]")) {
+                inputs.add(Parameter.plain(in.lastToken(), QUOTED));
+            } else if (in.lookingAt("[$`]")) {
                 inputs.add(expansionOrText(QUOTED));
             } else if (in.accept("\\(")) {
                 openParentheses++;

@@ -26,7 +26,7 @@ final class Incarnation {
     final long beginNanos;
 
     /** The values that a message seemed to have brought, but that the node's last read did not return. */
-    final Set<TrackedValue> doubted = new HashSet<>();
+    final Set<TrackedValue> valuesMissingFromLastRead = new HashSet<>();
 
     /** The arrival of each value by its index, or null. It grows as needed. */
     private Arrival[] arrivals = new Arrival[0];
@@ -38,7 +38,7 @@ final class Incarnation {
     }
 
     /** Notes that a value has arrived, unless it has arrived before. */
-    void gain(TrackedValue value, Arrival arrival) {
+    void recordArrival(TrackedValue value, Arrival arrival) {
         if (value.index >= arrivals.length) {
             arrivals = Arrays.copyOf(arrivals, 2 * value.index + 1);
         }
@@ -57,7 +57,8 @@ final class Incarnation {
      * each message, so it allocates nothing, and skips the hash lookup if the set is empty.
      */
     boolean mayLack(TrackedValue value) {
-        return !hasArrived(value) || (!doubted.isEmpty() && doubted.contains(value));
+        return !hasArrived(value)
+                || (!valuesMissingFromLastRead.isEmpty() && valuesMissingFromLastRead.contains(value));
     }
 
     private boolean hasArrived(TrackedValue value) {

@@ -75,7 +75,7 @@ final class PollLag {
     }
 
     /** Returns the median and the worst lag, or empty if no poll was answered. It can be called only once. */
-    Optional<Latency> result() {
+    Optional<Latency> buildLatency() {
         int failed = 0; // a failed poll has no lag, and is not counted
         Latency lag = Latency.of("poll", lagsNanos.build().toArray(), failed);
         return lag.count() > 0 ? Optional.of(lag) : Optional.empty();

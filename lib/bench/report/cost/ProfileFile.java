@@ -59,7 +59,7 @@ public final class ProfileFile {
     }
 
     /** Returns the profile in a run's folder, but only if the run is an official run of this level. */
-    public static Optional<Profile> ofLevel(Path folder, String level) {
+    public static Optional<Profile> readIfOfLevel(Path folder, String level) {
         return readJson(folder)
                 .filter(json -> json.path(LEVEL_FIELD).asString("").equals(level))
                 .map(ProfileFile::toProfile);

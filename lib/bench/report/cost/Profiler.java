@@ -14,7 +14,7 @@ import bench.report.graph.MessageGraph;
  * <p>All counts come from the journal, and are exact. Finding the source lines needs a replay that records stacks,
  * which would be too slow for a whole run. So the messages are sorted into <em>flows</em>, groups that are sent for the
  * same reason, and {@link #exampleMessageIds} chooses a message of each flow. The caller replays the run up to those
- * messages, and passes what it has recorded to {@link #buildProfile} as a {@link Sample}. The line of a sampled message
+ * messages, and passes what it has recorded to {@link #profile} as a {@link Sample}. The line of a sampled message
  * then stands for its whole flow.
  */
 public final class Profiler {
@@ -36,14 +36,14 @@ public final class Profiler {
         this.propagation = propagation;
         this.classifier = new FlowClassifier(graph);
         events.accept(graph.fates.filter(classifier));
-        this.pollLag = classifier.pollLag.result();
+        this.pollLag = classifier.pollLag.buildLatency();
     }
 
     /**
      * Returns the ids of the messages that a replay should reach: an early one of each flow, from only a few nodes.
      * The example of the largest flow comes first.
      */
-    public List<Long> examples() {
+    public List<Long> exampleMessageIds() {
         return ExampleSelector.select(classifier);
     }
 
@@ -51,8 +51,8 @@ public final class Profiler {
      * Returns the ids of the messages that carried a typical and a slow value, where the value had to wait at their
      * sender. The longest wait comes first.
      */
-    public List<Long> slowHops() {
-        return Stream.concat(propagation.median().stream(), propagation.slowestKnown().stream())
+    public List<Long> slowHopMessageIds() {
+        return Stream.concat(propagation.medianRoute().stream(), propagation.slowestCompleteRoute().stream())
                 .flatMap(route -> route.hops().stream())
                 .filter(hop -> hop.waitedNanos() > 0)
                 .sorted(Comparator.comparingLong(Route.Hop::waitedNanos).reversed())
@@ -69,7 +69,7 @@ public final class Profiler {
      * Returns the profile of a run that was stopped for its traffic. A sample is from the start of a run, when the
      * nodes may still have behaved well. So here a flow gets source lines only if the sample has all of its messages.
      */
-    public Profile profileOfStorm(Sample sample) {
+    public Profile buildProfileOfMessageStorm(Sample sample) {
         return profile(sample, flow -> isFullySampled(flow, sample));
     }
 
@@ -80,8 +80,8 @@ public final class Profiler {
     private Profile profile(Sample sample, Predicate<Flow> getsLines) {
         SampleExtrapolator sampled = new SampleExtrapolator(sample, classifier, graph, getsLines);
         List<Row> rows = rows(sampled);
-        Optional<Route> medianValue = propagation.median().map(sampled::withSourceLines);
-        List<Route> slowestValues = propagation.slowest().stream().map(sampled::withSourceLines).toList();
+        Optional<Route> medianValue = propagation.medianRoute().map(sampled::withSourceLines);
+        List<Route> slowestValues = propagation.slowestRoutes().stream().map(sampled::withSourceLines).toList();
         return new Profile(
                 classifier.operationCount, rows, latencies(), pollLag, medianValue, slowestValues, sampled.listing());
     }

@@ -25,7 +25,7 @@ final class SampleExtrapolator {
     private final Sample sample;
     private final FlowClassifier classifier;
     private final MessageGraph graph;
-    private final Predicate<Flow> getsLines;
+    private final Predicate<Flow> mayExtrapolate;
 
     /** The lines that have sent the sampled messages of each flow, and of each {@link Flow#withAnyCause}. */
     private final Map<Flow, SortedSet<SourceLine>> linesByFlow = new HashMap<>();
@@ -35,7 +35,7 @@ final class SampleExtrapolator {
         this.sample = sample;
         this.classifier = classifier;
         this.graph = graph;
-        this.getsLines = getsLines;
+        this.mayExtrapolate = getsLines;
         sample.sentAt().forEach(this::noteLine);
     }
 
@@ -52,7 +52,7 @@ final class SampleExtrapolator {
      * returns the lines of the flows that differ from it only in their cause.
      */
     List<SourceLine> linesOf(Flow flow) {
-        if (!getsLines.test(flow)) {
+        if (!mayExtrapolate.test(flow)) {
             return List.of();
         }
         Flow sampledFlow = linesByFlow.containsKey(flow) ? flow : flow.withAnyCause();

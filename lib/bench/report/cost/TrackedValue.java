@@ -47,7 +47,7 @@ final class TrackedValue {
     }
 
     /** Returns the first and the last message with this value that were lost on their way to a node, if any. */
-    List<Carrier> lossesTo(String receiver) {
+    List<Carrier> lostMessagesTo(String receiver) {
         return lostByReceiver.getOrDefault(receiver, List.of());
     }
 }

@@ -59,13 +59,13 @@ final class ValueFollower implements Journal {
     }
 
     /** Whether this pass has mistaken other data, such as a counter, for a value. Its results are then invalid. */
-    boolean isMisled() {
-        return recognizer.isMisled();
+    boolean hasReliedOnRefutedField() {
+        return recognizer.hasReliedOnRefutedField();
     }
 
     @Override
     public void record(long nanos, Event event) {
-        if (isMisled()) {
+        if (hasReliedOnRefutedField()) {
             return;
         }
         switch (event) {
@@ -109,7 +109,7 @@ final class ValueFollower implements Journal {
 
     /** Returns the values in a body that its receiver may lack. */
     private List<Mention> valuesNewTo(Incarnation receiver, ParsedBody body) {
-        boolean hasAllValues = receiver.valueCount() == values.size() && receiver.doubted.isEmpty();
+        boolean hasAllValues = receiver.valueCount() == values.size() && receiver.valuesMissingFromLastRead.isEmpty();
         if (hasAllValues) {
             return List.of();
         }
@@ -137,7 +137,7 @@ final class ValueFollower implements Journal {
             int index = values.size();
             values.put(json, new TrackedValue(json, index, node, nanos, stamp));
         }
-        currentIncarnation(node).gain(values.get(json), Arrival.withoutMessage(nanos));
+        currentIncarnation(node).recordArrival(values.get(json), Arrival.withoutMessage(nanos));
     }
 
     /** Gives a node the values in a server message, and merges the sender's vector clock into its own. */
@@ -148,7 +148,7 @@ final class ValueFollower implements Journal {
         for (Mention mention : arrived.newValues) {
             recognizer.refuteIfOnlyMentioned(receiver, mention);
             Arrival arrival = new Arrival(nanos, Optional.of(arrived.message), Optional.of(mention.field()));
-            receiver.gain(mention.value(), arrival);
+            receiver.recordArrival(mention.value(), arrival);
         }
     }
 
@@ -177,16 +177,16 @@ final class ValueFollower implements Journal {
      * began. Such a value is marked as missing, because the message may only have mentioned it.
      */
     private void noteRead(List<?> elements, Incarnation reader, long beginNanos, long endNanos) {
-        reader.doubted.clear();
+        reader.valuesMissingFromLastRead.clear();
         if (elements.size() == reader.valueCount()) {
             return; // the usual case: the read agrees with the messages
         }
         Set<?> shown = new HashSet<>(elements);
         for (TrackedValue value : values.values()) {
             if (shown.contains(value.json)) {
-                reader.gain(value, Arrival.withoutMessage(endNanos));
+                reader.recordArrival(value, Arrival.withoutMessage(endNanos));
             } else if (hasArrivedBefore(reader, value, beginNanos)) {
-                reader.doubted.add(value);
+                reader.valuesMissingFromLastRead.add(value);
             }
         }
     }

@@ -58,7 +58,7 @@ public final class ValuePropagation {
         do {
             pass = new ValueFollower(fields);
             events.accept(pass);
-        } while (pass.isMisled());
+        } while (pass.hasReliedOnRefutedField());
         return pass;
     }
 
@@ -85,7 +85,7 @@ public final class ValuePropagation {
         boolean hasReachedAll = missingAt.isEmpty();
         String target = hasReachedAll ? lastNode : missingAt.getFirst();
         long tookNanos = hasReachedAll ? lastNanos - value.addedNanos : 0;
-        List<Long> lost = hasReachedAll ? List.of() : value.lossesTo(target).stream().map(Carrier::id).toList();
+        List<Long> lost = hasReachedAll ? List.of() : value.lostMessagesTo(target).stream().map(Carrier::id).toList();
         List<Hop> hops = List.of();
         return new Route(
                 Json.write(value.json), value.origin, value.addedNanos, target, tookNanos, hops, missingAt, lost);
@@ -151,18 +151,18 @@ public final class ValuePropagation {
      * Returns the routes of the few worst values, beginning with those that some node lacks. The list always includes
      * the route of {@link #slowestCompleteRoute}, if there is one.
      */
-    List<Route> slowest() {
+    List<Route> slowestRoutes() {
         Stream<Route> worst = ranking.stream().limit(MAX_SLOWEST).map(this::routeWithHops);
-        return Stream.concat(worst, slowestKnown().stream()).distinct().toList();
+        return Stream.concat(worst, slowestCompleteRoute().stream()).distinct().toList();
     }
 
     /** Returns the route of the slowest value that has reached all nodes, and whose hops are known. */
-    public Optional<Route> slowestKnown() {
+    public Optional<Route> slowestCompleteRoute() {
         return firstCompleteRoute(ranking);
     }
 
     /** Returns the route of a typical value: the fastest that took at least the median time, and has known hops. */
-    public Optional<Route> median() {
+    public Optional<Route> medianRoute() {
         List<RankedValue> slowerHalf = ranking.subList(0, Math.ceilDiv(ranking.size(), 2));
         return firstCompleteRoute(slowerHalf.reversed());
     }
@@ -179,13 +179,13 @@ public final class ValuePropagation {
      * Returns the ids of up to two messages that tried to bring a value to a node before some time, in the order of
      * sending: the first that was lost, and the one that arrived or else the last that was lost.
      */
-    public List<Long> attempts(Object json, String node, long beforeNanos) {
+    public List<Long> deliveryAttemptIds(Object json, String node, long beforeNanos) {
         TrackedValue value = follower.values.get(json);
         if (value == null) {
             return List.of();
         }
         List<Carrier> lost =
-                value.lossesTo(node).stream().filter(message -> message.sentNanos() < beforeNanos).toList();
+                value.lostMessagesTo(node).stream().filter(message -> message.sentNanos() < beforeNanos).toList();
         Optional<Carrier> arrived =
                 firstArrival(value, node).filter(arrival -> arrival.nanos() < beforeNanos).flatMap(Arrival::message);
 

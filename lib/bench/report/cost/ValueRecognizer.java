@@ -36,7 +36,7 @@ final class ValueRecognizer {
     /** Gossip often sends one long body to many peers, so the last one is kept, and not parsed again. */
     private ParsedBody lastParsed = new ParsedBody("", new int[0], "", List.of());
 
-    private boolean isMisled;
+    private boolean hasReliedOnRefutedField;
 
     ValueRecognizer(BodyField rootField, Function<Object, TrackedValue> findValue) {
         this.rootField = rootField;
@@ -73,7 +73,7 @@ final class ValueRecognizer {
      * field brings it now. Call this before the node gains the value.
      */
     void refuteIfOnlyMentioned(Incarnation receiver, Mention arriving) {
-        if (!receiver.doubted.contains(arriving.value)) {
+        if (!receiver.valuesMissingFromLastRead.contains(arriving.value)) {
             return;
         }
         Optional<BodyField> firstField = receiver.arrivalOf(arriving.value).flatMap(Arrival::field);
@@ -84,11 +84,11 @@ final class ValueRecognizer {
 
     private void refute(BodyField field) {
         field.markRefuted();
-        isMisled |= field.isReliedOn();
+        hasReliedOnRefutedField |= field.isReliedOn();
     }
 
     /** Whether this pass has refuted a field that had been relied on to deliver values. */
-    boolean isMisled() {
-        return isMisled;
+    boolean hasReliedOnRefutedField() {
+        return hasReliedOnRefutedField;
     }
 }

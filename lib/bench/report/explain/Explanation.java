@@ -47,7 +47,7 @@ public record Explanation(
      * Returns one line for a list of runs, usually the title. A run that could not finish gets the label instead,
      * because its title may say no more than "The test was aborted".
      */
-    public String brief() {
+    public String oneLineSummary() {
         return finding.kind() == Finding.Kind.BREAKDOWN ? label : title();
     }
 
@@ -66,7 +66,7 @@ public record Explanation(
     }
 
     /** Returns this explanation with more lines at the end of its text. */
-    public Explanation and(List<String> moreLines) {
+    public Explanation withMoreLines(List<String> moreLines) {
         return withText(Stream.concat(text.stream(), moreLines.stream()).toList());
     }
 
@@ -96,12 +96,12 @@ public record Explanation(
 
     /** Replaces the operations that prove the finding. */
     public Explanation withOperations(List<Op> operations) {
-        return with(finding.provenBy(operations.stream().map(Op::index).toList(), finding.messages()));
+        return with(finding.withEvidence(operations.stream().map(Op::index).toList(), finding.messages()));
     }
 
     /** Replaces the messages that prove the finding. */
     public Explanation withMessages(List<Long> messageIds) {
-        return with(finding.provenBy(finding.operations(), messageIds));
+        return with(finding.withEvidence(finding.operations(), messageIds));
     }
 
     /** Replaces the excerpts, and makes their lines the finding's stack, so that both agree. */

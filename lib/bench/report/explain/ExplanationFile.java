@@ -56,7 +56,7 @@ public final class ExplanationFile {
             return Optional.empty();
         }
         EdnMap map = EdnMap.of(Edn.read(Files.readString(file)));
-        return Optional.of(ofMap(map));
+        return Optional.of(fromMap(map));
     }
 
     public static List<Map<Keyword, Object>> toMaps(List<Explanation> explanations) {
@@ -68,7 +68,7 @@ public final class ExplanationFile {
         if (!(maps instanceof List<?> list)) {
             return Explanations.NONE;
         }
-        return new Explanations(list.stream().map(EdnMap::of).map(ExplanationFile::ofMap).toList());
+        return new Explanations(list.stream().map(EdnMap::of).map(ExplanationFile::fromMap).toList());
     }
 
     /** Returns an explanation as a map. The first four fields are always there, and the others unless empty. */
@@ -103,7 +103,7 @@ public final class ExplanationFile {
         }
     }
 
-    private static Explanation ofMap(EdnMap map) {
+    private static Explanation fromMap(EdnMap map) {
         List<String> text = new ArrayList<>(map.list("lines", String.class));
         String title =
                 map.get("title", String.class).orElseThrow(() -> new IllegalArgumentException("a story has no title"));
@@ -131,7 +131,7 @@ public final class ExplanationFile {
         OptionalLong nanos = map.get("nanos", Long.class).map(OptionalLong::of).orElse(OptionalLong.empty());
         List<Integer> operations = map.list("operations", Long.class).stream().map(Long::intValue).toList();
         List<Long> messages = map.list("messages", Long.class);
-        return Finding.of(code, kind, severity).at(nodes, nanos).provenBy(operations, messages);
+        return Finding.of(code, kind, severity).at(nodes, nanos).withEvidence(operations, messages);
     }
 
     private static Trace readTrace(EdnMap map) {
@@ -140,7 +140,7 @@ public final class ExplanationFile {
     }
 
     private static List<SourceExcerpt> readSource(EdnMap map) {
-        return map.list("source", Object.class).stream().map(EdnMap::of).map(SourceExcerpt::of).toList();
+        return map.list("source", Object.class).stream().map(EdnMap::of).map(SourceExcerpt::fromMap).toList();
     }
 
     /** Reads an enum constant as files spell it, such as {@code deaf-node} for {@code DEAF_NODE}. */

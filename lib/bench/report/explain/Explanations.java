@@ -27,7 +27,7 @@ public record Explanations(List<Explanation> ranked) {
     }
 
     /** Returns the explanations of both lists, sorted by rank and without duplicates. */
-    public Explanations and(Explanations more) {
+    public Explanations mergedWith(Explanations more) {
         return new Explanations(Stream.concat(ranked.stream(), more.ranked.stream()).toList());
     }
 
@@ -74,13 +74,13 @@ public record Explanations(List<Explanation> ranked) {
     }
 
     /** Returns the first explanation that has a trace. */
-    public Optional<Explanation> traced() {
+    public Optional<Explanation> firstWithTrace() {
         return ranked.stream().filter(explanation -> !explanation.trace().steps().isEmpty()).findFirst();
     }
 
     /** Returns the first trace, or one without steps if there is none. */
-    public Trace trace() {
-        return traced().map(Explanation::trace).orElse(Trace.NONE);
+    public Trace firstTrace() {
+        return firstWithTrace().map(Explanation::trace).orElse(Trace.NONE);
     }
 
     /** Returns the errors and the warnings, all as warnings, for a test that counts as valid despite them. */

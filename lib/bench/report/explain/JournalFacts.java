@@ -27,18 +27,18 @@ record JournalFacts(Run run) {
         Violation violation = detail.violation();
         List<String> facts = new ArrayList<>();
         if (isMessageLimit(violation)) {
-            mostFrequentType().ifPresent(facts::add);
+            describeMostFrequentType().ifPresent(facts::add);
         }
-        if (Recovery.hasReported(violation)) {
-            aboutLastingState(detail).ifPresent(facts::add);
-        } else if (detail.failed().isPresent()) {
-            facts.addAll(aboutFailedRequest(detail.failed().get(), detail.retries()));
+        if (Recovery.isRecoveryViolation(violation)) {
+            whyNotRecovered(detail).ifPresent(facts::add);
+        } else if (detail.failedOp().isPresent()) {
+            facts.addAll(describeFailedRequest(detail.failedOp().get(), detail.retries()));
         }
-        boolean isWrongAnswer = detail.failed().isEmpty() && !explanation.finding().operations().isEmpty();
+        boolean isWrongAnswer = detail.failedOp().isEmpty() && !explanation.finding().operations().isEmpty();
         if (isWrongAnswer) {
-            facts.addAll(aboutWrongAnswer(detail));
+            facts.addAll(describeWrongAnswer(detail));
         }
-        return withRouteOfValue(explanation.and(facts), detail);
+        return withRouteOfValue(explanation.withMoreLines(facts), detail);
     }
 
     private static boolean isMessageLimit(Violation violation) {
@@ -48,7 +48,7 @@ record JournalFacts(Run run) {
     /** Adds the route that a slow or lost value took from node to node, if the violation is about such a value. */
     private Explanation withRouteOfValue(Explanation explanation, ViolationDetail detail) {
         Violation violation = detail.violation();
-        if (detail.isSlowest()) {
+        if (detail.isFirstLatencyLimit()) {
             return ValueRoute.addToLatencyLimit(explanation, violation, run);
         }
         if (violation.anomaly().equals("lost")) {
@@ -61,12 +61,12 @@ record JournalFacts(Run run) {
      * Says why a node has not recovered after the faults. A correct node may also fail a request during a fault, so the
      * reason for the first failure does not matter here.
      */
-    private Optional<String> aboutLastingState(ViolationDetail detail) {
-        return detail.failed().flatMap(this::deafness).or(run::finalSilence);
+    private Optional<String> whyNotRecovered(ViolationDetail detail) {
+        return detail.failedOp().flatMap(this::describeDeafNode).or(run::finalSilence);
     }
 
     /** Names the most frequent type of message. The profile shows it too, but some users see only the findings. */
-    private Optional<String> mostFrequentType() {
+    private Optional<String> describeMostFrequentType() {
         Profile profile = run.profiler().profile(Sample.NONE);
         if (profile.messages().isEmpty()) {
             return Optional.empty();
@@ -81,20 +81,20 @@ record JournalFacts(Run run) {
      *
      * @param failed the completion of the failed operation, as in the methods below
      */
-    private List<String> aboutFailedRequest(Op failed, Optional<Retries> retries) {
+    private List<String> describeFailedRequest(Op failed, Optional<Retries> retries) {
         List<String> facts = new ArrayList<>();
         retries.map(Retries::sentences).ifPresent(facts::addAll);
         if (Run.timedOut(failed)) {
             whyNoReply(failed).ifPresent(facts::add);
         }
-        missingErrorCode(failed).ifPresent(facts::add);
+        describeMissingErrorCode(failed).ifPresent(facts::add);
         return facts;
     }
 
     /** Says if the nodes never talked to each other, or if values were there before anybody had written them. */
-    private List<String> aboutWrongAnswer(ViolationDetail detail) {
+    private List<String> describeWrongAnswer(ViolationDetail detail) {
         List<String> facts = new ArrayList<>();
-        if (detail.needsOthers()) {
+        if (detail.needsOtherNodes()) {
             run.silence().ifPresent(facts::add);
         }
         Optional<Violation> leftOver = run.leftOver();
@@ -107,14 +107,17 @@ record JournalFacts(Run run) {
 
     /** Returns the first known reason why the client of an operation got no reply in time. */
     private Optional<String> whyNoReply(Op failed) {
-        return deafness(failed).or(() -> droppedReply(failed)).or(() -> strayReply(failed)).or(() -> hang(failed));
+        return describeDeafNode(failed)
+                .or(() -> droppedReply(failed))
+                .or(() -> describeStrayReply(failed))
+                .or(() -> describeHang(failed));
     }
 
     /**
      * Says why the operation's node was deaf, which means that Maelstrom had stopped reading the node's output. Returns
      * empty if the node was not deaf.
      */
-    private Optional<String> deafness(Op failed) {
+    private Optional<String> describeDeafNode(Op failed) {
         return run.deafness(failed)
                 .map("Maelstrom had stopped reading the node's output by then, because %s."::formatted);
     }
@@ -126,7 +129,7 @@ record JournalFacts(Run run) {
     }
 
     /** Says if the node has sent its client a message that did not refer to the request. */
-    private Optional<String> strayReply(Op failed) {
+    private Optional<String> describeStrayReply(Op failed) {
         List<Event.Send> exchange = run.exchange(failed); // the request, and then what the node has sent the client
         if (exchange.size() < 2) {
             return Optional.empty();
@@ -138,7 +141,7 @@ record JournalFacts(Run run) {
     }
 
     /** Says when the operation's node last replied, if it has hung since then. */
-    private Optional<String> hang(Op failed) {
+    private Optional<String> describeHang(Op failed) {
         OptionalLong lastReplyNanos = run.hungSince(failed);
         if (lastReplyNanos.isEmpty()) {
             return Optional.empty();
@@ -151,7 +154,7 @@ record JournalFacts(Run run) {
      * Quotes an error reply that has no integer as its code. The history cannot show that, because it has one code for
      * all errors that Maelstrom does not know.
      */
-    private Optional<String> missingErrorCode(Op failed) {
+    private Optional<String> describeMissingErrorCode(Op failed) {
         boolean isUnknownError = failed.error() instanceof OpError.Reply(int code, _) && code == OpError.UNKNOWN_CODE;
         if (!isUnknownError) {
             return Optional.empty();

@@ -34,7 +34,7 @@ public final class OldCommitNote {
         KafkaCommits commits = run.replay(new KafkaCommits());
 
         // The recovery phase comes last in a run, and ends with the request that is never served.
-        boolean failsInRecovery = Recovery.hasReported(detail.violation());
+        boolean failsInRecovery = Recovery.isRecoveryViolation(detail.violation());
         Optional<Event.Send> failedRequest =
                 failsInRecovery ? commits.lastRequest() : run.exchange(poll.get()).stream().findFirst();
         Optional<Commit> refused = failedRequest.flatMap(commits::refusalOf);
@@ -47,7 +47,8 @@ public final class OldCommitNote {
             long offset = commit.offsets().path(key).asLong();
             long committed = commits.committedBefore(commit.reply(), key);
             if (offset <= committed) {
-                Explanation noted = explained.and(List.of(describeRefusal(commit, key, offset, committed), RULE));
+                Explanation noted =
+                        explained.withMoreLines(List.of(describeRefusal(commit, key, offset, committed), RULE));
                 return failsInRecovery ? withTitleOfRefusal(noted, commit, offset < committed) : noted;
             }
         }
@@ -62,7 +63,7 @@ public final class OldCommitNote {
      */
     private static Optional<Op> failedPoll(ViolationDetail detail, History history) {
         if (!detail.violation().anomaly().equals("poll-skip")) {
-            return detail.failed().filter(OldCommitNote::isPoll);
+            return detail.failedOp().filter(OldCommitNote::isPoll);
         }
         List<Op> polls = detail.violation().operations().stream().filter(OldCommitNote::isPoll).toList();
         Op beforeSkip = polls.getFirst();

@@ -42,7 +42,7 @@ public record Retries(LinkedMessage first, LinkedMessage last, int count, String
     private record FailedRequest(int operation, String src, String dest, String type, String subject, String error) {}
 
     /** Returns the request that was retried most often for an operation, if that operation has timed out. */
-    static Optional<Retries> before(Op end, Run run) {
+    static Optional<Retries> findForTimedOut(Op end, Run run) {
         boolean hasNodeGivenUp = end.error() instanceof OpError.Reply(int code, _) && code == TIMEOUT_CODE;
         if (!Run.timedOut(end) && !hasNodeGivenUp) {
             return Optional.empty();

@@ -80,17 +80,18 @@ public final class RunExplainer {
             explained = new JournalFacts(run).addTo(explained, detail);
         }
         explained = UnsupportedOpNote.addTo(explained, detail, run.history);
-        return explained.and(violation.others().lines());
+        return explained.withMoreLines(violation.others().lines());
     }
 
     /** Adds the steps that led to a finding of any kind. */
     public Explanation trace(Explanation explanation) {
         Finding finding = explanation.finding();
         Trace trace = trace(finding, Replay.NONE);
-        Explanation traced = withNamesOfTrace(explanation.with(trace), explanation.trace());
+        Explanation traced = withClientNamesOfTrace(explanation.with(trace), explanation.trace());
 
         if (finding.detail() instanceof ViolationDetail detail && detail.isStaleRead()) {
-            return traced.and(List.of("The key-value service returned stale data, which accounts for the difference."));
+            return traced.withMoreLines(
+                    List.of("The key-value service returned stale data, which accounts for the difference."));
         }
         return traced;
     }
@@ -108,7 +109,7 @@ public final class RunExplainer {
         }
         TracerKey key = new TracerKey(finding.code(), finding.operations(), finding.messages());
         Tracer tracer = tracers.computeIfAbsent(key, _ -> new Tracer(run, finding));
-        Trace trace = tracer.trace(replay, crash);
+        Trace trace = tracer.buildTrace(replay, crash);
         return raftNodes.isEmpty() ? trace : RaftTables.addTo(trace, run, raftNodes);
     }
 
@@ -118,7 +119,7 @@ public final class RunExplainer {
      *
      * @param earlier the trace whose names the sentences use so far
      */
-    public Explanation withNamesOfTrace(Explanation traced, Trace earlier) {
+    public Explanation withClientNamesOfTrace(Explanation traced, Trace earlier) {
         if (!(traced.finding().detail() instanceof ViolationDetail detail) || traced.trace().steps().isEmpty()) {
             return traced;
         }

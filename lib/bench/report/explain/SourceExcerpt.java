@@ -29,7 +29,7 @@ public record SourceExcerpt(
     }
 
     /** Returns the code with line numbers, and with {@code >} in front of the line that the excerpt points to. */
-    public List<String> listing() {
+    public List<String> numberedLines() {
         int numberWidth = Integer.toString(lastLine()).length();
         String format = "%s %" + numberWidth + "d | %s";
 
@@ -67,7 +67,7 @@ public record SourceExcerpt(
     }
 
     /** Reads what {@link #toMap} has made. A missing field becomes empty or 0. */
-    static SourceExcerpt of(EdnMap map) {
+    static SourceExcerpt fromMap(EdnMap map) {
         return new SourceExcerpt(
                 map.get("text", String.class).orElse(""),
                 map.get("file", String.class).orElse(""),

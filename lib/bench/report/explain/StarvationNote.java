@@ -38,7 +38,7 @@ public final class StarvationNote {
         if (!Starvation.isCausedByFaults(run.history(), requestKind)) {
             return explained;
         }
-        return explained.and(List.of(FACT, advice(run)));
+        return explained.withMoreLines(List.of(FACT, advice(run)));
     }
 
     /** Returns the lines that {@link #addTo} has added to an explanation, if any. It also works on a stored one. */

@@ -21,7 +21,8 @@ final class UnsupportedOpNote {
     /** Returns the explanation with a title that begins with what is correct, or unchanged if that does not apply. */
     static Explanation addTo(Explanation explained, ViolationDetail detail, History history) {
         Violation violation = detail.violation();
-        boolean isWorkloadValid = detail.workload().isPresent() && detail.workload().get().valid() == Status.VALID;
+        boolean isWorkloadValid =
+                detail.workloadVerdict().isPresent() && detail.workloadVerdict().get().valid() == Status.VALID;
         if (!violation.anomaly().equals(Stats.NEVER_SUCCEEDED) || !isWorkloadValid) {
             return explained;
         }

@@ -29,24 +29,24 @@ final class ValueRoute {
     static Explanation addToLostValue(Explanation explained, Violation lost, Run run) {
         Object value = lost.values().getFirst();
         Op read = lost.operations().getLast();
-        List<Long> attempts = run.spread().attempts(value, run.nodeOf(read), read.time());
+        List<Long> attempts = run.spread().deliveryAttemptIds(value, run.nodeOf(read), read.time());
         return explained.withValue(Json.write(value)).withMessages(attempts);
     }
 
     /** Adds the hops of one value: a typical one if the median latency exceeds its limit, and otherwise a slow one. */
     static Explanation addToLatencyLimit(Explanation explained, Violation limit, Run run) {
         boolean isMedian = limit.values().contains(Judge.MEDIAN);
-        Optional<Route> example = isMedian ? run.spread().median() : run.spread().slowestKnown();
+        Optional<Route> example = isMedian ? run.spread().medianRoute() : run.spread().slowestCompleteRoute();
         if (example.isEmpty()) {
             boolean isSingleNode = run.nodes().size() == 1;
-            return isSingleNode ? explained : explained.and(List.of(NO_ROUTE));
+            return isSingleNode ? explained : explained.withMoreLines(List.of(NO_ROUTE));
         }
 
         Route route = example.get();
         List<Op> addition =
                 run.history.invocations().filter(op -> route.value().equals(Json.write(op.value()))).limit(1).toList();
         return explained
-                .and(List.of(describe(route, isMedian ? "typical" : "slow"), STABLE_LATENCY))
+                .withMoreLines(List.of(describe(route, isMedian ? "typical" : "slow"), STABLE_LATENCY))
                 .withValue(route.value())
                 .withOperations(addition)
                 .withMessages(route.hops().stream().map(Route.Hop::message).toList());

@@ -22,11 +22,11 @@ import bench.history.Op;
  */
 public record ViolationDetail(
         Violation violation,
-        Optional<Op> failed,
+        Optional<Op> failedOp,
         Optional<Retries> retries,
-        boolean needsOthers,
-        Optional<Verdict> workload,
-        boolean isSlowest,
+        boolean needsOtherNodes,
+        Optional<Verdict> workloadVerdict,
+        boolean isFirstLatencyLimit,
         boolean isStaleRead)
         implements Detail {
 
@@ -34,12 +34,13 @@ public record ViolationDetail(
      * Whether a stuck node could have caused the violation. That is possible if a request has failed, or if a value had
      * to travel between nodes.
      */
-    public boolean mayFollowFromStop() {
-        return failed.isPresent() || needsOthers;
+    public boolean mayBeCausedByStuckNode() {
+        return failedOp.isPresent() || needsOtherNodes;
     }
 
     /** Returns this detail with {@link #isStaleRead} set. */
     ViolationDetail asStaleRead() {
-        return new ViolationDetail(violation, failed, retries, needsOthers, workload, isSlowest, true);
+        return new ViolationDetail(
+                violation, failedOp, retries, needsOtherNodes, workloadVerdict, isFirstLatencyLimit, true);
     }
 }

@@ -44,7 +44,7 @@ record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
 
         boolean endsWithError = !proof.isEmpty() && proof.getLast().error() != null;
         Optional<Op> failed = endsWithError ? Optional.of(proof.getLast()) : Optional.empty();
-        Optional<Retries> retries = failed.flatMap(end -> Retries.before(end, run));
+        Optional<Retries> retries = failed.flatMap(end -> Retries.findForTimedOut(end, run));
         boolean isHang = endsWithError && run.wasStuck(proof.getLast());
 
         boolean needsOthers = needsOtherNodes(violation, proof, nodes);
@@ -57,7 +57,7 @@ record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
         return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR)
                 .with(detail)
                 .at(nodes, proof.stream().mapToLong(Op::time).max())
-                .provenBy(proof.stream().map(Op::index).toList(), violation.messages());
+                .withEvidence(proof.stream().map(Op::index).toList(), violation.messages());
     }
 
     /**

@@ -53,7 +53,7 @@ final class ViolationSelector {
 
     /** Returns the violations that are reported, the most informative first. */
     List<Violation> select() {
-        boolean hasFailedRecovery = violations.stream().anyMatch(Recovery::hasReported);
+        boolean hasFailedRecovery = violations.stream().anyMatch(Recovery::isRecoveryViolation);
         return withoutRedundant().stream()
                 .sorted(Comparator.comparing(violation -> priority(violation, hasFailedRecovery)))
                 .toList();
@@ -87,7 +87,7 @@ final class ViolationSelector {
      * recovery phase says more than that, so it is kept.
      */
     private static boolean repeatsNeverSucceeded(Violation violation, Set<Op> neverSucceeded) {
-        if (isNeverSucceeded(violation) || Recovery.hasReported(violation)) {
+        if (isNeverSucceeded(violation) || Recovery.isRecoveryViolation(violation)) {
             return false;
         }
         return !violation.operations().isEmpty() && neverSucceeded.containsAll(violation.operations());

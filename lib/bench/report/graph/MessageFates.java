@@ -21,7 +21,7 @@ public final class MessageFates {
     private static final long MIN_DELAY_NANOS = 1_000_000;
 
     // The positions of the events for which isDuplicate, isLossWithoutFault and isDelay hold.
-    private final BitSet copies = new BitSet();
+    private final BitSet duplicates = new BitSet();
     private final BitSet faultlessLosses = new BitSet();
     private final BitSet delays = new BitSet();
 
@@ -36,15 +36,15 @@ public final class MessageFates {
      * Whether the arrival or loss at this position belongs to a duplicate of a message. The copy that arrives first
      * counts as the original. If no copy arrives, the copy that is lost first counts as the original.
      */
-    public boolean isOfCopy(long position) {
-        return copies.get(Math.toIntExact(position));
+    public boolean isDuplicate(long position) {
+        return duplicates.get(Math.toIntExact(position));
     }
 
     /**
      * Whether the loss at this position has happened without a fault. The receiver had simply left, as all nodes and
      * clients do at the end of a run.
      */
-    public boolean isFaultless(long position) {
+    public boolean isLossWithoutFault(long position) {
         return faultlessLosses.get(Math.toIntExact(position));
     }
 
@@ -62,7 +62,7 @@ public final class MessageFates {
         AtomicLong nextPosition = new AtomicLong();
         return (nanos, event) -> {
             long position = nextPosition.getAndIncrement();
-            if (!isOfCopy(position) && !isFaultless(position)) {
+            if (!isDuplicate(position) && !isLossWithoutFault(position)) {
                 listener.record(nanos, event);
             }
         };
@@ -118,10 +118,10 @@ public final class MessageFates {
             if (isFirstArrival) {
                 Loss earlierLoss = firstLosses.remove(recv.id());
                 if (earlierLoss != null) {
-                    copies.set(earlierLoss.position); // the message has arrived after all, so only a copy was lost
+                    duplicates.set(earlierLoss.position); // the message has arrived after all, so only a copy was lost
                 }
             } else {
-                copies.set(position);
+                duplicates.set(position);
             }
 
             long newestId = newestArrivals.merge(List.of(recv.src(), recv.dest()), recv.id(), Math::max);
@@ -132,7 +132,7 @@ public final class MessageFates {
         private void noteLoss(Event.Lost lost) {
             boolean hasArrived = !sendPositions.containsKey(lost.id());
             if (hasArrived || firstLosses.containsKey(lost.id())) {
-                copies.set(position);
+                duplicates.set(position);
             } else {
                 firstLosses.put(lost.id(), new Loss(position, lost));
             }

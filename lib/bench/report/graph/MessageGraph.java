@@ -42,13 +42,13 @@ public final class MessageGraph {
     }
 
     /** Returns the message that has arrived, if the cause is an arrival; empty for other causes, such as a timer. */
-    public Optional<LinkedMessage> find(Cause cause) {
+    public Optional<LinkedMessage> messageBehind(Cause cause) {
         return cause instanceof Cause.Arrival(long id) ? Optional.ofNullable(messagesById.get(id)) : Optional.empty();
     }
 
     /** Returns the message whose arrival had woken the sender of this message, if any. */
     public Optional<LinkedMessage> causeOf(LinkedMessage message) {
-        return find(message.attribution().cause());
+        return messageBehind(message.attribution().cause());
     }
 
     /** Returns the first reply that was sent to a request, whether or not it arrived. */
@@ -141,7 +141,7 @@ public final class MessageGraph {
             if (clientRequest != null && isForwardOf(clientRequest, header)) {
                 return Optional.of(clientRequest);
             }
-            return find(send.attribution().owner());
+            return messageBehind(send.attribution().owner());
         }
 
         /**

@@ -98,7 +98,7 @@ final class SuggestedCommands {
             return quoteRelativeToHome(shortenInnerPaths(argument));
         }
         String relative = shortenInnerPaths(argument.substring(projectPrefix.length()));
-        return ShellQuoting.word(UNAMBIGUOUS_PATH.matcher(relative).matches() ? relative : "./" + relative);
+        return ShellQuoting.quoteArgument(UNAMBIGUOUS_PATH.matcher(relative).matches() ? relative : "./" + relative);
     }
 
     private String shortenInnerPaths(String command) {
@@ -108,7 +108,7 @@ final class SuggestedCommands {
     /** Quotes an argument after {@code --}. Nodes start in another folder, so a path must expand to an absolute one. */
     private String quoteNodeArgument(String argument) {
         if (argument.startsWith(projectPrefix)) {
-            return "\"$PWD\"/" + ShellQuoting.word(argument.substring(projectPrefix.length()));
+            return "\"$PWD\"/" + ShellQuoting.quoteArgument(argument.substring(projectPrefix.length()));
         }
         return quoteRelativeToHome(argument);
     }
@@ -116,8 +116,8 @@ final class SuggestedCommands {
     /** Quotes an argument with {@code ~} for the user's home. A leading tilde stays unquoted, so that it expands. */
     private static String quoteRelativeToHome(String argument) {
         if (argument.startsWith(HOME_PREFIX)) {
-            return "~/" + ShellQuoting.word(argument.substring(HOME_PREFIX.length()));
+            return "~/" + ShellQuoting.quoteArgument(argument.substring(HOME_PREFIX.length()));
         }
-        return ShellQuoting.word(argument.replace(" " + HOME_PREFIX, " ~/"));
+        return ShellQuoting.quoteArgument(argument.replace(" " + HOME_PREFIX, " ~/"));
     }
 }

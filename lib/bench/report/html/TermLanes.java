@@ -37,14 +37,14 @@ final class TermLanes implements Journal {
             return Optional.empty();
         }
         TermLanes lanes = run.replay(new TermLanes(run.nodes()));
-        boolean hasTerms = lanes.checker.requests() != 0 && lanes.checker.readsTerms();
+        boolean hasTerms = lanes.checker.requestCount() != 0 && lanes.checker.canReadTerms();
         return hasTerms ? Optional.of(lanes.toMap()) : Optional.empty();
     }
 
     /** Whether the check has left its mark: a note that Raft's rules held, or Raft's state in the trace. */
     private static boolean wasRaftChecked(Explanations findings) {
         boolean haveRulesHeld = findings.ranked().stream().anyMatch(found -> found.finding().is(Code.RAFT_RULES_HELD));
-        return haveRulesHeld || !findings.trace().raft().isEmpty();
+        return haveRulesHeld || !findings.firstTrace().raft().isEmpty();
     }
 
     @Override
@@ -69,7 +69,7 @@ final class TermLanes implements Journal {
     }
 
     private Map<Keyword, Object> toMap() {
-        boolean hasLogs = checker.unreadFields().isEmpty();
+        boolean hasLogs = checker.describeUnreadFields().isEmpty();
         long baseIndex = checker.baseIndex();
 
         // By term, the log entry after which the term begins. From these, the page reconstructs each node's log.

@@ -94,7 +94,7 @@ final class ChainAccount {
      *
      * @param isForClient whether a client is waiting. The message is then free, unless the client times out
      */
-    Link extend(Link cause, Event.Send send, boolean isForClient) {
+    Link extendChain(Link cause, Event.Send send, boolean isForClient) {
         boolean isReply = isReplyBody.test(send.body());
         int depth = isReply ? Math.max(0, cause.depth - 1) : cause.depth + 1;
         Chain chain = cause.chain;

@@ -38,7 +38,7 @@ final class Growth {
     }
 
     /** Whether the quantity has risen more often than a single jump explains. */
-    boolean hasBegun() {
+    boolean hasBegunToGrow() {
         return rises > MAX_RISES_OF_ONE_JUMP;
     }
 

@@ -124,9 +124,9 @@ public final class RunBudget implements Journal {
             return failure;
         }
         if (chains.isSuspect()) {
-            return storm();
+            return stormFailure();
         }
-        return timers.isSuspect() ? timerLeak() : failure;
+        return timers.isSuspect() ? timerLeakFailure() : failure;
     }
 
     private void noteClientRequest(Event.Send request) {
@@ -186,17 +186,18 @@ public final class RunBudget implements Journal {
 
     private void stopIfOverBudget(Event.Send send) {
         if (chains.isExhausted()) {
-            stopRun(this::storm);
+            stopRun(this::stormFailure);
         } else if (hasGrownTooLong(send)) {
-            stopRun(() -> messageGrowth(send));
+            stopRun(() -> messageGrowthFailure(send));
         } else if (inFlight.size() > MAX_IN_FLIGHT) {
-            stopRun(this::overload);
+            stopRun(this::overloadFailure);
         }
     }
 
     /** Adds a message between nodes to the chain of the current turn, or lets it begin a new chain. */
     private void addToChain(Event.Send send) {
-        Link link = turns.isChainTurn() ? chains.extend(turns.chainCause(), send, isWorkForClient()) : Link.first();
+        Link link =
+                turns.isChainTurn() ? chains.extendChain(turns.chainCause(), send, isWorkForClient()) : Link.first();
         turns.noteSend(send, link);
 
         boolean isCongestedWithoutFault = isCongested() && !hasFault() && !timers.isCatchingUp();
@@ -235,27 +236,27 @@ public final class RunBudget implements Journal {
             chains.endWindow();
             timers.endWindow(hasFault(), isCongested());
             if (timers.isExhausted()) {
-                stopRun(this::timerLeak);
+                stopRun(this::timerLeakFailure);
             }
             windowEndNanos += WINDOW_NANOS;
         }
     }
 
-    private NodeFailure storm() {
+    private NodeFailure stormFailure() {
         return new NodeFailure(Kind.STORM, busiestNode(), Type.STORM.with(chains.longestChain()));
     }
 
-    private NodeFailure timerLeak() {
+    private NodeFailure timerLeakFailure() {
         NodeError error = Type.TIMER_LEAK.with(timers.wakeUpsPerSecond(), timers.messagesPerSecond());
         return new NodeFailure(Kind.TIMER_LEAK, busiestNode(), error);
     }
 
-    private NodeFailure messageGrowth(Event.Send send) {
+    private NodeFailure messageGrowthFailure(Event.Send send) {
         NodeError error = Type.MESSAGE_GROWTH.with(send.body().length(), requestCharacters);
         return new NodeFailure(Kind.MESSAGE_GROWTH, send.src(), error);
     }
 
-    private NodeFailure overload() {
+    private NodeFailure overloadFailure() {
         return new NodeFailure(Kind.OVERLOAD, busiestNode(), Type.CONGESTION.with(inFlight.size()));
     }
 

@@ -119,7 +119,7 @@ final class TimerAccount {
 
     /** Whether a leak may have begun, although the evidence is too weak to stop the run. */
     boolean isSuspect() {
-        boolean hasBegunToGrow = totalWork.hasBegun() && unexplainedWork.hasBegun();
+        boolean hasBegunToGrow = totalWork.hasBegunToGrow() && unexplainedWork.hasBegunToGrow();
         return hasBegunToGrow && excessiveWindows > 0 && !isCatchingUp;
     }
 

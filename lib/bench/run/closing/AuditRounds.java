@@ -34,7 +34,7 @@ final class AuditRounds {
     }
 
     /** Runs rounds for as long as more time may change the result, and then calls {@code next}. */
-    void repeat(Round round, Runnable next) {
+    void runUntilFinal(Round round, Runnable next) {
         roundsBegun++;
         round.run(result -> {
             boolean hasNewAnswers = answers.addAll(result.answers());
@@ -42,7 +42,7 @@ final class AuditRounds {
                 timeout.noteProgress();
             }
             if (needsAnotherRound(result, hasNewAnswers)) {
-                repeat(round, next);
+                runUntilFinal(round, next);
             } else {
                 next.run();
             }
@@ -51,7 +51,7 @@ final class AuditRounds {
 
     /** Whether the nodes may still converge, and there is time left to ask them again. */
     private boolean needsAnotherRound(ClosingAudit.Result result, boolean hasNewAnswers) {
-        if (timeout.isOver() || roundsBegun >= MAX_AUDIT_ROUNDS) {
+        if (timeout.hasExpired() || roundsBegun >= MAX_AUDIT_ROUNDS) {
             return false;
         }
         if (options.follows(Rule.TOLERATE_LAG)) {

@@ -67,7 +67,7 @@ final class CatchUp {
             // A poll may return only a few values. So the node is asked again at once, even if the time is up.
             timeout.noteProgress();
             askForBacklog(client, backlog, backlog.size());
-        } else if (timeout.isOver()) {
+        } else if (timeout.hasExpired()) {
             finishBacklog();
         } else {
             loop.after(QuietClient.MAX_RETRY.toNanos(), () -> askForBacklog(client, backlog, smallestSize));
@@ -85,7 +85,7 @@ final class CatchUp {
                         next.run();
                     }
                 };
-        client.call(node, ask.request(), timeout.requestMillis(requestTimeoutMillis), onAnswer);
+        client.call(node, ask.request(), timeout.nextRequestTimeoutMillis(requestTimeoutMillis), onAnswer);
     }
 
     /** Lets the backlog read a reply, and returns the request that follows from it, if there is one. */
@@ -109,6 +109,6 @@ final class CatchUp {
     }
 
     private Optional<Violation> firstViolation() {
-        return backlogs.stream().flatMap(backlog -> backlog.violation(timeout.nanos()).stream()).findFirst();
+        return backlogs.stream().flatMap(backlog -> backlog.violation(timeout.lengthNanos()).stream()).findFirst();
     }
 }

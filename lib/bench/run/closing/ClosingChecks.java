@@ -97,7 +97,7 @@ public final class ClosingChecks {
 
     /** Waits for nodes whose final reads lack values, unless the workload's checker fails the run anyway. */
     private void catchUp(History history, Runnable next) {
-        List<Backlog> backlogs = canRecover() ? workload.audits().backlogs().apply(history) : List.of();
+        List<Backlog> backlogs = canRecover() ? workload.audits().backlogFinder().apply(history) : List.of();
         if (backlogs.isEmpty() || Judge.checkWorkload(options, history).valid() == Status.INVALID) {
             next.run();
             return;
@@ -115,7 +115,7 @@ public final class ClosingChecks {
     /** Asks the nodes for their commits. A correct node usually lists them all in its first reply. */
     private void auditCommits(History history, Runnable next) {
         boolean shouldAudit = options.follows(Rule.AUDIT_COMMITS) && canRecover();
-        List<Backlog> backlogs = shouldAudit ? workload.audits().commits().get() : List.of();
+        List<Backlog> backlogs = shouldAudit ? workload.audits().beginCommitAudit().get() : List.of();
         if (backlogs.isEmpty()) {
             next.run();
             return;
@@ -175,7 +175,7 @@ public final class ClosingChecks {
         }
         beginPhase.accept("auditing");
         ReplicaAudit audit = auditFactory.get().apply(history);
-        new AuditRounds(options, newTimeout(history)).repeat(onResult -> runAuditRound(audit, onResult), next);
+        new AuditRounds(options, newTimeout(history)).runUntilFinal(onResult -> runAuditRound(audit, onResult), next);
     }
 
     /** Gives the nodes time to converge, asks all of them for their state, and compares the answers. */
@@ -207,7 +207,7 @@ public final class ClosingChecks {
         // Versions 1 to 4 of the simulator have no rule RECOVERY_PHASE, but repeat failed requests that they tolerate.
         boolean repeatsToleratedFailures = options.follows(Rule.TOLERATE_FAILED_REQUESTS) && canRecover();
         boolean shouldRepeat = hasCheckedRecovery || repeatsToleratedFailures;
-        if (!shouldRepeat || !recovery.hasRequests()) {
+        if (!shouldRepeat || !recovery.hasFailedRequests()) {
             next.run();
             return;
         }
@@ -215,7 +215,7 @@ public final class ClosingChecks {
         beginPhase.accept("repeating failed requests");
         Runnable finish =
                 () -> {
-                    recovery.noteOnUnrepeatedRequests().ifPresent(notes::add);
+                    recovery.unrepeatedRequestsFinding().ifPresent(notes::add);
                     next.run();
                 };
         if (hasCheckedRecovery) {
@@ -231,7 +231,7 @@ public final class ClosingChecks {
      * its runs under stress.
      */
     private boolean hasFailedWithoutFaults(History history) {
-        if (!recovery.hasRequests()) {
+        if (!recovery.hasFailedRequests()) {
             return false;
         }
         boolean hasMessageFaults = options.hasPlan() && options.plan().hasMishaps();
@@ -259,7 +259,7 @@ public final class ClosingChecks {
         if (!toleratesLag) {
             return Map.of();
         }
-        List<Violation> violations = Stream.concat(recovery.stuck().stream(), missingValues.stream()).toList();
+        List<Violation> violations = Stream.concat(recovery.stuckViolation().stream(), missingValues.stream()).toList();
         return Map.of("progress", Verdict.of(Map.of(), violations));
     }
 
@@ -268,7 +268,7 @@ public final class ClosingChecks {
      * request is left out, because {@link #progressVerdict} reports it.
      */
     public Recovery recovery() {
-        return new Recovery(hasCheckedRecovery, toleratesLag ? Optional.empty() : recovery.stuck());
+        return new Recovery(hasCheckedRecovery, toleratesLag ? Optional.empty() : recovery.stuckViolation());
     }
 
     /** Returns the violations that count only in a test that requires safety. */

@@ -72,10 +72,10 @@ final class ProgressProbe {
 
     private void ask(String node, Consumer<Optional<LastAttempt>> done) {
         ObjectNode request = failed.ask().request().deepCopy();
-        workload.audits().renewal().accept(request, unusedValues);
+        workload.audits().valueRefresher().accept(request, unusedValues);
 
         // The last round begins after the timeout, so a node that recovers just in time is still asked.
-        boolean isLastRound = timeout.isOver();
+        boolean isLastRound = timeout.hasExpired();
         Consumer<RpcClient.Answer> onAnswer =
                 answer -> {
                     Optional<OpError> error = errorIn(answer);
@@ -85,7 +85,7 @@ final class ProgressProbe {
                         retryOrGiveUp(node, error.get(), isLastRound, done);
                     }
                 };
-        client.call(node, request, timeout.requestMillis(workload.timeoutMillis()), onAnswer);
+        client.call(node, request, timeout.nextRequestTimeoutMillis(workload.timeoutMillis()), onAnswer);
     }
 
     /** Handles a failed attempt: asks the next node at once, gives up, or tries again after a pause. */
@@ -100,7 +100,7 @@ final class ProgressProbe {
             return;
         }
 
-        boolean isTimeUp = isOldVersion ? timeout.isOver() : isLastRound;
+        boolean isTimeUp = isOldVersion ? timeout.hasExpired() : isLastRound;
         if (isTimeUp) {
             done.accept(Optional.of(new LastAttempt(node, error, isPassedOn)));
             return;

@@ -51,12 +51,12 @@ final class ProgressTimeout {
         }
     }
 
-    boolean isOver() {
+    boolean hasExpired() {
         return loop.now() >= deadlineNanos;
     }
 
     /** Returns the time from the start of the timeout to its current deadline. */
-    long nanos() {
+    long lengthNanos() {
         return deadlineNanos - beginNanos;
     }
 
@@ -64,7 +64,7 @@ final class ProgressTimeout {
      * Returns the timeout for the next single request. If lag is tolerated, that is as long as the bench has already
      * waited, because a slow node may have a full inbox.
      */
-    long requestMillis(long usualMillis) {
+    long nextRequestTimeoutMillis(long usualMillis) {
         if (!toleratesLag) {
             return usualMillis;
         }

@@ -64,7 +64,7 @@ public final class RecoveryPhase {
     /** The largest value that any request has written. Repeated writes use larger values, which are still unused. */
     private long largestValue;
 
-    private Optional<Violation> stuck = Optional.empty();
+    private Optional<Violation> stuckViolation = Optional.empty();
 
     public RecoveryPhase(
             EventLoop loop, TestOptions options, Workload workload, Supplier<RpcClient> clients, boolean isSimulated) {
@@ -77,7 +77,7 @@ public final class RecoveryPhase {
     }
 
     /** Remembers a request that has failed during the run, unless its error is an answer, such as "no such key". */
-    public void note(FailedRequest failed) {
+    public void noteFailedRequest(FailedRequest failed) {
         if (RegisterCall.isNegativeAnswer(failed.end())) {
             return;
         }
@@ -90,7 +90,7 @@ public final class RecoveryPhase {
     }
 
     /** Whether there is a failed request to repeat. */
-    boolean hasRequests() {
+    boolean hasFailedRequests() {
         return !lastFailureByNodeAndType.isEmpty();
     }
 
@@ -106,7 +106,7 @@ public final class RecoveryPhase {
         largestValue = largestValueIn(history);
         beginNanos = loop.now();
         // Old versions have no deadline for the whole phase.
-        deadlineNanos = isOldVersion ? Long.MAX_VALUE : beginNanos + MAX_PHASE_TIMEOUTS * newTimeout().nanos();
+        deadlineNanos = isOldVersion ? Long.MAX_VALUE : beginNanos + MAX_PHASE_TIMEOUTS * newTimeout().lengthNanos();
         repeatNextRequest(next);
     }
 
@@ -119,7 +119,7 @@ public final class RecoveryPhase {
     }
 
     private void repeatNextRequest(Runnable next) {
-        if (stuck.isPresent() || unrepeated.isEmpty() || loop.now() >= deadlineNanos) {
+        if (stuckViolation.isPresent() || unrepeated.isEmpty() || loop.now() >= deadlineNanos) {
             next.run();
             return;
         }
@@ -128,7 +128,7 @@ public final class RecoveryPhase {
         LongSupplier unusedValues = () -> ++largestValue;
         ProgressProbe probe = new ProgressProbe(loop, options, workload, clients.get(), timeout, failed, unusedValues);
         probe.start(lastAttempt -> {
-            stuck = lastAttempt.map(attempt -> violation(failed, attempt, timeout.nanos()));
+            stuckViolation = lastAttempt.map(attempt -> violation(failed, attempt, timeout.lengthNanos()));
             repeatNextRequest(next);
         });
     }
@@ -185,13 +185,13 @@ public final class RecoveryPhase {
     }
 
     /** Returns the violation for the request that was never served; empty if there is no such request. */
-    Optional<Violation> stuck() {
-        return stuck;
+    Optional<Violation> stuckViolation() {
+        return stuckViolation;
     }
 
     /** Returns a note if the phase ran out of time before it had repeated all requests. */
-    Optional<Finding> noteOnUnrepeatedRequests() {
-        if (stuck.isPresent() || unrepeated.isEmpty()) {
+    Optional<Finding> unrepeatedRequestsFinding() {
+        if (stuckViolation.isPresent() || unrepeated.isEmpty()) {
             return Optional.empty();
         }
         String limit = Times.seconds(deadlineNanos - beginNanos);

@@ -129,36 +129,36 @@ public final class ClientRequests {
     }
 
     /** Whether this task belongs to a request whose client still waits. */
-    public boolean isWaiting(Cause task) {
+    public boolean hasWaitingClient(Cause task) {
         return waitingByClient.containsValue(requestsByArrival.get(task));
     }
 
     /** Whether a message is the reply to the client's request that has started this task. */
-    public boolean answers(Event.Send reply, Cause task) {
+    public boolean isReplyToTask(Event.Send reply, Cause task) {
         Event.Send request = requestsByArrival.get(task).lastMessage;
         return reply.dest().equals(request.src())
                 && Header.of(request.body()).msgId().equals(Header.of(reply.body()).inReplyTo());
     }
 
     /** Returns when the oldest waiting request began, or {@code nowNanos} if no request waits. */
-    public long waitingSinceNanos(long nowNanos) {
+    public long oldestWaitStartNanos(long nowNanos) {
         return waitingByClient.isEmpty() ? nowNanos : waitingByClient.firstEntry().getValue().beginNanos;
     }
 
     // ---- finding requests ----
 
     /** Returns the request of the message that has arrived in this cause or task; null if it is no client's message. */
-    Request ofArrival(Cause arrival) {
+    Request requestOfArrival(Cause arrival) {
         return requestsByArrival.get(arrival);
     }
 
     /** Returns the request of the operation that ends with this op; null unless the operation has failed. */
-    Request failedWith(Op end) {
+    Request failedRequestOf(Op end) {
         return failedByIndex.get(end.index());
     }
 
     /** Returns the failed requests, in the order in which they have ended. */
-    List<Request> failed() {
+    List<Request> failedRequests() {
         return List.copyOf(failedByIndex.values());
     }
 

@@ -22,7 +22,7 @@ final class ErrorTally {
     private final Map<String, List<Occurrence>> occurrencesByKey = new HashMap<>();
 
     /** Counts an occurrence of an error. Returns false if the error is new, and its code has enough findings. */
-    boolean count(String key, Occurrence occurrence, Finding finding) {
+    boolean tryAdd(String key, Occurrence occurrence, Finding finding) {
         long withSameCode = findingsByKey.values().stream().map(Finding::code).filter(finding.code()::equals).count();
         if (!findingsByKey.containsKey(key) && withSameCode >= MAX_FINDINGS_PER_CODE) {
             return false;

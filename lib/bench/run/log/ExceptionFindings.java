@@ -57,7 +57,7 @@ final class ExceptionFindings {
         }
 
         String key = Phrases.withoutValues(thrown.text());
-        boolean isCounted = tally.count(key, occurrence, findingOf(thrown).with("logged", thrown.text()));
+        boolean isCounted = tally.tryAdd(key, occurrence, findingOf(thrown).with("logged", thrown.text()));
         if (isCounted) {
             firstPrintedByKey.putIfAbsent(key, withLaterFrames);
         }
@@ -71,7 +71,7 @@ final class ExceptionFindings {
         Detail detail = fate == Fate.PERIODIC ? Detail.Plain.ENDED_THREAD : Detail.Plain.NONE;
         Finding finding = withException(findingOf(thrown), thrown).with(Finding.nameOf(fate), true).with(detail);
         Effect effect = fate == Fate.CAUGHT ? occurrence.effect() : Effect.ENDED_TASK;
-        tally.count(thrown.place() + fate, occurrence.with(effect), finding);
+        tally.tryAdd(thrown.place() + fate, occurrence.withEffect(effect), finding);
     }
 
     /** Notes an exception that has ended a handler or a timer of the helper. */
@@ -79,7 +79,7 @@ final class ExceptionFindings {
         if (thrown.stack().isEmpty()) {
             return; // the script has no part in it
         }
-        if (helperWarnings.isRepeatedBy(thrown)) {
+        if (helperWarnings.repeatsLastMisuse(thrown)) {
             return; // the misuse has a finding already
         }
 
@@ -88,7 +88,7 @@ final class ExceptionFindings {
         Finding finding = withException(classified, thrown).with("task", thrown.work());
         boolean wasHandlingMessage = thrown.work().startsWith("{"); // the work is then the message's JSON
         Effect effect = wasHandlingMessage ? Effect.ENDED_HANDLER : Effect.ENDED_TASK;
-        tally.count(thrown.place() + finding.code(), occurrence.with(effect), finding);
+        tally.tryAdd(thrown.place() + finding.code(), occurrence.withEffect(effect), finding);
     }
 
     private void rememberIfTimeout(Thrown thrown) {

@@ -90,7 +90,7 @@ public record HelperLine(String code, List<String> arguments, String place, Stri
     }
 
     /** Removes all tags from a log, for quoting it to people. */
-    public static String withoutCodes(String log) {
+    public static String stripTags(String log) {
         return TAG.matcher(log).replaceAll("");
     }
 
@@ -100,14 +100,14 @@ public record HelperLine(String code, List<String> arguments, String place, Stri
     }
 
     /** Splits the text into the groups of a pattern, which must match any text. */
-    MatchResult parts(Pattern pattern) {
+    MatchResult matchText(Pattern pattern) {
         Matcher parts = pattern.matcher(text);
         parts.matches();
         return parts;
     }
 
     /** Returns the line without its tag. */
-    public String sentence() {
+    public String withoutTag() {
         return place == null ? text : place + ": " + text;
     }
 }

@@ -83,16 +83,16 @@ final class HelperWarnings {
         String sender = line.arguments().getFirst();
         String errorCode = line.arguments().getLast();
         if (NO_HANDLER_CODES.contains(errorCode) && !Message.isClient(sender)) {
-            MatchResult parts = line.parts(REFUSAL);
+            MatchResult parts = line.matchText(REFUSAL);
             Finding finding = Finding.of(Code.UNHANDLED_MESSAGE).with("refusal", parts.group("refusal"));
-            tally.count(parts.group("general"), occurrence.with(Effect.ENDED_HANDLER), finding);
+            tally.tryAdd(parts.group("general"), occurrence.withEffect(Effect.ENDED_HANDLER), finding);
         }
     }
 
     private void noteMisuse(Occurrence occurrence, HelperLine line) {
         lastMisuseByPlace.put(line.place(), line.text());
 
-        MatchResult parts = line.parts(MISUSE);
+        MatchResult parts = line.matchText(MISUSE);
         String problem = parts.group("problem");
         Matcher misread = MISREAD_REPLY.matcher(problem);
         Detail detail = misread.lookingAt() ? new Detail.MisreadReply(misread.group("type")) : Detail.Plain.NONE;
@@ -103,34 +103,34 @@ final class HelperWarnings {
                         .with("mistake", problem)
                         .with("advice", parts.group("advice"))
                         .withStack(line.stack());
-        tally.count(problem, occurrence.with(Effect.OBJECTED), finding);
+        tally.tryAdd(problem, occurrence.withEffect(Effect.OBJECTED), finding);
     }
 
     private void noteBlockingSleep(Occurrence occurrence, HelperLine line) {
         Finding finding = Finding.of(Code.BLOCKING_SLEEP).with("place", line.place()).withStack(line.stack());
-        tally.count(line.sentence(), occurrence.with(Effect.BLOCKED), finding);
+        tally.tryAdd(line.withoutTag(), occurrence.withEffect(Effect.BLOCKED), finding);
     }
 
     private void noteHandlerWarning(Occurrence occurrence, HelperLine line) {
         Finding finding =
                 Finding.of(Code.UNHANDLED_MESSAGE)
                         .with(Detail.Plain.HANDLER_WARNING)
-                        .with("handler", line.sentence())
+                        .with("handler", line.withoutTag())
                         .withStack(line.stack());
-        tally.count(line.place(), occurrence.with(Effect.ENDED_HANDLER), finding);
+        tally.tryAdd(line.place(), occurrence.withEffect(Effect.ENDED_HANDLER), finding);
     }
 
     /**
      * Whether an exception only repeats the last misuse at its line of the script. For example, the helper logs
      * "mistake: only handlers and timers may call a node ...", and then throws an IllegalStateException with that text.
      */
-    boolean isRepeatedBy(Thrown thrown) {
+    boolean repeatsLastMisuse(Thrown thrown) {
         String messageWithoutClass = thrown.text().substring(thrown.text().indexOf(' ') + 1);
         return lastMisuseByPlace.getOrDefault(thrown.place(), "").endsWith(messageWithoutClass);
     }
 
-    /** Returns the age of a request whose reply the helper dropped; see {@link LoggedNodeErrors#ageOfDroppedReply}. */
-    Optional<Duration> droppedReply(String client, long fromNanos, long toNanos) {
+    /** Returns the age of a request whose reply the helper dropped; see {@link LoggedNodeErrors#droppedReply}. */
+    Optional<Duration> ageOfDroppedReply(String client, long fromNanos, long toNanos) {
         return droppedReplies.stream()
                 .filter(drop -> drop.client().equals(client))
                 .filter(drop -> fromNanos <= drop.nanos() && drop.requestNanos() < toNanos)

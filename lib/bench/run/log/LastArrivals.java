@@ -27,7 +27,7 @@ final class LastArrivals {
     }
 
     /** Returns the arrival that began a node's current turn; empty if no message has only just arrived. */
-    Optional<Cause> inCurrentTurn(long nowNanos, String node) {
+    Optional<Cause> arrivalOfCurrentTurn(long nowNanos, String node) {
         Arrival last = lastByReceiver.get(node);
         return isInCurrentTurn(last, nowNanos) ? Optional.of(last.cause) : Optional.empty();
     }
@@ -37,7 +37,7 @@ final class LastArrivals {
      * report its tasks, so it is assumed to handle the message that has only just arrived. That message also counts as
      * the cause if a timer has woken the node at the same moment.
      */
-    Attribution complete(long nanos, String node, Attribution reported) {
+    Attribution completeAttribution(long nanos, String node, Attribution reported) {
         Arrival last = lastByReceiver.get(node);
         if (!isInCurrentTurn(last, nanos)) {
             return reported;

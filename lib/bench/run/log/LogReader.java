@@ -87,12 +87,12 @@ public final class LogReader {
 
         StackTraces traces = tracesByNode.computeIfAbsent(log.node(), _ -> new StackTraces());
         if (printedText.isEmpty()) {
-            traces.next(log.line());
+            traces.noteOrdinaryLine(log.line());
             return Optional.empty();
         }
         String text = printedText.get();
         List<String> trace = new ArrayList<>();
-        traces.collect(text, log.line(), trace::add);
+        traces.beginTrace(text, log.line(), trace::add);
         boolean isAlreadyReported = threadEndNanos.remove(log.node(), nanos);
         return isAlreadyReported ? Optional.empty() : Optional.of(() -> printedException(text, trace));
     }
@@ -147,7 +147,7 @@ public final class LogReader {
     }
 
     private static Optional<Thrown> exceptionIn(HelperLine line) {
-        MatchResult failure = line.parts(FAILURE);
+        MatchResult failure = line.matchText(FAILURE);
         String work = Objects.requireNonNullElse(failure.group("task"), "");
         String text = failure.group("exception");
         List<String> arguments = line.arguments();

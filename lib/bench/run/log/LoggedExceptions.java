@@ -147,7 +147,7 @@ public final class LoggedExceptions {
     }
 
     private Optional<String> continueReport(String line) {
-        Optional<String> completed = openReport.orElseThrow().next(line);
+        Optional<String> completed = openReport.orElseThrow().readLine(line);
         if (completed.isPresent()) {
             openReport = Optional.empty();
         }

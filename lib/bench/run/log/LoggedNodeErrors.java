@@ -82,7 +82,7 @@ public final class LoggedNodeErrors implements Journal {
     // ---- results ----
 
     /** Returns the first few findings of each code, each with the occurrences of its error. */
-    public Map<Finding, List<Occurrence>> withOccurrences() {
+    public Map<Finding, List<Occurrence>> occurrencesByFinding() {
         Map<Finding, List<Occurrence>> result = new LinkedHashMap<>();
         for (Map.Entry<String, Finding> error : tally.findingsByKey().entrySet()) {
             String key = error.getKey();
@@ -111,7 +111,7 @@ public final class LoggedNodeErrors implements Journal {
      * late. Returns how old the request was then.
      */
     public Optional<Duration> droppedReply(String client, long fromNanos, long toNanos) {
-        return helperWarnings.droppedReply(client, fromNanos, toNanos);
+        return helperWarnings.ageOfDroppedReply(client, fromNanos, toNanos);
     }
 
     /** Returns how many lines all nodes have logged. */

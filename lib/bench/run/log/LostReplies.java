@@ -51,7 +51,7 @@ public final class LostReplies implements Journal {
         if (reply.request().isEmpty() || !Header.isError(reply.body())) {
             return;
         }
-        Cause cause = complete(nanos, reply.src(), reply.attribution()).cause();
+        Cause cause = completeAttribution(nanos, reply.src(), reply.attribution()).cause();
         boolean isCausedByItsRequest = new Cause.Arrival(reply.request().getAsLong()).equals(cause);
         if (isCausedByItsRequest && Header.of(reply.body()).code().equals(Integer.toString(CRASH_CODE))) {
             crashedAtOnce.add(cause);
@@ -64,8 +64,8 @@ public final class LostReplies implements Journal {
     }
 
     /** Fills in the unknown parts of an attribution with the message that has only just arrived at the node, if any. */
-    public Attribution complete(long nanos, String node, Attribution reported) {
-        return arrivals.complete(nanos, node, reported);
+    public Attribution completeAttribution(long nanos, String node, Attribution reported) {
+        return arrivals.completeAttribution(nanos, node, reported);
     }
 
     // ---- which request an exception belongs to ----
@@ -73,17 +73,17 @@ public final class LostReplies implements Journal {
     /** Whether the task or the cause of an exception is the request of the failed operation that ends with this op. */
     public boolean belongsTo(Occurrence exception, Op end) {
         Request owner = ownerOf(exception);
-        return owner != null && owner == requests.failedWith(end);
+        return owner != null && owner == requests.failedRequestOf(end);
     }
 
     /** Whether an exception that is logged right now belongs to a client's request that has only just arrived. */
     public boolean isThrownOnArrival(Occurrence exception) {
-        Optional<Cause> arrival = arrivals.inCurrentTurn(exception.nanos(), exception.node());
+        Optional<Cause> arrival = arrivals.arrivalOfCurrentTurn(exception.nanos(), exception.node());
         if (arrival.isEmpty()) {
             return false;
         }
         Request owner = ownerOf(exception);
-        return owner != null && owner == requests.ofArrival(arrival.get());
+        return owner != null && owner == requests.requestOfArrival(arrival.get());
     }
 
     /**
@@ -91,11 +91,11 @@ public final class LostReplies implements Journal {
      * cause if it was. Returns null if neither was.
      */
     private Request ownerOf(Occurrence exception) {
-        Request ofTask = requests.ofArrival(exception.by().task());
+        Request ofTask = requests.requestOfArrival(exception.attribution().task());
         if (ofTask != null && ofTask.wasWaitingAt(exception)) {
             return ofTask;
         }
-        Request ofCause = requests.ofArrival(exception.by().cause());
+        Request ofCause = requests.requestOfArrival(exception.attribution().cause());
         if (ofCause != null && ofCause.wasWaitingAt(exception)) {
             return ofCause;
         }
@@ -110,7 +110,7 @@ public final class LostReplies implements Journal {
      * a write to n2, and passes n2's error on to the client.
      */
     public boolean explainsFailure(Occurrence exception, String text, Op end) {
-        Request request = requests.failedWith(end);
+        Request request = requests.failedRequestOf(end);
         if (request == null || !request.wasWaitingAt(exception) || hasRecovered(exception)) {
             return false;
         }
@@ -126,10 +126,11 @@ public final class LostReplies implements Journal {
      * exception cannot be a timeout.
      */
     public boolean isThrownBeforeAnyWait(Occurrence exception, String text, Op end) {
-        Request request = requests.failedWith(end);
-        boolean isCausedByRequest = requests.ofArrival(exception.by().cause()) == request;
+        Request request = requests.failedRequestOf(end);
+        boolean isCausedByRequest = requests.requestOfArrival(exception.attribution().cause()) == request;
         if (end.error() instanceof OpError.Reply(_, String errorText)) {
-            return crashedAtOnce.contains(exception.by().cause()) && (isCausedByRequest || errorText.contains(text));
+            return crashedAtOnce.contains(exception.attribution().cause())
+                    && (isCausedByRequest || errorText.contains(text));
         }
         // No reply shows which handler has thrown. For example, the arrival of a read may wake the handler of an
         // earlier write, which then finds that its deadline has passed.
@@ -139,8 +140,8 @@ public final class LostReplies implements Journal {
     // ---- the lenient test, for ranking the errors of a failed run ----
 
     /** Whether an error was logged on any node while a failed operation was waiting, and the node did not recover. */
-    public boolean mayHaveMadeFail(Occurrence error, Op end) {
-        Request request = requests.failedWith(end);
+    public boolean mayExplainFailure(Occurrence error, Op end) {
+        Request request = requests.failedRequestOf(end);
         return request != null && isUnrecoveredDuring(error, request);
     }
 
@@ -149,7 +150,7 @@ public final class LostReplies implements Journal {
      * has failed no request, which shows that the nodes can recover from the exception.
      */
     public boolean eachMadeARequestFail(Stream<Occurrence> exceptions) {
-        List<Request> unmatched = new LinkedList<>(requests.failed());
+        List<Request> unmatched = new LinkedList<>(requests.failedRequests());
         for (Occurrence exception : exceptions.toList()) {
             Optional<Request> match =
                     unmatched.stream().filter(request -> isUnrecoveredDuring(exception, request)).findFirst();
@@ -170,7 +171,7 @@ public final class LostReplies implements Journal {
         if (exception.effect() != Occurrence.Effect.PRINTED) {
             return false;
         }
-        Request ofTask = requests.ofArrival(exception.by().task());
+        Request ofTask = requests.requestOfArrival(exception.attribution().task());
         return ofTask != null && ofTask.hasCompletedTask();
     }
 }

@@ -9,7 +9,7 @@ import bench.history.Attribution;
  * @param attribution what had woken the node, and which of its tasks was running
  * @param effect what the error did to the node's work
  */
-public record Occurrence(String node, long nanos, Attribution by, Effect effect) {
+public record Occurrence(String node, long nanos, Attribution attribution, Effect effect) {
 
     /** What an error did to the work that the node was doing, as far as the log says. */
     public enum Effect {
@@ -25,7 +25,7 @@ public record Occurrence(String node, long nanos, Attribution by, Effect effect)
         BLOCKED
     }
 
-    Occurrence with(Effect newEffect) {
-        return new Occurrence(node, nanos, by, newEffect);
+    Occurrence withEffect(Effect newEffect) {
+        return new Occurrence(node, nanos, attribution, newEffect);
     }
 }

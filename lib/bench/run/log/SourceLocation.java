@@ -12,7 +12,7 @@ import bench.finding.Frame;
 public record SourceLocation(String file, int line) {
 
     /** What Python prints above a stack trace. Unlike in other languages, the innermost frame then comes last. */
-    public static final String LAST_CALL_LAST = "most recent call last";
+    public static final String PYTHON_TRACE_MARKER = "most recent call last";
 
     /** The start of a frame on the JVM, such as {@code at app//org.example.Main.run(}. */
     private static final String JVM_METHOD = "\\bat (?:[^\\s(]*/)?(?<class>[^\\s(/]+)\\.[^\\s(.]+\\(";
@@ -38,7 +38,7 @@ public record SourceLocation(String file, int line) {
     private static final int MAX_LINE_DIGITS = 6;
 
     /** Returns the innermost line of the user's own code in a log; empty if the log names none. */
-    public static Optional<SourceLocation> in(String log) {
+    public static Optional<SourceLocation> innermostIn(String log) {
         List<Frame> stack = stackIn(log);
         if (stack.isEmpty()) {
             return Optional.empty();
@@ -52,7 +52,7 @@ public record SourceLocation(String file, int line) {
     public static List<Frame> stackIn(String log) {
         List<Frame> frames =
                 PLACE.matcher(log).results().filter(SourceLocation::isUserCode).map(SourceLocation::toFrame).toList();
-        return log.contains(LAST_CALL_LAST) ? frames.reversed() : frames;
+        return log.contains(PYTHON_TRACE_MARKER) ? frames.reversed() : frames;
     }
 
     private static boolean isUserCode(MatchResult place) {

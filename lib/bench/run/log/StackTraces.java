@@ -22,7 +22,7 @@ final class StackTraces {
     private int remainingLines;
 
     /** Takes a line of the log at which no exception was recognized. */
-    void next(String line) {
+    void noteOrdinaryLine(String line) {
         if (remainingLines > 0) {
             remainingLines--;
             if (LoggedExceptions.isIndented(line)) {
@@ -41,7 +41,7 @@ final class StackTraces {
      * @param exception the text of the exception, which may come from an earlier line
      * @param trace gets the lines of the stack trace, now or during later calls of {@link #noteOrdinaryLine}
      */
-    void collect(String exception, String line, Consumer<String> trace) {
+    void beginTrace(String exception, String line, Consumer<String> trace) {
         List<String> earlierLines = List.copyOf(recentLines);
         recentLines.clear();
         openTrace = trace;

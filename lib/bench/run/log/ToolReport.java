@@ -53,7 +53,7 @@ final class ToolReport {
     }
 
     /** Takes the next line of the log. Returns the condensed report once it is complete, and empty until then. */
-    Optional<String> next(String line) {
+    Optional<String> readLine(String line) {
         boolean isComplete = title.equals(GO_RACE) ? readGoLine(line) : readValgrindLine(line);
         if (!isComplete) {
             return Optional.empty();

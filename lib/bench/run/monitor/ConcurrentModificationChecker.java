@@ -56,7 +56,7 @@ final class ConcurrentModificationChecker {
 
     private void excuseRacesAnsweredBy(Event.Send reply) {
         if (!racesByTask.isEmpty() && !Header.isError(reply.body())) {
-            racesByTask.keySet().removeIf(task -> replies.requests().answers(reply, task));
+            racesByTask.keySet().removeIf(task -> replies.requests().isReplyToTask(reply, task));
         }
     }
 
@@ -67,9 +67,9 @@ final class ConcurrentModificationChecker {
      */
     void noteException(NodeException exception, Cause reportedTask) {
         Thrown thrown = exception.thrown();
-        boolean isRace = thrown.fate().isHidden() && thrown.type().equals(RACE_EXCEPTION);
-        if (isRace && replies.requests().isWaiting(reportedTask)) {
-            racesByTask.put(exception.occurrence().by().task(), exception);
+        boolean isRace = thrown.fate().isSeenOnlyBySimulator() && thrown.type().equals(RACE_EXCEPTION);
+        if (isRace && replies.requests().hasWaitingClient(reportedTask)) {
+            racesByTask.put(exception.occurrence().attribution().task(), exception);
         }
     }
 
@@ -83,7 +83,7 @@ final class ConcurrentModificationChecker {
         racesByTask.forEach((task, race) -> {
             Occurrence occurrence = race.occurrence();
             if (replies.explainsFailure(occurrence, race.text(), end) && replies.belongsTo(occurrence, end)) {
-                violationsByTask.put(task, operation.failedHandler(because(race)));
+                violationsByTask.put(task, operation.failedHandlerViolation(because(race)));
             }
         });
     }

@@ -18,7 +18,7 @@ record EndedOperation(Op end, String node, String requestType) {
      *
      * @param because the end of the sentence, such as ", because n1 threw NullPointerException"
      */
-    Violation failedHandler(String because) {
+    Violation failedHandlerViolation(String because) {
         Violation.Proof proof =
                 clients -> List.of("The %s of %s failed%s.".formatted(requestType, clients.at(end), because));
         return new Violation("failed-handler", List.of(), List.of(end), proof);

@@ -78,7 +78,7 @@ final class ExceptionChecker {
 
     /** Whether an isolated node is expected to accept writes. Such a node cannot depend on a leader. */
     private static boolean takesWritesWhileIsolated(Workload workload) {
-        return workload.requests().ranges().ends().has(Dimension.BACKLOG);
+        return workload.requests().ranges().maxSizes().has(Dimension.BACKLOG);
     }
 
     /** Takes each event of the run, as evidence for later excuses. */
@@ -92,7 +92,7 @@ final class ExceptionChecker {
         Kind kind = classify(exception);
         switch (kind) {
             case THROWN_ON_ARRIVAL, UNEXPLAINED -> {
-                boolean hasSignOfWaiting = evidence.hasAnySign(exception.node(), exception.nanos());
+                boolean hasSignOfWaiting = evidence.hasAnySignOfWaiting(exception.node(), exception.nanos());
                 suspects.add(new Suspect(exception, kind == Kind.THROWN_ON_ARRIVAL, hasSignOfWaiting));
             }
             case MAY_HAVE_GIVEN_UP -> dropSuspectsOf(exception.node());
@@ -103,7 +103,7 @@ final class ExceptionChecker {
     /** Classifies an exception that is logged right now. The first rule that applies decides. */
     private Kind classify(NodeException exception) {
         Thrown thrown = exception.thrown();
-        if (thrown.fate().isHidden() && thrown.fate() != Thrown.Fate.FUTURE) {
+        if (thrown.fate().isSeenOnlyBySimulator() && thrown.fate() != Thrown.Fate.FUTURE) {
             return Kind.HARMLESS; // of the swallowed exceptions, only one in a future can have ended a handler
         }
         if (thrown.rpcError().isPresent()) {
@@ -157,20 +157,20 @@ final class ExceptionChecker {
         }
 
         // An exception cannot harm a request that began after it.
-        long oldestWaitingNanos = replies.requests().waitingSinceNanos(operation.end().time());
+        long oldestWaitingNanos = replies.requests().oldestWaitStartNanos(operation.end().time());
         suspects.removeIf(suspect -> suspect.exception().nanos() < oldestWaitingNanos);
     }
 
     private Optional<Violation> findViolation(EndedOperation failed) {
         Op end = failed.end();
         if (end.error() instanceof OpError.Malformed) {
-            return Optional.of(failed.failedHandler(Phrases.because(end)));
+            return Optional.of(failed.failedHandlerViolation(Phrases.because(end)));
         }
         for (Suspect suspect : suspects) {
             NodeException exception = suspect.exception();
             if (countsAgainst(suspect, end) && !isExcusedByWording(exception, end)) {
                 String because = ", because %s threw %s".formatted(exception.node(), Phrases.plain(exception.text()));
-                return Optional.of(failed.failedHandler(because));
+                return Optional.of(failed.failedHandlerViolation(because));
             }
         }
         return Optional.empty();

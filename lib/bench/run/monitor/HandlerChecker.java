@@ -91,7 +91,7 @@ public final class HandlerChecker implements Journal {
 
     private NodeException newException(long nanos, Event.Log log, Supplier<Thrown> withLaterFrames) {
         Thrown thrown = withLaterFrames.get();
-        Attribution attribution = replies.complete(nanos, log.node(), log.attribution());
+        Attribution attribution = replies.completeAttribution(nanos, log.node(), log.attribution());
         Effect effect = thrown.fate() == Thrown.Fate.PRINTED ? Effect.PRINTED : Effect.ENDED_TASK;
         return new NodeException(new Occurrence(log.node(), nanos, attribution, effect), thrown, withLaterFrames);
     }

@@ -77,7 +77,7 @@ public final class InvariantChecker implements Journal {
     }
 
     /** Checks the invariants after a turn of this node, unless the node has yet to answer {@code init}. */
-    public void afterTurn(long nanos, String id, SimulatedNode node) {
+    public void checkAfterTurn(long nanos, String id, SimulatedNode node) {
         if (!isActive() || !initializedNodes.contains(id)) {
             return;
         }

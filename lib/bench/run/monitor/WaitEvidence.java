@@ -82,7 +82,7 @@ final class WaitEvidence {
 
     /** Whether some client has waited so long that a node's timeout may have expired. */
     boolean hasClientWaitedLong(long nowNanos) {
-        return nowNanos - requests.waitingSinceNanos(nowNanos) >= LONG_WAIT_NANOS;
+        return nowNanos - requests.oldestWaitStartNanos(nowNanos) >= LONG_WAIT_NANOS;
     }
 
     /** Whether the node has got an error reply since the oldest waiting request began. */
@@ -91,7 +91,7 @@ final class WaitEvidence {
     }
 
     /** Whether there is any sign at all, even one as weak as a request to a peer that was answered in time. */
-    boolean hasAnySign(String node, long nowNanos) {
+    boolean hasAnySignOfWaiting(String node, long nowNanos) {
         return hasHadFault
                 || hasClientWaitedLong(nowNanos)
                 || hasGotErrorReply(node, nowNanos)
@@ -106,6 +106,6 @@ final class WaitEvidence {
 
     /** Whether a time, which is null for "never", is not before the start of the oldest waiting request. */
     private boolean isWhileClientWaits(Long nanos, long nowNanos) {
-        return nanos != null && nanos >= requests.waitingSinceNanos(nowNanos);
+        return nanos != null && nanos >= requests.oldestWaitStartNanos(nowNanos);
     }
 }

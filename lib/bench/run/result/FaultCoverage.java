@@ -19,7 +19,7 @@ public final class FaultCoverage {
     private FaultCoverage() {}
 
     /** Returns a finding about what the run has left untested, if anything. Another seed may close that gap. */
-    public static Optional<Finding> gap(TestOptions options, History history, Map<String, Verdict> verdicts) {
+    public static Optional<Finding> findGap(TestOptions options, History history, Map<String, Verdict> verdicts) {
         if (history.invocations().findAny().isEmpty()) {
             return Optional.of(Finding.of(Code.NO_REQUESTS));
         }
@@ -38,7 +38,7 @@ public final class FaultCoverage {
     /** Returns the faults that the options ask for, but during which no operation began. */
     private static SequencedSet<FaultType> untestedFaults(TestOptions options, History history) {
         SequencedSet<FaultType> untested = options.nemesis();
-        for (FaultPeriod period : FaultPeriod.in(history)) {
+        for (FaultPeriod period : FaultPeriod.allIn(history)) {
             if (history.invocations().anyMatch(op -> period.overlaps(op.time(), op.time()))) {
                 untested.remove(period.fault());
             }
@@ -57,8 +57,8 @@ public final class FaultCoverage {
      * Returns a note if the run had the fault {@code slow} without any effect. That fault multiplies the latency of
      * server messages, so it does nothing without a latency or without such messages, whatever the seed.
      */
-    public static Optional<Finding> idleSlowdown(RunResult run) {
-        if (FaultPeriod.in(run.history()).stream().noneMatch(period -> period.fault() == FaultType.SLOW)) {
+    public static Optional<Finding> findIneffectiveSlowdown(RunResult run) {
+        if (FaultPeriod.allIn(run.history()).stream().noneMatch(period -> period.fault() == FaultType.SLOW)) {
             return Optional.empty();
         }
         Finding note = Finding.of(Code.SLOW_DOES_NOTHING);

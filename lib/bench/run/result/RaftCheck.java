@@ -103,7 +103,7 @@ public final class RaftCheck {
 
     private Finding[] warnings(RaftChecker raft) {
         List<Finding> warnings = new ArrayList<>();
-        List<String> unreadFields = raft.unreadFields();
+        List<String> unreadFields = raft.describeUnreadFields();
         if (!unreadFields.isEmpty()) {
             warnings.add(Finding.of(Code.RAFT_HALF_READ).with("fields", String.join("; ", unreadFields)));
         }
@@ -118,11 +118,11 @@ public final class RaftCheck {
     private static Finding[] coverageNotes(RaftChecker raft) {
         List<Finding> notes = new ArrayList<>();
         notes.add(Finding.of(Code.RAFT_RULES_HELD).with("requests", describeRequests(raft)));
-        for (Map.Entry<String, List<String>> suspension : raft.suspensions().entrySet()) {
+        for (Map.Entry<String, List<String>> suspension : raft.suspendedRulesByReason().entrySet()) {
             notes.add(uncheckedRules(Code.RAFT_RULES_SUSPENDED, nameRules(suspension.getValue()), suspension.getKey()));
         }
         if (raft.hasSeenLeader()) {
-            for (Map.Entry<String, List<String>> missing : raft.missingFields().entrySet()) {
+            for (Map.Entry<String, List<String>> missing : raft.uncheckedRulesByMissingField().entrySet()) {
                 String reason = "no message had a " + missing.getKey();
                 notes.add(uncheckedRules(Code.RAFT_FIELD_MISSING, nameRules(missing.getValue()), reason));
             }
@@ -139,11 +139,11 @@ public final class RaftCheck {
 
     /** Returns a text such as "12 requests recognized, and 1 answer unmatched". */
     private static String describeRequests(RaftChecker raft) {
-        String recognized = Nouns.count(raft.requests(), "request") + " recognized";
-        if (raft.unlinkedReplies() == 0) {
+        String recognized = Nouns.count(raft.requestCount(), "request") + " recognized";
+        if (raft.unlinkedReplyCount() == 0) {
             return recognized;
         }
-        return recognized + ", and " + Nouns.count(raft.unlinkedReplies(), "answer") + " unmatched";
+        return recognized + ", and " + Nouns.count(raft.unlinkedReplyCount(), "answer") + " unmatched";
     }
 
     /** Returns a text such as {@code rules "A" and "B"}. */
@@ -159,8 +159,8 @@ public final class RaftCheck {
                 && run.findings().stream().noneMatch(finding -> finding.is(Code.RAFT_HALF_READ));
     }
 
-    /** Returns the findings with which {@link #addOutcomeTo} has said how much of a run was checked. */
-    public static List<Finding> notesOn(RunResult run) {
+    /** Returns the findings with which {@link #complete} has said how much of a run was checked. */
+    public static List<Finding> coverageNotesOf(RunResult run) {
         return run.findings().stream().filter(RaftCheck::isAboutCoverage).toList();
     }
 

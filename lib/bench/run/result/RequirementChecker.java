@@ -116,11 +116,11 @@ public final class RequirementChecker {
 
         // A warning is left out if there is a violation of the same kind.
         if (violationsOf(Requirement.SAFETY).isEmpty() && !options.hasOwnRequests()) {
-            Optional<Violation> oddReply = workload.checkers().oddReply().apply(history);
+            Optional<Violation> oddReply = workload.checkers().oddReplyFinder().apply(history);
             advice.put("replies", verdictOf(oddReply.stream().toList()));
         }
         if (violationsOf(Requirement.LIVENESS).isEmpty() && hasFailuresToCheck()) {
-            advice.put("answers", verdictOf(newLivenessChecker().warnings(workload::accesses)));
+            advice.put("answers", verdictOf(newLivenessChecker().findWarnings(workload::accesses)));
         }
         Optional<Violation> modelWarning = modelDeviations.flatMap(QuietRun.Deviations::warning);
         modelWarning.ifPresent(warning -> advice.put("replies", verdictOf(List.of(warning))));
@@ -179,7 +179,7 @@ public final class RequirementChecker {
         if (!expectsMajorityToServe || !hasFailuresToCheck()) {
             return Optional.empty();
         }
-        return MajorityChecker.in(history, options.settings().nodes(), this::nodeOf);
+        return MajorityChecker.findStalledMajority(history, options.settings().nodes(), this::nodeOf);
     }
 
     /** Whether requests have failed, and the history is enough to decide whether faults explain that. */

@@ -91,7 +91,7 @@ public record RunResult(
                 test, history, stats, findings, failure, checkers, advisers, Optional.of(folder), upstream);
     }
 
-    public RunResult brokenBy(NodeFailure newFailure) {
+    public RunResult abortedBy(NodeFailure newFailure) {
         return withFailure(Optional.of(newFailure));
     }
 
@@ -137,7 +137,7 @@ public record RunResult(
 
     /**
      * Returns the result as it counts in a search that began with the test {@code requested}: unchanged for that test
-     * itself, and otherwise {@link #withoutStatsVerdict}.
+     * itself, and otherwise {@link #asVariant}.
      */
     public RunResult inSearchOf(TestOptions requested) {
         return test.equals(requested) ? this : asVariant();
@@ -233,11 +233,11 @@ public record RunResult(
     /** Whether the {@link #cause} is a request that still failed when the recovery phase repeated it. */
     public boolean isStuck() {
         return test.follows(Rule.RECOVERY_PHASE)
-                && violationsIn(cause().shownBy(verdicts())).anyMatch(Recovery::hasReported);
+                && violationsIn(cause().shownBy(verdicts())).anyMatch(Recovery::isRecoveryViolation);
     }
 
     /** Whether the checkers found nothing wrong, but had nothing to check, as no operation depends on another. */
-    public boolean hasNothingToJudge() {
+    public boolean hasNothingToCheck() {
         return reason().anomalies().equals(List.of(Violation.NOTHING_TO_JUDGE));
     }
 
@@ -255,7 +255,7 @@ public record RunResult(
         List<Violation> neverSucceeded = verdicts().get(Judge.STATS).violations();
         boolean faultsExplainAll = neverSucceeded.stream().map(Violation::values).allMatch(starvedKinds::containsAll);
         RunResult withoutStats = asVariant();
-        return faultsExplainAll && (withoutStats.reason().isValid() || withoutStats.hasNothingToJudge());
+        return faultsExplainAll && (withoutStats.reason().isValid() || withoutStats.hasNothingToCheck());
     }
 
     private static boolean isRefusal(Op op) {
@@ -263,7 +263,7 @@ public record RunResult(
     }
 
     /** Returns how often each anomaly occurred, by its name. Exceeded limits are left out. */
-    public SortedMap<String, Integer> cases() {
+    public SortedMap<String, Integer> anomalyCounts() {
         SortedMap<String, Integer> counts = new TreeMap<>();
         for (Violation violation : violationsIn(verdicts()).toList()) {
             if (!violation.anomaly().equals(Judge.LIMITS)) {
@@ -290,8 +290,8 @@ public record RunResult(
     // ---- how a broken run ended ----
 
     /** Whether the simulator could not go on. Such a run says nothing about the node. */
-    public boolean gaveUp() {
-        return failure.isPresent() && failure.get().isUnproven();
+    public boolean simulatorGaveUp() {
+        return failure.isPresent() && failure.get().mayPassInRealTime();
     }
 
     /** Whether the run was stopped because the nodes' work never ends. Each replay would use a whole work budget. */
@@ -300,7 +300,7 @@ public record RunResult(
     }
 
     /** Whether the run was stopped because a node computed for too long without a break. */
-    public boolean hasLooped() {
+    public boolean hasEndlessLoop() {
         return failure.isPresent() && failure.get().kind() == NodeFailure.Kind.LOOP;
     }
 
@@ -347,7 +347,9 @@ public record RunResult(
      * only for a scenario, because only a scenario is known to need it.
      */
     public Optional<String> describeSizes() {
-        Sizes notable = sizes().notable().only(dimension -> dimension != Dimension.SERVICE_LATENCY || test.hasPlan());
+        Sizes notable =
+                sizes().notable()
+                        .filterDimensions(dimension -> dimension != Dimension.SERVICE_LATENCY || test.hasPlan());
         return test.newWorkload().requests().ranges().describeRun(notable);
     }
 }

@@ -34,7 +34,7 @@ public final class ServiceUseChecker implements Journal {
     }
 
     /** Whether any node has used a service so far. */
-    public boolean areUsed() {
+    public boolean hasSeenServiceUse() {
         return violation.isPresent();
     }
 

@@ -44,7 +44,7 @@ public final class SimulatedLauncher implements Node.Launcher {
     /** The latest node of each name. The watchdog reads this map on another thread. */
     public final Map<String, SimulatedNode> nodes = new ConcurrentHashMap<>();
 
-    /** Where earlier runs of the same test were stopped in endless loops; see {@link #shareLongTurns}. */
+    /** Where earlier runs of the same test were stopped in endless loops; see {@link #sharing}. */
     public LongTurns longTurns = new LongTurns(ActivityListener.NONE);
 
     final TestOptions options;
@@ -142,7 +142,7 @@ public final class SimulatedLauncher implements Node.Launcher {
         node.onWakeUp(() -> budget.noteWakeUp(id));
         node.afterTurn(() -> {
             if (!node.isDying()) { // an invariant need not hold for a node that was killed in the middle of a step
-                invariants.afterTurn(loop.now(), id, node);
+                invariants.checkAfterTurn(loop.now(), id, node);
             }
         });
         if (killSwitch.isPresent()) {
@@ -184,13 +184,13 @@ public final class SimulatedLauncher implements Node.Launcher {
 
     private void log(String id, String line) {
         SimulatedNode node = nodes.get(id);
-        logs.record(loop.now(), new Event.Log(id, line, node.attribution(), node.takeAnnounced()));
+        logs.record(loop.now(), new Event.Log(id, line, node.attribution(), node.takeAnnouncedException()));
     }
 
     // ---- random numbers ----
 
     /** Leaves out one start of a node. Later starts get the same random numbers as if it had happened. */
-    public void skip(String id) {
+    public void skipStart(String id) {
         diceForNextStart(id);
     }
 

@@ -152,7 +152,7 @@ public final class SteppedRun implements AutoCloseable {
         runNow(() -> {
             if (!bed.network.isHeld(src, dest)) {
                 bed.network.hold(src, dest);
-                bed.noteFault(holdFault(src, dest, /* begins= */ true));
+                bed.recordFault(holdFault(src, dest, /* begins= */ true));
             }
         });
     }
@@ -163,7 +163,7 @@ public final class SteppedRun implements AutoCloseable {
             throw new IllegalStateException("the messages from " + src + " to " + dest + " are not held");
         }
         runNow(() -> {
-            bed.noteFault(holdFault(src, dest, /* begins= */ false));
+            bed.recordFault(holdFault(src, dest, /* begins= */ false));
             bed.network.release(src, dest);
         });
     }
@@ -228,11 +228,11 @@ public final class SteppedRun implements AutoCloseable {
     }
 
     private void noteFaultBegins(FaultType type, FaultTarget target) {
-        bed.noteFault(new Event.Fault(type, /* begins= */ true, target));
+        bed.recordFault(new Event.Fault(type, /* begins= */ true, target));
     }
 
     private void noteFaultEnds(FaultType type) {
-        bed.noteFault(new Event.Fault(type, /* begins= */ false, FaultTarget.ALL));
+        bed.recordFault(new Event.Fault(type, /* begins= */ false, FaultTarget.ALL));
     }
 
     // ---- results ----

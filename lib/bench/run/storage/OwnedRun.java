@@ -81,8 +81,8 @@ public final class OwnedRun {
     }
 
     /** Returns the run in this folder if the bench owns it. Empty if it belongs to the user, or cannot be read. */
-    public static Optional<OwnedRun> at(Path folder) {
-        if (!isInPlace(folder)) {
+    public static Optional<OwnedRun> ifOwned(Path folder) {
+        if (!isAtOriginalPath(folder)) {
             return Optional.empty();
         }
         try {
@@ -100,7 +100,7 @@ public final class OwnedRun {
     }
 
     /** Whether a run still has the place and the name that the bench gave it. */
-    public static boolean isInPlace(Path folder) {
+    public static boolean isAtOriginalPath(Path folder) {
         try {
             return Files.readAllLines(folder.resolve(MANIFEST)).contains(placeOf(folder));
         } catch (IOException noManifest) {

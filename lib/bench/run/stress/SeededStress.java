@@ -110,7 +110,7 @@ record SeededStress(TestOptions options) implements Stress {
         if (hasSingleUseKeys()) {
             return requests.singleUseKeys().orElseThrow();
         }
-        return options.get(TestOption.CHAOS) ? requests.chaos() : requests.brief();
+        return options.get(TestOption.CHAOS) ? requests.chaos() : requests.shortRun();
     }
 
     @Override

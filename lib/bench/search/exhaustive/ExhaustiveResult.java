@@ -48,7 +48,7 @@ public record ExhaustiveResult(
     }
 
     /** Returns the verdict of the whole search. */
-    public Status ending() {
+    public Status status() {
         if (isEmpty()) {
             return Status.UNKNOWN;
         }

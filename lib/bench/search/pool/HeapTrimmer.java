@@ -17,7 +17,7 @@ public final class HeapTrimmer {
      * Makes a full collection if half of the heap has filled since the last one. A collection is cheap between two
      * jobs. Half of the heap is more than the young generation, so short jobs rarely cause one.
      */
-    public void afterJob() {
+    public void collectIfGrown() {
         long grownBytes = usedBytes() - liveBytes;
         if (grownBytes > runtime.totalMemory() / 2) {
             runtime.gc();

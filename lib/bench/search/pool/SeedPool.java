@@ -137,7 +137,7 @@ public final class SeedPool implements AutoCloseable {
      */
     private Tally runWithChecks(Worker worker, long number) throws IOException, InterruptedException {
         Tally result = simulate(worker, number, series.runs().apply(number));
-        if (number != series.first()) {
+        if (number != series.firstRunNumber()) {
             return result;
         }
         boolean hasWrongAnswer = result.worst().ending().isFailure() && !result.worst().isOnlyLimits();
@@ -145,30 +145,31 @@ public final class SeedPool implements AutoCloseable {
             return result;
         }
 
-        for (Series.Run check : series.checks()) {
+        for (Series.Run check : series.oneTimeChecks()) {
             Tally checkResult = simulate(worker, number, check);
             if (checkResult.worst().ending().isFailure()) {
                 failedCheck = check;
                 return result.failedBy(checkResult.failures().getFirst().withTest(program.command(check.test())));
             }
         }
-        return series.objection().map(result::failedBy).orElse(result);
+        return series.knownFailure().map(result::failedBy).orElse(result);
     }
 
     /** Lets a worker make a run. A run that ends the worker's process counts as broken. */
     private Tally simulate(Worker worker, long number, Series.Run run) throws IOException, InterruptedException {
-        Optional<String> answer = ask(worker, number, run, /* isToBeStored= */ false);
+        Optional<String> answer = sendJob(worker, number, run, /* isToBeStored= */ false);
         return answer.map(Tally::parse).orElse(Tally.ofEndedProcess(number));
     }
 
     /** Returns the run to show for the result with this number. For the first number, that may be a failed check. */
-    public Series.Run shown(long number) {
-        boolean hasFailedByCheck = number == series.first() && failedCheck != null;
+    public Series.Run runToShow(long number) {
+        boolean hasFailedByCheck = number == series.firstRunNumber() && failedCheck != null;
         return hasFailedByCheck ? failedCheck : series.runs().apply(number);
     }
 
     /** Repeats the first few of these failing runs to store them. Returns their folders, by the numbers of the runs. */
-    public SequencedMap<Long, Path> storeFirst(List<Tally.Failure> failures) throws IOException, InterruptedException {
+    public SequencedMap<Long, Path> storeFirstFailures(List<Tally.Failure> failures)
+            throws IOException, InterruptedException {
         SequencedMap<Long, Path> folders = new LinkedHashMap<>();
         for (Tally.Failure failure : failures.stream().limit(MAX_STORED_FAILURES).toList()) {
             store(failure.seed()).ifPresent(run -> folders.put(failure.seed(), run.folder()));
@@ -181,7 +182,7 @@ public final class SeedPool implements AutoCloseable {
      * process. Must not be called while {@link #run} is in progress.
      */
     public Optional<Stored> store(long number) throws IOException, InterruptedException {
-        return ask(workers.getFirst(), number, shown(number), /* isToBeStored= */ true).map(Stored::parse);
+        return sendJob(workers.getFirst(), number, runToShow(number), /* isToBeStored= */ true).map(Stored::parse);
     }
 
     /**
@@ -189,7 +190,7 @@ public final class SeedPool implements AutoCloseable {
      *
      * @throws IOException if the process has ended before it was ready, so that the run is not to blame
      */
-    private Optional<String> ask(Worker worker, long number, Series.Run run, boolean isToBeStored)
+    private Optional<String> sendJob(Worker worker, long number, Series.Run run, boolean isToBeStored)
             throws IOException, InterruptedException {
         SeedJob job = new SeedJob(program, number, PortableOptions.of(run.test()), run.origin(), isToBeStored);
         try {

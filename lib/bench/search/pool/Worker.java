@@ -195,7 +195,8 @@ public final class Worker implements AutoCloseable {
         private volatile String lastLine = "";
 
         Connection() throws IOException {
-            process = launcher.start(OwnJvm.process(context, purpose.lifetime, List.of(ARGUMENT, purpose.name())));
+            process =
+                    launcher.start(OwnJvm.processBuilder(context, purpose.lifetime, List.of(ARGUMENT, purpose.name())));
 
             // The FutureTask swallows the exception of a pipe that gets closed, which the thread would otherwise print.
             Runnable quietReader = new FutureTask<Void>(this::forwardStderr, /* result= */ null);

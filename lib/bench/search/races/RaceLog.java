@@ -63,7 +63,7 @@ public record RaceLog(Path library) {
     }
 
     /** Returns the races in the order of their reports. A report that is cut off is left out. */
-    public List<DataRace> races(String log) {
+    public List<DataRace> parseRaces(String log) {
         List<DataRace> races = new ArrayList<>();
         Set<Set<String>> rolesThatRaceOnVariables = new HashSet<>();
         for (String report : log.split(REPORT_HEADING)) {

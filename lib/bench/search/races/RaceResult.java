@@ -11,14 +11,15 @@ import module java.base;
  *     only if it causes a wrong answer in one of the search's larger runs
  * @param whyNoRunWorked why the node does not work with the detector; empty if at least one run has worked
  */
-public record RaceResult(int runs, List<DataRace> races, List<DataRace> withMoreClients, Optional<String> whyNoRun) {
+public record RaceResult(
+        int runs, List<DataRace> races, List<DataRace> withMoreClients, Optional<String> whyNoRunWorked) {
 
     /** Whether the test itself can cause a race for which Go ends the process. */
-    public boolean isFatal() {
+    public boolean hasFatalRace() {
         return races.stream().anyMatch(DataRace::isFatal);
     }
 
-    public List<DataRace> all() {
+    public List<DataRace> allRaces() {
         return Stream.concat(races.stream(), withMoreClients.stream()).toList();
     }
 }

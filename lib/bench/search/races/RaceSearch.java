@@ -60,7 +60,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration no
     }
 
     /** Makes the runs, and returns the races that they have found. */
-    public RaceResult play(TestOptions official, SimulationPool pool) throws InterruptedException {
+    public RaceResult findRaces(TestOptions official, SimulationPool pool) throws InterruptedException {
         List<TestOptions> tests = planRuns(official);
         List<Run> runs = pool.map(tests, (_, test) -> run(test));
 
@@ -173,7 +173,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration no
         List<DataRace> races = new ArrayList<>();
         try (Stream<Path> files = Files.list(logFolder)) {
             for (Path file : files.sorted().toList()) {
-                races.addAll(parser.races(LenientText.read(file)));
+                races.addAll(parser.parseRaces(LenientText.read(file)));
             }
         }
         return races;

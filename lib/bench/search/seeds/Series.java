@@ -16,7 +16,8 @@ import bench.run.TestOptions;
  * @param oneTimeChecks the quiet or official runs that a node must pass once
  * @param knownFailure a failure that is known without any failing run, such as ids that are too short; empty if none is
  */
-public record Series(LongFunction<Run> runs, long first, List<Run> checks, Optional<Tally.Failure> objection) {
+public record Series(
+        LongFunction<Run> runs, long firstRunNumber, List<Run> oneTimeChecks, Optional<Tally.Failure> knownFailure) {
 
     /** Where a run comes from, which decides how strictly it is judged. */
     public enum Origin {

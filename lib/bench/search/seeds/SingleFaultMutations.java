@@ -53,7 +53,7 @@ public final class SingleFaultMutations implements Journal {
      * Runs a scenario to see its messages, and returns its variants. Run 1 is the unchanged scenario, run 2 the first
      * variant, and so on. After the last variant, they repeat with other seeds.
      */
-    public static Variants of(TestOptions scenario, Player player) {
+    public static Variants recordAndMutate(TestOptions scenario, Player player) {
         List<TestOptions> variants = variantsOf(scenario, player);
         boolean hasMessageFaults = variants.size() > 1;
         // finalNanos() is Long.MAX_VALUE if the plan has no final operations.

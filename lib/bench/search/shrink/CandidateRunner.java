@@ -55,7 +55,9 @@ final class CandidateRunner {
         Optional<Failure> failure = Optional.empty();
         if (showsSameBug(run)) {
             Evidence evidence = Evidence.of(scenario, run.result(), originalRun.cause(), messages::deliveryTimes);
-            failure = Optional.of(new Failure(run.result(), evidence, run.schedule().mishaps(), roles.roles()));
+            failure =
+                    Optional.of(
+                            new Failure(run.result(), evidence, run.schedule().recordedMessageFaults(), roles.roles()));
         }
         results.put(scenario, failure);
         return failure;

@@ -62,7 +62,8 @@ public final class CounterexampleSearch {
     }
 
     /** Returns a search that ends at a deadline in real time. */
-    public static CounterexampleSearch until(RecordedRun original, Player player, Listener listener, Deadline end) {
+    public static CounterexampleSearch withDeadline(
+            RecordedRun original, Player player, Listener listener, Deadline end) {
         return new CounterexampleSearch(original, player, listener, ShrinkBudget.until(end));
     }
 
@@ -121,7 +122,7 @@ public final class CounterexampleSearch {
         TestOptions shrunk = removeSteps(recorder);
         smallestSoFar.addLast(shrunk);
         if (!Shrinker.keepsAllRequests(originalScenario)) {
-            new NodeRemover(shrunk, this::attempt, this::adoptAsSmallest, this::isOver).removeIdleNodes();
+            new NodeRemover(shrunk, this::attempt, this::adoptAsSmallest, this::isBudgetUsedUp).removeIdleNodes();
         }
         shrinkWithPostRecoveryRequests(smallestSoFar.getLast());
         return confirmSmallest();
@@ -146,7 +147,7 @@ public final class CounterexampleSearch {
 
         if (dependsOnElections) {
             ElectionBugShrinker shrinker =
-                    new ElectionBugShrinker(this::attempt, this::adoptAsSmallest, this::isOver, budget);
+                    new ElectionBugShrinker(this::attempt, this::adoptAsSmallest, this::isBudgetUsedUp, budget);
             Optional<TestOptions> shrunk = shrinker.shrink(originalScenario, fingerprinted, evidence);
             if (shrunk.isPresent()) {
                 return shrunk.get();
@@ -205,7 +206,7 @@ public final class CounterexampleSearch {
     }
 
     /** Whether the search must end, because its work or its time is used up. */
-    public boolean isOver() {
+    public boolean isBudgetUsedUp() {
         return budget.isUsedUp(runner.triedCount());
     }
 
@@ -216,7 +217,9 @@ public final class CounterexampleSearch {
 
     private Shrinker newShrinker(Function<TestOptions, Optional<Failure>> trial) {
         return new Shrinker(
-                candidate -> trial.apply(candidate).map(Failure::evidence), this::adoptAsSmallest, this::isOver);
+                candidate -> trial.apply(candidate).map(Failure::evidence),
+                this::adoptAsSmallest,
+                this::isBudgetUsedUp);
     }
 
     /**

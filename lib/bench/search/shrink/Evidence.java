@@ -18,10 +18,10 @@ import bench.workload.model.QuietRun;
  * <p>A <i>quiet run</i> sends one request at a time, without faults, and retries after a stale read or a refusal.
  *
  * @param proof the calls that prove the failure. If a node ended the run early, this is the last call that began
- * @param lastRequestTries if a quiet run repeated its last request until the time was up, the calls of all these tries,
+ * @param tries if a quiet run repeated its last request until the time was up, the calls of all these tries,
  *     which are part of the proof. Otherwise empty
  * @param endNanos when the last call of the proof ended, or when an invariant was broken, whichever is later
- * @param callsOnOtherKeys the calls that use none of the proof's keys, and so are probably unrelated
+ * @param otherKeys the calls that use none of the proof's keys, and so are probably unrelated
  * @param timetable computes when the messages of the run arrived
  */
 public record Evidence(
@@ -87,7 +87,7 @@ public record Evidence(
     /** Returns the calls from the first try of a quiet run's repeated request to the last try, if there was one. */
     private static Set<Integer> triesOfLastRequest(List<Op> proof, Map<Op, Integer> callIndices) {
         Set<Integer> tries = new HashSet<>();
-        Optional<Op> firstTry = QuietRun.firstTry(proof);
+        Optional<Op> firstTry = QuietRun.firstTryOfRepeatedRequest(proof);
         if (firstTry.isPresent()) {
             int first = callIndices.get(firstTry.get());
             int last = callIndices.get(proof.getLast());

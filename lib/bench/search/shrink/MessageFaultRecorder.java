@@ -72,15 +72,15 @@ final class MessageFaultRecorder implements Journal {
 
     @Override
     public void record(long nanos, Event event) {
-        Optional<Fingerprint> fingerprint = fingerprinter.next(nanos, event); // only for a message between servers
+        Optional<Fingerprint> fingerprint = fingerprinter.noteEvent(nanos, event); // only for a message between servers
         switch (event) {
             case Event.Send send when fingerprint.isPresent() ->
                     messages.put(send.id(), new RecordedMessage(fingerprint.get(), nanos));
             case Event.Send send when Message.isClient(send.src()) ->
-                    fingerprinter.callOf(send.src()).ifPresent(call -> callsOfRequests.put(send.id(), call));
+                    fingerprinter.latestCallIndexOf(send.src()).ifPresent(call -> callsOfRequests.put(send.id(), call));
             case Event.Recv recv -> recordArrival(nanos, recv);
-            case Event.Late late -> messages.get(late.id()).heldBackUntil(late.untilNanos());
-            case Event.Lost lost when lost.why() == Event.Loss.LOSS -> messages.get(lost.id()).lost();
+            case Event.Late late -> messages.get(late.id()).recordDelayUntil(late.untilNanos());
+            case Event.Lost lost when lost.why() == Event.Loss.LOSS -> messages.get(lost.id()).recordLoss();
             default -> {}
         }
         if (!hasFixedLatency) {
@@ -98,7 +98,7 @@ final class MessageFaultRecorder implements Journal {
         if (message != null) {
             long highestId = highestArrivedIds.merge(new Link(recv.src(), recv.dest()), recv.id(), Math::max);
             boolean wasOvertaken = highestId > recv.id();
-            message.arrived(nanos, wasOvertaken);
+            message.recordArrival(nanos, wasOvertaken);
         }
     }
 
@@ -125,7 +125,7 @@ final class MessageFaultRecorder implements Journal {
     private void recordDrop(long nanos, Event.Lost lost) {
         RecordedMessage message = messages.get(lost.id());
         if (message != null) {
-            message.droppedByPartition(nanos);
+            message.recordPartitionDrop(nanos);
         }
     }
 
@@ -136,7 +136,7 @@ final class MessageFaultRecorder implements Journal {
         }
         Long blockedSince = blockedSinceNanos.get(new Link(recv.src(), recv.dest()));
         if (blockedSince != null) {
-            message.escapedPartition(blockedSince);
+            message.recordPartitionEscape(blockedSince);
         }
     }
 }

@@ -159,7 +159,7 @@ final class PostRecoveryRequests {
         if (requiredFraction == null) {
             return false;
         }
-        int askedNodes = coordination == Coordination.CONSENSUS ? candidate.settings().nodesWithClients() : 1;
+        int askedNodes = coordination == Coordination.CONSENSUS ? candidate.settings().countNodesWithClients() : 1;
         return postRecoveryCount < requiredFraction * callCount * askedNodes;
     }
 
@@ -219,7 +219,7 @@ final class PostRecoveryRequests {
             TestOptions candidate, List<Plan.Call> callsOfKind, Set<Plan.Call> postRecoveryCalls) {
         List<String> nodes =
                 coordination == Coordination.CONSENSUS
-                        ? candidate.settings().nodes().subList(0, candidate.settings().nodesWithClients())
+                        ? candidate.settings().nodes().subList(0, candidate.settings().countNodesWithClients())
                         : List.of(callsOfKind.getLast().node());
         List<String> askedLast =
                 callsOfKind.reversed().stream()

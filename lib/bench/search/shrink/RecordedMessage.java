@@ -39,17 +39,17 @@ final class RecordedMessage {
     // ---- what happens to the message ----
 
     /** Records that a fault other than a partition has lost the message. */
-    void lost() {
+    void recordLoss() {
         isLost = true;
     }
 
-    void heldBackUntil(long nanos) {
+    void recordDelayUntil(long nanos) {
         isHeldBack = true;
         plannedNanos = nanos;
     }
 
     /** @param wasOvertaken whether a message that was sent later on the same link has arrived first */
-    void arrived(long nanos, boolean wasOvertaken) {
+    void recordArrival(long nanos, boolean wasOvertaken) {
         arrivals++;
         plannedNanos = nanos;
         letsOthersPass = wasOvertaken;
@@ -62,7 +62,7 @@ final class RecordedMessage {
      * message would get through, so a replay must also wait until 15 ms. As the message never arrives, no other message
      * waits behind it. A message that is dropped as soon as it is sent needs no planned time.
      */
-    void droppedByPartition(long nanos) {
+    void recordPartitionDrop(long nanos) {
         if (nanos > sentNanos) {
             plannedNanos = nanos;
             letsOthersPass = true;
@@ -75,7 +75,7 @@ final class RecordedMessage {
      * <p>For example, a partition begins at 12 ms, and the journal has the arrival at 13 ms. A replay would drop a
      * message that is planned for 13 ms, so it delivers the message just before 12 ms.
      */
-    void escapedPartition(long partitionStartNanos) {
+    void recordPartitionEscape(long partitionStartNanos) {
         plannedNanos = Math.max(sentNanos, partitionStartNanos - 1);
     }
 

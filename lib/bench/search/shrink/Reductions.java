@@ -121,7 +121,7 @@ final class Reductions {
         return faults;
     }
 
-    /** Keeps only these faults, which are grouped as by {@link #groupFaults}. */
+    /** Keeps only these faults, which are grouped as by {@link #faults}. */
     static TestOptions withFaults(TestOptions scenario, List<List<Plan.FaultChange>> faults) {
         Set<Plan.FaultChange> kept = faults.stream().flatMap(List::stream).collect(Collectors.toSet());
         Plan plan = scenario.plan();

@@ -206,6 +206,6 @@ public final class ScenarioRepair {
             return List.of();
         }
         Optional<FinalPhase> finalPhase = scenario.newWorkload().requests().finalPhase();
-        return finalPhase.map(phase -> phase.ofScenario().apply(work)).orElse(List.of());
+        return finalPhase.map(phase -> phase.finalOperationsForScenario().apply(work)).orElse(List.of());
     }
 }

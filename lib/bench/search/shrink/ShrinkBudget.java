@@ -48,7 +48,7 @@ final class ShrinkBudget {
 
     /** Returns a budget that allows any amount of work until a deadline. */
     static ShrinkBudget until(Deadline deadline) {
-        return new ShrinkBudget(_ -> 0, deadline::isOver, /* enlargement= */ 1);
+        return new ShrinkBudget(_ -> 0, deadline::hasPassed, /* enlargement= */ 1);
     }
 
     /** Returns a budget of work for shrinking this run. It also ends when the user's time limit is over. */
@@ -60,7 +60,7 @@ final class ShrinkBudget {
     }
 
     private static double budgetMillis(RecordedRun original, CostModel costs) {
-        double usualMillis = costs.shrinkMillis();
+        double usualMillis = costs.shrinkBudgetMillis();
         if (!original.test().follows(Rule.SHRINK_SIZES)) {
             return usualMillis;
         }

@@ -7,7 +7,7 @@ import bench.run.TestOptions;
  *
  * @param retries how many calls of the shrunk scenario only repeat the last request of a quiet run. They do not count
  *     as operations
- * @param candidatesTried how many candidates were tried
+ * @param runs how many candidates were tried
  */
 public record ShrinkResult(TestOptions before, TestOptions after, int retries, int runs) {
 

@@ -59,10 +59,10 @@ public final class StallRemover {
         if (isOutOfTime.getAsBoolean()) {
             return original;
         }
-        if (!(engine.runtime(request) instanceof NodeRuntime.ThreadedJvm jvm) || !original.stallAt().isEmpty()) {
+        if (!(engine.chooseRuntime(request) instanceof NodeRuntime.ThreadedJvm jvm) || !original.stallAt().isEmpty()) {
             return original;
         }
-        boolean isRace = RaceDiagnosis.of(engine, request).isPresent(); // runs the test without stalls
+        boolean isRace = RaceDiagnosis.diagnose(engine, request).isPresent(); // runs the test without stalls
         if (!isRace) {
             return original;
         }
@@ -77,7 +77,7 @@ public final class StallRemover {
 
     private static Recording replayAndRecordStalls(SimEngine engine, TestOptions test, ThreadedProgram program) {
         List<ExactStall> stalls = new ArrayList<>();
-        NodeFactory nodes = program.stallingAt(StallPlaces.watched(stalls::add));
+        NodeFactory nodes = program.withStallStrategy(StallPlaces.watched(stalls::add));
         Duration timeout = engine.context().stuckTimeout();
         Optional<ProcessFallback> noFallback = Optional.empty();
         Player player = new Player(nodes, timeout, engine.invariants(), noFallback, engine.longTurns());
@@ -156,6 +156,6 @@ public final class StallRemover {
     }
 
     private boolean isOver() {
-        return isOutOfTime.getAsBoolean() || spentMillis > BUDGET_FRACTION * costs.shrinkMillis();
+        return isOutOfTime.getAsBoolean() || spentMillis > BUDGET_FRACTION * costs.shrinkBudgetMillis();
     }
 }

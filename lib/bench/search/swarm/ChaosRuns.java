@@ -60,11 +60,11 @@ public final class ChaosRuns {
     }
 
     /** Returns the kinds of chaos runs for a test, if it needs any. Runs the nodes once, to measure their timeout. */
-    static List<RunKind> of(TestOptions official, Player player) {
+    static List<RunKind> planKinds(TestOptions official, Player player) {
         if (!needsConsensus(official) && !needsDurability(official)) {
             return List.of();
         }
-        long timeoutMillis = TimeoutEstimator.millis(official, player);
+        long timeoutMillis = TimeoutEstimator.measureTimeoutMillis(official, player);
         TestOptions chaos = withChaos(official, timeoutMillis);
         return needsConsensus(official) ? forConsensus(official, chaos, timeoutMillis) : forDurability(official, chaos);
     }
@@ -86,7 +86,7 @@ public final class ChaosRuns {
     /** Returns one kind, without added latency: final reads need progress, which a slow network may prevent. */
     private static List<RunKind> forDurability(TestOptions official, TestOptions chaos) {
         TestOptions options = official.canAim() ? busy(chaos, chaos.timeLimitSeconds(), official) : chaos;
-        return List.of(RunKind.near("chaos", options, official).aimed());
+        return List.of(RunKind.varyingRateAndInterval("chaos", options, official).withAimedFaults());
     }
 
     private static List<RunKind> forConsensus(TestOptions official, TestOptions chaos, long timeoutMillis) {
@@ -94,12 +94,12 @@ public final class ChaosRuns {
         for (double fraction : LATENCY_FRACTIONS) {
             long millis = Math.round(fraction * timeoutMillis);
             TestOptions options = chaos.withLatency(new Latency(Latency.Distribution.EXPONENTIAL, millis));
-            withLatency.add(RunKind.near("chaos, " + millis + " ms", options, official));
+            withLatency.add(RunKind.varyingRateAndInterval("chaos, " + millis + " ms", options, official));
         }
 
         List<RunKind> kinds = new ArrayList<>();
         if (!official.canAim()) {
-            kinds.add(RunKind.near("chaos", chaos, official));
+            kinds.add(RunKind.varyingRateAndInterval("chaos", chaos, official));
             kinds.addAll(withLatency);
             return kinds;
         }
@@ -108,10 +108,12 @@ public final class ChaosRuns {
         // with added latency have four times as many changes of leader for the same work, so each is listed twice,
         // which gives it two parts of the budget.
         long busySeconds = chaos.timeLimitSeconds() / BUSY_RUN_SHORTENING;
-        kinds.add(RunKind.near("busy chaos", busy(withLatency.getFirst().test(), busySeconds, official), official));
+        kinds.add(
+                RunKind.varyingRateAndInterval(
+                        "busy chaos", busy(withLatency.getFirst().test(), busySeconds, official), official));
         kinds.addAll(withLatency);
         kinds.addAll(withLatency);
-        return kinds.stream().map(RunKind::aimed).toList();
+        return kinds.stream().map(RunKind::withAimedFaults).toList();
     }
 
     /** Returns a chaos run at the official rate, which lasts at most this long. */

@@ -45,7 +45,7 @@ final class CostMeter implements Journal {
         switch (event) {
             case Event.Send send -> {
                 spentMillis += costs.messageMillis(send.body().length());
-                sizeMillis += CostModel.sizeMillis(/* messages= */ 1, send.body().length());
+                sizeMillis += CostModel.extraSizeMillis(/* messages= */ 1, send.body().length());
             }
             // Nobody handles a lost message, so half of the usual cost of a message is refunded.
             case Event.Lost _ -> spentMillis -= costs.messageMillis(/* characters= */ 0) / 2;

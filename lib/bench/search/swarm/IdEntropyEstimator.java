@@ -17,7 +17,7 @@ import bench.run.TestOptions;
  * @param areProvenTooShort whether nothing but chance keeps the ids apart. Otherwise the node may be correct: it may
  *     put its name before each number, and remember which numbers it has used
  */
-public record IdEntropyEstimator(String odds, boolean areProven) {
+public record IdEntropyEstimator(String odds, boolean areProvenTooShort) {
 
     /** The number of ids from which the estimate is made. */
     private static final int FULL_SAMPLE = 2_000;
@@ -29,7 +29,7 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
     private static final double MIN_RUNS_PER_DUPLICATE = 100;
 
     /** Runs the node to sample its ids. Returns empty if they do not look random, or are long enough for this test. */
-    static Optional<IdEntropyEstimator> of(TestOptions test, Player player) {
+    static Optional<IdEntropyEstimator> detectShortIds(TestOptions test, Player player) {
         double requests = test.rate() * test.timeLimitSeconds();
         List<Object> firstIds = sampleIds(FIRST_SAMPLE, test, player);
         if (firstIds.size() >= IdStatistics.MIN_SAMPLE && odds(firstIds, requests).isEmpty()) {
@@ -74,7 +74,7 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
 
     /** Returns the sentence about these ids for the verdict. */
     public String describe() {
-        return areProven ? odds : odds + ", unless the node checks for that";
+        return areProvenTooShort ? odds : odds + ", unless the node checks for that";
     }
 
     /** Returns a sentence with the odds of a duplicate, if such ids are too short for a run with this many requests. */

@@ -63,7 +63,7 @@ public record LargerRuns(TestOptions official) {
      * Returns the options of the test that turn off the larger runs; empty if none does. A test that sets a size of its
      * own keeps that size.
      */
-    public List<String> turnedOffBy() {
+    public List<String> disablingOptions() {
         List<String> flags = new ArrayList<>();
         for (TestOption<?> option : TestOption.OF_LARGER_RUNS) {
             if (official.has(option)) {
@@ -80,12 +80,12 @@ public record LargerRuns(TestOptions official) {
     }
 
     private boolean areEnabled() {
-        return maxima().has(Dimension.OVERLAP) && turnedOffBy().isEmpty();
+        return maxima().has(Dimension.OVERLAP) && disablingOptions().isEmpty();
     }
 
     /** Returns the largest size to test in each dimension that the test has. */
     private Sizes maxima() {
-        return official.ranges().ends();
+        return official.ranges().maxSizes();
     }
 
     // ---- runs at the maximum sizes ----
@@ -137,7 +137,7 @@ public record LargerRuns(TestOptions official) {
 
         // A test without partitions has no run with the largest backlog, so its maxima differ from its workload's. In
         // such a test, the run with the most writes gets the hot node instead.
-        boolean lacksPartitions = !maxima.equals(official.newWorkload().requests().ranges().ends());
+        boolean lacksPartitions = !maxima.equals(official.newWorkload().requests().ranges().maxSizes());
         kinds.add(atMaximum("most writes", lacksPartitions ? withHotNode(oneKey) : oneKey));
 
         // The run with the largest backlog already covers partitions and many keys.
@@ -222,7 +222,7 @@ public record LargerRuns(TestOptions official) {
             return run;
         }
         Settings settings = run.settings();
-        return run.with(TestOption.HOT_NODE, settings.nodes().get(random.nextInt(settings.nodesWithClients())));
+        return run.with(TestOption.HOT_NODE, settings.nodes().get(random.nextInt(settings.countNodesWithClients())));
     }
 
     // ---- options ----

@@ -62,7 +62,7 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
 
     /** Returns kinds whose caps are about the runs that the budget gives a Java node with its own threads. */
     private List<RunKind> forEcho() {
-        return withCommonKinds(List.of(brief().atMost(25), tiny().atMost(100)));
+        return withCommonKinds(List.of(brief().withMaxRuns(25), tiny().withMaxRuns(100)));
     }
 
     /** Returns mostly dense runs, because ids that depend on the clock collide only with many requests at once. */
@@ -72,34 +72,36 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
         if (hasShortIds) {
             return List.of(brief(), dense, dense);
         }
-        return concat(List.of(brief().atMost(6)), Collections.nCopies(6, dense));
+        return concat(List.of(brief().withMaxRuns(6)), Collections.nCopies(6, dense));
     }
 
     private List<RunKind> forBroadcast() {
-        RunKind brief = brief().atMost(10);
+        RunKind brief = brief().withMaxRuns(10);
         RunKind tiny = kind("tiny", /* seconds= */ 1, /* rate= */ 10, /* faultInterval= */ 10);
         // An official run at a high rate fills queues of a hundred values by itself.
         RunKind fullQueues =
                 kind("full queues", /* seconds= */ 10, BRIEF_RATE, /* faultInterval= */ 20)
-                        .atMost(official.rate() < BRIEF_RATE ? 1 : 0);
+                        .withMaxRuns(official.rate() < BRIEF_RATE ? 1 : 0);
 
         boolean hasLimits = !official.limits().none();
         if (hasLimits) {
-            RunKind shortened = RunKind.exactly("official, shortened", official.shortened(/* timeLimitSeconds= */ 2));
-            return withCommonKinds(List.of(brief, shortened, tiny.atMost(0), fullQueues));
+            RunKind shortened =
+                    RunKind.varyingOnlySeed("official, shortened", official.shortened(/* timeLimitSeconds= */ 2));
+            return withCommonKinds(List.of(brief, shortened, tiny.withMaxRuns(0), fullQueues));
         }
         int maxTinyRuns = hasFaults() ? 80 : 10; // tiny runs find more bugs if there are partitions
-        return withCommonKinds(List.of(brief, brief, tiny.atMost(maxTinyRuns), fullQueues));
+        return withCommonKinds(List.of(brief, brief, tiny.withMaxRuns(maxTinyRuns), fullQueues));
     }
 
     private List<RunKind> forCounter() {
-        RunKind tiny = kind("tiny", /* seconds= */ 1, /* rate= */ 20, /* faultInterval= */ 1).atMost(48);
+        RunKind tiny = kind("tiny", /* seconds= */ 1, /* rate= */ 20, /* faultInterval= */ 1).withMaxRuns(48);
         return withCommonKinds(Collections.nCopies(4, tiny));
     }
 
     private List<RunKind> forKafka() {
         RunKind brief = kind("brief", /* seconds= */ 1, BRIEF_RATE, /* faultInterval= */ 1);
-        return withCommonKinds(List.of(tiny().onOneKey().atMost(40), brief.onOneKey().atMost(30), brief.atMost(10)));
+        return withCommonKinds(
+                List.of(tiny().onOneKey().withMaxRuns(40), brief.onOneKey().withMaxRuns(30), brief.withMaxRuns(10)));
     }
 
     /**
@@ -109,33 +111,35 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
     private List<RunKind> forRegisters() {
         if (official.killsNodes()) {
             RunKind restarts = kind("restarts", /* seconds= */ 5, /* rate= */ 50, /* faultInterval= */ 0.5);
-            return List.of(quickRestarts(), restarts.aimed());
+            return List.of(quickRestarts(), restarts.withAimedFaults());
         }
         RunKind medium = kind("medium", /* seconds= */ 5, /* rate= */ 50, /* faultInterval= */ 1);
         RunKind longer = kind("long", /* seconds= */ 10, /* rate= */ 50, /* faultInterval= */ 2);
         // With faults, the cap is MAX_VALUE, so that only the budget limits the runs.
         int maxRuns = hasFaults() ? Integer.MAX_VALUE : 10;
-        return concat(List.of(brief().atMost(maxRuns), medium.atMost(maxRuns), longer.atMost(maxRuns)), reordered());
+        return concat(
+                List.of(brief().withMaxRuns(maxRuns), medium.withMaxRuns(maxRuns), longer.withMaxRuns(maxRuns)),
+                reordered());
     }
 
     /** Returns kinds that look for cycles in the order of writes, with transactions that overlap on a few keys. */
     private List<RunKind> forWriteCycles() {
         // The rate is low, so that a key is still in use when its value arrives from a peer.
         TestOptions slow = official.stressed(/* seconds= */ 10, /* rate= */ 20, /* faultInterval= */ 1);
-        RunKind connected = onFewKeys(/* writesPerKey= */ 2, slow.withoutFaults()).atMost(hasFaults() ? 13 : 9);
+        RunKind connected = onFewKeys(/* writesPerKey= */ 2, slow.withoutFaults()).withMaxRuns(hasFaults() ? 13 : 9);
 
         // During a partition, neither node knows of the other's writes.
         TestOptions endlessFault = official.stressed(/* seconds= */ 5, /* rate= */ 40, ENDLESS_FAULT_SECONDS);
-        RunKind partitioned = onFewKeys(/* writesPerKey= */ 3, endlessFault).atMost(4);
+        RunKind partitioned = onFewKeys(/* writesPerKey= */ 3, endlessFault).withMaxRuns(4);
 
-        return concat(withCommonKinds(List.of(brief().atMost(3))), List.of(connected, connected, partitioned));
+        return concat(withCommonKinds(List.of(brief().withMaxRuns(3))), List.of(connected, connected, partitioned));
     }
 
     /** Returns a kind that replaces each key after a few writes, because only its final value orders its writes. */
     private RunKind onFewKeys(int writesPerKey, TestOptions run) {
         TestOptions fewKeys =
                 run.with(TestOption.KEY_COUNT, FEW_KEYS).with(TestOption.MAX_WRITES_PER_KEY, writesPerKey);
-        return RunKind.near("few keys, " + writesPerKey + " writes each", fewKeys, official);
+        return RunKind.varyingRateAndInterval("few keys, " + writesPerKey + " writes each", fewKeys, official);
     }
 
     /**
@@ -143,7 +147,7 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
      * In other tests, the brief runs must add up to that many, and so have no caps.
      */
     private List<RunKind> forBusyTransactions() {
-        return withCommonKinds(List.of(brief().atMost(8), tiny().atMost(20)));
+        return withCommonKinds(List.of(brief().withMaxRuns(8), tiny().withMaxRuns(20)));
     }
 
     // ---- the kinds that several workloads have ----
@@ -172,12 +176,12 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
 
     private List<RunKind> withRestarts() {
         List<RunKind> kinds = new ArrayList<>();
-        kinds.add(quickRestarts().atMost(8));
+        kinds.add(quickRestarts().withMaxRuns(8));
         // In this kind, a node is down for so long that clients have moved on to other keys when it restarts.
-        kinds.add(kind("slow restarts", /* seconds= */ 30, /* rate= */ 3, /* faultInterval= */ 2).atMost(14));
+        kinds.add(kind("slow restarts", /* seconds= */ 30, /* rate= */ 3, /* faultInterval= */ 2).withMaxRuns(14));
         if (official.canAim()) {
             // This kind has few kills, because a peer that restarts may send again what another node has lost.
-            kinds.add(kind("few restarts", /* seconds= */ 3, BRIEF_RATE, /* faultInterval= */ 0.7).aimed());
+            kinds.add(kind("few restarts", /* seconds= */ 3, BRIEF_RATE, /* faultInterval= */ 0.7).withAimedFaults());
         }
         return kinds;
     }
@@ -191,9 +195,9 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
 
         // These look for what happens once in thousands of operations. LargerRuns finds the same, so their caps are 0.
         TestOptions busy = official.stressed(/* seconds= */ 10, official.rate(), /* faultInterval= */ 1);
-        kinds.add(RunKind.near("busy", busy.withoutFaults(), official).onOneKey().atMost(0));
+        kinds.add(RunKind.varyingRateAndInterval("busy", busy.withoutFaults(), official).onOneKey().withMaxRuns(0));
         if (hasFaults()) {
-            kinds.add(kind("busy partition", /* seconds= */ 5, official.rate(), ENDLESS_FAULT_SECONDS).atMost(0));
+            kinds.add(kind("busy partition", /* seconds= */ 5, official.rate(), ENDLESS_FAULT_SECONDS).withMaxRuns(0));
         }
         return kinds;
     }
@@ -212,7 +216,7 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
                 official.stressed(/* seconds= */ 1, rate, official.nemesisIntervalSeconds())
                         .withLatency(REORDERING_LATENCY)
                         .withoutFaults();
-        return List.of(RunKind.near("reordered", run, official).onOneKey().atMost(8));
+        return List.of(RunKind.varyingRateAndInterval("reordered", run, official).onOneKey().withMaxRuns(8));
     }
 
     private RunKind brief() {
@@ -229,18 +233,19 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
 
     private RunKind longPartition() {
         double rate = Math.min(official.rate(), 10);
-        return kind("long partition", /* seconds= */ 20, rate, ENDLESS_FAULT_SECONDS).aimed().atMost(5);
+        return kind("long partition", /* seconds= */ 20, rate, ENDLESS_FAULT_SECONDS).withAimedFaults().withMaxRuns(5);
     }
 
     private RunKind veryLongPartition() {
         // In a search for write cycles, the runs on few keys find more bugs than this kind.
         int maxRuns = looksForWriteCycles() ? 1 : 3;
-        return kind("very long partition", /* seconds= */ 100, /* rate= */ 0.3, ENDLESS_FAULT_SECONDS).atMost(maxRuns);
+        return kind("very long partition", /* seconds= */ 100, /* rate= */ 0.3, ENDLESS_FAULT_SECONDS)
+                .withMaxRuns(maxRuns);
     }
 
     /** Returns a kind whose runs are the official test under stress, at about this rate and fault interval. */
     private RunKind kind(String name, long seconds, double rate, double faultInterval) {
-        return RunKind.near(name, official.stressed(seconds, rate, faultInterval), official);
+        return RunKind.varyingRateAndInterval(name, official.stressed(seconds, rate, faultInterval), official);
     }
 
     // ---- properties of the test ----

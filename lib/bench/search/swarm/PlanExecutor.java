@@ -23,7 +23,7 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
     /** Simulates the run with this index in the plan. */
     RunOutcome execute(int index, Player player) {
         RunKind kind = plan.kind(index);
-        TestOptions options = plan.run(index);
+        TestOptions options = plan.drawOptions(index);
         return switch (kind.size()) {
             case USUAL -> runUnmetered(options, player);
             case END_OF_RANGE -> runAsLargeAsAffordable(kind, options, player);
@@ -74,8 +74,9 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
         }
 
         // Slow services have only been tested if the nodes use a service.
-        Predicate<Dimension> isTested = dimension -> dimension != Dimension.SERVICE_LATENCY || services.areUsed();
-        return outcomeOf(run, meter.cost(), run.result().sizes().only(isTested));
+        Predicate<Dimension> isTested =
+                dimension -> dimension != Dimension.SERVICE_LATENCY || services.hasSeenServiceUse();
+        return outcomeOf(run, meter.cost(), run.result().sizes().filterDimensions(isTested));
     }
 
     private RunOutcome outcomeOf(RecordedRun run, Cost cost, Sizes sizes) {

@@ -61,7 +61,7 @@ public record RunKind(
     }
 
     /** Returns a kind whose runs differ only in their seeds. */
-    public static RunKind exactly(String name, TestOptions test) {
+    public static RunKind varyingOnlySeed(String name, TestOptions test) {
         return drawn(name, test, Size.USUAL, _ -> test);
     }
 
@@ -69,7 +69,7 @@ public record RunKind(
      * Returns a kind whose runs vary the rate and the fault interval of a test, so that requests and faults fall
      * differently between a node's timers. No run is faster than both this test and the official one.
      */
-    public static RunKind near(String name, TestOptions test, TestOptions official) {
+    public static RunKind varyingRateAndInterval(String name, TestOptions test, TestOptions official) {
         double maxRate = Math.max(test.rate(), official.rate());
         return drawn(name, test, Size.USUAL, random -> drawNear(test, maxRate, random));
     }
@@ -99,12 +99,12 @@ public record RunKind(
     }
 
     /** Returns this kind with a cap, if the test's version of the simulator has caps. */
-    RunKind atMost(int runs) {
+    RunKind withMaxRuns(int runs) {
         return test.follows(Rule.CAP_RUNS) ? new RunKind(name, test, draw, size, OptionalInt.of(runs)) : this;
     }
 
     /** Returns this kind with {@code --aim}, which begins faults at critical moments, if the test allows that. */
-    RunKind aimed() {
+    RunKind withAimedFaults() {
         return test.canAim() ? changed("aimed", run -> run.with(TestOption.AIM, true)) : this;
     }
 

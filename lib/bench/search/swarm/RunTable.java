@@ -40,6 +40,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     private static final double SINGLE_USE_KEYS_EFFORT = 0.25;
     private static final double OFFICIAL_REPEATS_EFFORT = 1;
     private static final double LAST_RUNS_LOW_EFFORT = 0.05;
+
     /** The effort of a slice that gets all of its runs, whatever they cost. */
     private static final double UNLIMITED_EFFORT = Double.POSITIVE_INFINITY;
 
@@ -75,7 +76,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     /** Returns the slices of the search's budget. Slices with the same position keep this order in the plan. */
     List<BudgetSlice> slices() {
         List<RunKind> mainKinds = new MainRuns(official, hasShortIds).kinds();
-        List<RunKind> chaosKinds = ChaosRuns.of(official, player);
+        List<RunKind> chaosKinds = ChaosRuns.planKinds(official, player);
         double chaosEffort = favoursChaos() ? CHAOS_EFFORT_FOR_CONSENSUS : CHAOS_EFFORT;
         LargerRuns larger = new LargerRuns(official);
         List<RunKind> drawnSizes = larger.withDrawnSizes(DRAWN_SIZES_RUNS);
@@ -132,11 +133,11 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
      * writes, because many races happen at the first use of a key.
      */
     private List<RunKind> stallKinds(String name, TestOptions run) {
-        RunKind plain = RunKind.near(name, run.withoutFaults(), official);
+        RunKind plain = RunKind.varyingRateAndInterval(name, run.withoutFaults(), official);
         RunKind newKeys = plain;
-        if (official.ranges().ends().has(Dimension.KEYS)) {
+        if (official.ranges().maxSizes().has(Dimension.KEYS)) {
             TestOptions shortLivedKeys = run.with(TestOption.MAX_WRITES_PER_KEY, 4).withoutFaults();
-            newKeys = RunKind.near(name, shortLivedKeys, official).onOneKey();
+            newKeys = RunKind.varyingRateAndInterval(name, shortLivedKeys, official).onOneKey();
         }
         return List.of(newKeys.withSeedsWhere(Stress::stallsThreads), plain.withSeedsWhere(Stress::stallsThreads));
     }
@@ -150,7 +151,9 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         if (!run.allowsSingleUseKeys()) {
             return List.of();
         }
-        RunKind kind = RunKind.near("single-use keys", run, official).withSeedsWhere(Stress::hasSingleUseKeys);
+        RunKind kind =
+                RunKind.varyingRateAndInterval("single-use keys", run, official)
+                        .withSeedsWhere(Stress::hasSingleUseKeys);
         return Collections.nCopies(SINGLE_USE_KEYS_RUNS, kind);
     }
 
@@ -161,14 +164,14 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         }
         List<RunKind> kinds = new ArrayList<>();
         if (hasFaults() || official.timeLimitSeconds() < STEADY_SECONDS) {
-            kinds.add(RunKind.exactly("steady", official.withoutFaults().shortened(STEADY_SECONDS)));
+            kinds.add(RunKind.varyingOnlySeed("steady", official.withoutFaults().shortened(STEADY_SECONDS)));
         }
 
         // A node may get stuck when a fault ends. Final reads would show that, but a recovery phase does not, because
         // it repeats only requests that have failed. So without final reads, clients must go on after the fault.
         if (hasFaults() && official.newWorkload().requests().finalPhase().isEmpty()) {
             TestOptions run = official.stressed(2 * STEADY_SECONDS, steadyRate(), /* faultInterval= */ STEADY_SECONDS);
-            kinds.addAll(Collections.nCopies(RECOVERY_RUNS, RunKind.near("recovery", run, official)));
+            kinds.addAll(Collections.nCopies(RECOVERY_RUNS, RunKind.varyingRateAndInterval("recovery", run, official)));
         }
         return kinds;
     }
@@ -182,7 +185,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
             return List.of();
         }
         TestOptions run = official.stressed(STEADY_SECONDS, steadyRate(), ENDLESS_FAULT_SECONDS);
-        return Collections.nCopies(MAJORITY_RUNS, RunKind.near("majority", run, official));
+        return Collections.nCopies(MAJORITY_RUNS, RunKind.varyingRateAndInterval("majority", run, official));
     }
 
     /**
@@ -203,7 +206,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
 
     private RunKind veryLongFault() {
         TestOptions run = official.stressed(/* seconds= */ 110, /* rate= */ 0.5, ENDLESS_FAULT_SECONDS);
-        return RunKind.near("very long fault", run, official).aimed();
+        return RunKind.varyingRateAndInterval("very long fault", run, official).withAimedFaults();
     }
 
     private List<RunKind> officialRepeats() {
@@ -211,7 +214,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         if (operations > MAX_OPERATIONS_TO_REPEAT) {
             return List.of();
         }
-        return Collections.nCopies(OFFICIAL_REPEATS, RunKind.exactly("official", official));
+        return Collections.nCopies(OFFICIAL_REPEATS, RunKind.varyingOnlySeed("official", official));
     }
 
     private double steadyRate() {

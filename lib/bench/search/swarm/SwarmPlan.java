@@ -12,7 +12,7 @@ import bench.search.swarm.BudgetSlice.Position;
  *
  * @param earlyRunCount how many of the first runs are made before the official run. This is 0 unless that run is costly
  */
-public record SwarmPlan(TestOptions official, List<PlannedRun> runs, int earlyRuns) {
+public record SwarmPlan(TestOptions official, List<PlannedRun> runs, int earlyRunCount) {
 
     /**
      * An official run that costs more than this, like those of levels 2, 5 and 6, would delay a failure that short runs
@@ -129,7 +129,7 @@ public record SwarmPlan(TestOptions official, List<PlannedRun> runs, int earlyRu
     }
 
     /** Draws the options of the run with this index, from 0. The same index always gives the same options. */
-    public TestOptions run(int index) {
+    public TestOptions drawOptions(int index) {
         int stream = index < size() ? runs.get(index).stream : index;
         long seed = new SplittableRandom(official.seed()).nextLong() + stream;
         return kind(index).draw().apply(new SplittableRandom(seed));

@@ -29,19 +29,19 @@ import bench.workload.larger.Sizes;
  * @param shortIds the evidence that the node's random ids are too short, which needs no failing run
  */
 public record SwarmResult(
-        int ended,
-        int unjudged,
-        int givenUp,
-        int cutShort,
-        int remade,
-        int leftOut,
-        Sizes reached,
+        int endedRuns,
+        int unjudgedRuns,
+        int abandonedRuns,
+        int runsStoppedForCost,
+        int runsRepeatedAsProcesses,
+        int skippedRuns,
+        Sizes reachedSizes,
         List<Failure> failures,
         List<Failure> warnings,
-        Optional<RunResult> excused,
+        Optional<RunResult> runWithToleratedException,
         List<Finding> raftFindings,
-        boolean hasTornWrites,
-        boolean isChance,
+        boolean hasTestedTornWrites,
+        boolean mayBeChance,
         Optional<IdEntropyEstimator> shortIds) {
 
     /**
@@ -68,33 +68,33 @@ public record SwarmResult(
     }
 
     /** Returns how many runs got a verdict. */
-    public int judged() {
-        return ended - unjudged;
+    public int judgedRuns() {
+        return endedRuns - unjudgedRuns;
     }
 
     /** Returns how many runs were valid, not counting the {@link #runsRepeatedAsProcesses} ones. */
-    public int valid() {
-        return judged() - remade - failures.size() - warnings.size();
+    public int validRuns() {
+        return judgedRuns() - runsRepeatedAsProcesses - failures.size() - warnings.size();
     }
 
     /** Whether the node certainly has a bug: a run has failed beyond chance, or its ids are proven to be too short. */
     public boolean showsBug() {
-        boolean hasProvenShortIds = shortIds.isPresent() && shortIds.get().areProven();
+        boolean hasProvenShortIds = shortIds.isPresent() && shortIds.get().areProvenTooShort();
         return failure().isPresent() || hasProvenShortIds;
     }
 
     /** Returns the latest failure, unless it may be chance. */
     public Optional<Failure> failure() {
-        return isChance || failures.isEmpty() ? Optional.empty() : Optional.of(failures.getLast());
+        return mayBeChance || failures.isEmpty() ? Optional.empty() : Optional.of(failures.getLast());
     }
 
     /** Returns the only failure if it may be chance, and otherwise empty. */
-    public Optional<Failure> suspect() {
-        return isChance ? failures.stream().findFirst() : Optional.empty();
+    public Optional<Failure> possibleChanceFailure() {
+        return mayBeChance ? failures.stream().findFirst() : Optional.empty();
     }
 
     /** Returns the first failure of a larger run, in a test whose verdict such runs do not decide. */
-    public Optional<Failure> warning() {
+    public Optional<Failure> firstWarning() {
         return warnings.stream().findFirst();
     }
 
@@ -107,19 +107,19 @@ public record SwarmResult(
         if (failure().isPresent()) {
             return Optional.of(failure().get().asFinding(Code.RANDOMIZED_RUN_FAILS));
         }
-        if (suspect().isPresent()) {
-            Failure suspect = suspect().get();
+        if (possibleChanceFailure().isPresent()) {
+            Failure suspect = possibleChanceFailure().get();
             return Optional.of(suspect.asFinding(Code.SUSPECT_RUN).with("cause", suspect.cause()));
         }
         if (shortIds.isPresent()) {
             return Optional.of(Finding.of(Code.SHORT_IDS).with("odds", shortIds.get().describe()));
         }
-        if (warning().isPresent()) {
-            Failure warning = warning().get();
+        if (firstWarning().isPresent()) {
+            Failure warning = firstWarning().get();
             String sizes = warning.run.result().describeSizes().orElse("other sizes");
             Finding finding = warning.asFinding(Code.WIDE_RUN_FAILS).with("cause", warning.cause());
             return Optional.of(finding.with("sizes", sizes));
         }
-        return excused.map(run -> run.findings(Finding.Kind.EXCEPTION).getFirst());
+        return runWithToleratedException.map(run -> run.findings(Finding.Kind.EXCEPTION).getFirst());
     }
 }

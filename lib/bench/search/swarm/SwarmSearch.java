@@ -73,7 +73,7 @@ public final class SwarmSearch {
     public static SwarmSearch of(TestOptions official, Player player, CostModel costs) {
         boolean generatesIds = official.newWorkload() instanceof UniqueIds;
         Optional<IdEntropyEstimator> shortIds =
-                generatesIds ? IdEntropyEstimator.of(official, player) : Optional.empty();
+                generatesIds ? IdEntropyEstimator.detectShortIds(official, player) : Optional.empty();
         RunTable table = new RunTable(official, player, costs, shortIds.isPresent());
         return new SwarmSearch(official, table.slices(), costs, shortIds);
     }
@@ -93,44 +93,44 @@ public final class SwarmSearch {
      * @param count how many runs the whole search has, whatever they cost. If empty, the search goes through its plan
      *     once, as far as its {@link WorkBudget} allows
      */
-    public SwarmResult play(OptionalInt count, Until until, SimulationPool pool, SearchProgress progress)
+    public SwarmResult runUntil(OptionalInt count, Until until, SimulationPool pool, SearchProgress progress)
             throws InterruptedException {
         Predicate<SwarmResult> stopsEarly = soFar -> until == Until.FAILURE && soFar.failure().isPresent();
-        return playUpTo(count.orElse(plan.size()), allowedKinds(count), stopsEarly, pool, progress);
+        return runUpTo(count.orElse(plan.size()), allowedKinds(count), stopsEarly, pool, progress);
     }
 
     /**
      * Searches in the background until any failure. All runs are submitted at once, in the order of the plan. After an
      * interrupt, {@link #runUntil} takes over the runs that are in the same pool.
      */
-    public SwarmResult playAhead(OptionalInt count, SimulationPool pool) throws InterruptedException {
+    public SwarmResult runInBackground(OptionalInt count, SimulationPool pool) throws InterruptedException {
         int end = Math.min(count.orElse(plan.size()), plan.size());
         for (int index = nextIndex; index < end; index++) {
             submit(index, allowedKinds(count), pool);
         }
-        return play(count, Until.FAILURE, pool, NO_PROGRESS);
+        return runUntil(count, Until.FAILURE, pool, NO_PROGRESS);
     }
 
     /**
      * Goes through the first {@code count} runs of the plan, but makes only those of the chosen kinds that have
      * {@code --stress}. Goroutines stall only in such runs.
      */
-    public SwarmResult playStressedRuns(int count, Predicate<RunKind> isChosen, SimulationPool pool)
+    public SwarmResult runStressedOnly(int count, Predicate<RunKind> isChosen, SimulationPool pool)
             throws InterruptedException {
         Predicate<RunKind> isAllowed = kind -> kind.test().stress() && isChosen.test(kind) && budget.allows(kind);
         Predicate<SwarmResult> neverStopsEarly = _ -> false;
-        return playUpTo(count, isAllowed, neverStopsEarly, pool, NO_PROGRESS);
+        return runUpTo(count, isAllowed, neverStopsEarly, pool, NO_PROGRESS);
     }
 
     /**
      * Makes the runs that come before the official run, but at most {@code count}. Stops if the simulator gives up on
      * one: each further run would wait for a stuck node, too, and the official run finds out what to do about that.
      */
-    public SwarmResult playEarlyRuns(int count, SimulationPool pool, SearchProgress progress)
+    public SwarmResult runBeforeOfficial(int count, SimulationPool pool, SearchProgress progress)
             throws InterruptedException {
         Predicate<RunKind> allKinds = _ -> true;
-        Predicate<SwarmResult> hasGivenUp = soFar -> soFar.givenUp() > 0;
-        return playUpTo(Math.min(count, plan.earlyRuns()), allKinds, hasGivenUp, pool, progress);
+        Predicate<SwarmResult> hasGivenUp = soFar -> soFar.abandonedRuns() > 0;
+        return runUpTo(Math.min(count, plan.earlyRunCount()), allKinds, hasGivenUp, pool, progress);
     }
 
     /** Returns which kinds may run. An explicit count of runs overrides the budget. */
@@ -144,7 +144,7 @@ public final class SwarmSearch {
      * @param isAllowed whether the runs of a kind still count. A thread may already have begun one that no longer does
      * @param stopsEarly a further reason to stop, which is tested before each run
      */
-    private SwarmResult playUpTo(
+    private SwarmResult runUpTo(
             int count,
             Predicate<RunKind> isAllowed,
             Predicate<SwarmResult> stopsEarly,
@@ -152,7 +152,7 @@ public final class SwarmSearch {
             SearchProgress progress)
             throws InterruptedException {
         // Ids that are proven too short fail the node anyway. One run is still made, because it may show a duplicate.
-        boolean hasProvenShortIds = shortIds.isPresent() && shortIds.get().areProven();
+        boolean hasProvenShortIds = shortIds.isPresent() && shortIds.get().areProvenTooShort();
         int end = hasProvenShortIds ? Math.min(count, 1) : count;
 
         SwarmResult soFar = tally.result();
@@ -160,7 +160,7 @@ public final class SwarmSearch {
             submitWindow(end, isAllowed, pool);
             countNextRun(isAllowed, pool);
             soFar = tally.result();
-            progress.update(soFar.judged(), soFar.failures().size());
+            progress.update(soFar.judgedRuns(), soFar.failures().size());
         }
 
         // The pool may stay open, as after runInBackground, so it must not go on with runs that nobody will count.
@@ -205,8 +205,8 @@ public final class SwarmSearch {
             RunOutcome outcome = SimulationPool.await(pending.get(task));
             budget.charge(kind, outcome.cost());
             tally.add(nextIndex, kind, outcome);
-        } else if (budget.hasSpentBytes()) {
-            tally.addLeftOut();
+        } else if (budget.isLargeMessageBudgetSpent()) {
+            tally.addSkipped();
         }
         pending.remove(task);
         nextIndex++;
@@ -225,7 +225,8 @@ public final class SwarmSearch {
      */
     public static Status status(RunResult run) {
         boolean isLivelockInChaos = run.isRunaway() && run.test().get(TestOption.CHAOS); // only safety counts in chaos
-        boolean saysNothing = run.gaveUp() || isLivelockInChaos || isOverwhelmed(run) || run.hasNothingToJudge();
+        boolean saysNothing =
+                run.simulatorGaveUp() || isLivelockInChaos || isOverwhelmed(run) || run.hasNothingToCheck();
         return saysNothing ? Status.UNKNOWN : run.reason().ending();
     }
 
@@ -234,7 +235,8 @@ public final class SwarmSearch {
      * catching up on a large backlog can look like a message storm.
      */
     static boolean isOverwhelmed(RunResult run) {
-        return run.test().follows(Rule.TOLERATE_LAG) && run.failure().filter(NodeFailure::isAboutTraffic).isPresent();
+        return run.test().follows(Rule.TOLERATE_LAG)
+                && run.failure().filter(NodeFailure::isExcessiveTraffic).isPresent();
     }
 
     /**

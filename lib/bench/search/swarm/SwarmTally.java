@@ -21,14 +21,14 @@ final class SwarmTally {
     private final List<Failure> failures = new ArrayList<>();
     private final List<Failure> warnings = new ArrayList<>();
     private final Set<Finding> raftFindings = new LinkedHashSet<>();
-    private int played;
+    private int endedRuns;
     private int unjudged;
     private int givenUp;
     private int cutShort;
-    private int remade;
-    private int leftOut;
+    private int runsRepeatedAsProcesses;
+    private int skippedRuns;
     private Sizes reached = Sizes.NONE;
-    private Optional<RunResult> excused = Optional.empty();
+    private Optional<RunResult> runWithToleratedException = Optional.empty();
     private boolean hasTornWrites;
 
     /** @param shortIds the evidence that the node's random ids are too short, if there is any */
@@ -39,7 +39,7 @@ final class SwarmTally {
 
     /** Counts the run with this index in the plan. */
     void add(int index, RunKind kind, RunOutcome outcome) {
-        played++;
+        endedRuns++;
         if (outcome.status() == Status.VALID) {
             addValid(outcome);
             return;
@@ -47,17 +47,17 @@ final class SwarmTally {
         if (outcome.status() == Status.UNKNOWN) {
             addUnjudged(outcome);
         }
-        outcome.run().ifPresent(run -> addFailure(kind, new Failure(played, index, run)));
+        outcome.run().ifPresent(run -> addFailure(kind, new Failure(endedRuns, index, run)));
     }
 
     /** Counts a run that was skipped because large messages had used up their part of the budget. */
-    void addLeftOut() {
-        leftOut++;
+    void addSkipped() {
+        skippedRuns++;
     }
 
     private void addValid(RunOutcome outcome) {
         if (outcome.gaveUp()) {
-            remade++;
+            runsRepeatedAsProcesses++;
         }
         reached = reached.max(outcome.sizes());
         if (outcome.run().isEmpty()) {
@@ -65,8 +65,8 @@ final class SwarmTally {
         }
 
         RunResult run = outcome.run().get().result();
-        if (excused.isEmpty() && RunOutcome.hasExcusedException(run)) {
-            excused = Optional.of(run);
+        if (runWithToleratedException.isEmpty() && RunOutcome.hasExcusedException(run)) {
+            runWithToleratedException = Optional.of(run);
         }
         raftFindings.addAll(RunOutcome.raftFindings(run));
         hasTornWrites |= RunOutcome.hasTestedTornWrites(run);
@@ -94,16 +94,16 @@ final class SwarmTally {
     /** Returns a snapshot of what the runs have shown so far. */
     SwarmResult result() {
         return new SwarmResult(
-                played,
+                endedRuns,
                 unjudged,
                 givenUp,
                 cutShort,
-                remade,
-                leftOut,
+                runsRepeatedAsProcesses,
+                skippedRuns,
                 reached,
                 List.copyOf(failures),
                 List.copyOf(warnings),
-                excused,
+                runWithToleratedException,
                 List.copyOf(raftFindings),
                 hasTornWrites,
                 mayBeChance(),

@@ -46,7 +46,7 @@ final class TimeoutEstimator implements Journal {
     private TimeoutEstimator() {}
 
     /** Runs the nodes, and returns the longest wait of any node, because a leader only waits for its heartbeat. */
-    static long millis(TestOptions official, Player player) {
+    static long measureTimeoutMillis(TestOptions official, Player player) {
         TimeoutEstimator estimator = new TimeoutEstimator();
         player.play(isolationScenario(official), estimator);
 

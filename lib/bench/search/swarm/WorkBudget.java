@@ -66,7 +66,7 @@ final class WorkBudget {
      * @param otherRuns runs of other slices, whose cost counts against this slice's {@link #MAX_BUDGETS_PER_SLICE}
      */
     List<RunKind> grant(BudgetSlice slice, List<RunKind> otherRuns) {
-        double sliceMillis = slice.effort() * costs.searchMillis();
+        double sliceMillis = slice.effort() * costs.searchBudgetMillis();
         return switch (slice.split()) {
             case IN_ORDER -> grantInOrder(slice.kinds(), sliceMillis);
             case EVENLY -> grantEvenly(slice.kinds(), sliceMillis, otherRuns);
@@ -84,7 +84,7 @@ final class WorkBudget {
         List<RunKind> wanted = EvenSplit.runs(entries, kind -> (int) (millisPerEntry / estimateMillis(kind)));
 
         double otherMillis = otherRuns.stream().mapToDouble(this::estimateMillis).sum();
-        int affordable = countAffordable(MAX_BUDGETS_PER_SLICE * costs.searchMillis() - otherMillis, wanted);
+        int affordable = countAffordable(MAX_BUDGETS_PER_SLICE * costs.searchBudgetMillis() - otherMillis, wanted);
         List<RunKind> granted = wanted.stream().limit(Math.max(MIN_RUNS_PER_SLICE, affordable)).toList();
         granted.forEach(this::creditOneRun);
 
@@ -122,7 +122,7 @@ final class WorkBudget {
 
     /** Whether a kind may have another run. Once this is false for a kind, it stays false. */
     boolean allows(RunKind kind) {
-        if (hasSpentBytes()) {
+        if (isLargeMessageBudgetSpent()) {
             // Repeats of the official test have the largest messages, and the official run has already tested them.
             return hasCredit(kind) && !kind.test().equals(official);
         }
@@ -138,13 +138,14 @@ final class WorkBudget {
      * Whether large messages have used up their part of the budget. Kinds then lose their guaranteed runs, and run only
      * while they have credit.
      */
-    boolean hasSpentBytes() {
-        return official.follows(Rule.COUNT_BYTES) && spentSizeMillis > LARGE_MESSAGES_FRACTION * costs.searchMillis();
+    boolean isLargeMessageBudgetSpent() {
+        return official.follows(Rule.COUNT_BYTES)
+                && spentSizeMillis > LARGE_MESSAGES_FRACTION * costs.searchBudgetMillis();
     }
 
     /** Returns what a run that has ended has cost. */
     Cost costOf(RunResult run) {
-        return new Cost(costs.millis(run), CostModel.sizeMillis(run.stats().sent(), run.stats().characters()));
+        return new Cost(costs.millis(run), CostModel.extraSizeMillis(run.stats().sent(), run.stats().characters()));
     }
 
     void charge(RunKind kind, Cost cost) {
@@ -160,7 +161,7 @@ final class WorkBudget {
      *     in-process nodes to separate processes
      */
     CostMeter newMeter(RunKind kind, TestOptions run, CostModel nodeCosts) {
-        double limitMillis = kind.size().maxExcess * costs.searchMillis() + nodeCosts.millis(run);
+        double limitMillis = kind.size().maxExcess * costs.searchBudgetMillis() + nodeCosts.millis(run);
         return new CostMeter(nodeCosts, limitMillis);
     }
 }

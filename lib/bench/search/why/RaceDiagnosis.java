@@ -28,12 +28,12 @@ public final class RaceDiagnosis {
     private RaceDiagnosis() {}
 
     /** Repeats a failing test without stalls, and returns the race if it then passes. Otherwise returns empty. */
-    public static Optional<Race> of(SimEngine engine, Request failing) {
+    public static Optional<Race> diagnose(SimEngine engine, Request failing) {
         TestOptions options = failing.options();
         if (!options.stress()) {
             return Optional.empty();
         }
-        NodeRuntime runtime = engine.runtime(failing);
+        NodeRuntime runtime = engine.chooseRuntime(failing);
         boolean isGo = runtime instanceof NodeRuntime.PatchedGo;
         boolean hasJavaThreads = runtime instanceof NodeRuntime.ThreadedJvm;
         if (!isGo && !hasJavaThreads) {

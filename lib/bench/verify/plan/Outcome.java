@@ -32,7 +32,7 @@ public enum Outcome {
         if (result.ending() == Status.REFUSED) {
             return REFUSED;
         }
-        boolean wasStopped = result.run().filter(run -> run.gaveUp() || run.isRunaway()).isPresent();
+        boolean wasStopped = result.run().filter(run -> run.simulatorGaveUp() || run.isRunaway()).isPresent();
         if (wasStopped) {
             return STOPPED;
         }

@@ -80,7 +80,7 @@ public final class Planner {
         }
 
         if (beginsOnSimulator(engines, spec)) {
-            Optional<Finding> fallback = engines.sim().fallbackOfScript(request);
+            Optional<Finding> fallback = engines.sim().startScriptNote(request);
             fallback.ifPresent(finding -> listener.on(new TestEvent.Noticed(finding)));
         }
 
@@ -119,7 +119,7 @@ public final class Planner {
         Engine engine = chosen.value();
         UsageException.require(
                 !needsSimulator(spec) || engine.isRepeatable(), "Scenarios, stress and shrinking need sim");
-        UsageException.refuse(engine.refusal(request));
+        UsageException.throwIfPresent(engine.refusal(request));
 
         Step official = Step.deciding(OFFICIAL_RUN, engine);
         Decision<Boolean> searches = decideWhetherToSearch(official);
@@ -145,7 +145,7 @@ public final class Planner {
         Optional<FailureMemory> memory = Optional.empty();
         Optional<FailureMemory.Entry> rememberedOfficialRun = Optional.empty();
         if (spec.policy() != Policy.STATELESS) {
-            memory = Optional.of(FailureMemory.recall(engines.context(), spec, request));
+            memory = Optional.of(FailureMemory.load(engines.context(), spec, request));
             if (searchDecides && spec.policy() != Policy.REPEAT) {
                 rememberedOfficialRun = findFailedOfficialRun(memory.get());
             }
@@ -165,7 +165,7 @@ public final class Planner {
 
     /** Returns the first saved failure that is this test's official run with some seed. */
     private Optional<FailureMemory.Entry> findFailedOfficialRun(FailureMemory memory) {
-        return memory.recalled().stream().filter(entry -> entry.isOfAnySeed(spec.options())).findFirst();
+        return memory.savedFailures().stream().filter(entry -> entry.matchesIgnoringSeed(spec.options())).findFirst();
     }
 
     /**
@@ -186,7 +186,7 @@ public final class Planner {
             kinds.addAll(List.of(EARLY_RUNS, OFFICIAL_RUN));
         }
         kinds.add(SEARCH);
-        if (engines.sim().runtime(request) instanceof NodeRuntime.PatchedGo) {
+        if (engines.sim().chooseRuntime(request) instanceof NodeRuntime.PatchedGo) {
             kinds.add(RACE_CHECK);
         }
         if (spec.policy() == Policy.REPEAT) {
@@ -202,7 +202,7 @@ public final class Planner {
      */
     private Decision<List<Step>> withQuietRun(List<Step> steps, Step official, boolean decides) {
         boolean sendsRequests = spec.options().rate() > 0;
-        if (isOneGivenRun() || !sendsRequests) {
+        if (isSingleRunRequested() || !sendsRequests) {
             return Decision.of(steps);
         }
         Engine engine = official.isUpstream() ? engines.quickest(request) : official.engine();
@@ -240,12 +240,12 @@ public final class Planner {
 
     /** Decides whether the test gets a search. If upstream Maelstrom has to run alone, a finding says why. */
     private Decision<Boolean> decideWhetherToSearch(Step official) {
-        if (!spec.policy().searches() || needsSimulator(spec) || isOneGivenRun()) {
+        if (!spec.policy().searches() || needsSimulator(spec) || isSingleRunRequested()) {
             return Decision.of(false);
         }
         if (!official.isUpstream()) {
             boolean isSimulated = official.engine().isRepeatable();
-            return Decision.of(isSimulated && engines.sim().unsimulatedDifference(request).isEmpty());
+            return Decision.of(isSimulated && engines.sim().differenceNeedingRealTime(request).isEmpty());
         }
         Optional<String> whyNotSimulated = engines.sim().whyNotSimulated(request);
         if (whyNotSimulated.isPresent()) {
@@ -264,7 +264,7 @@ public final class Planner {
     }
 
     /** Whether the user has asked for one special run, to which no other runs are added. */
-    private boolean isOneGivenRun() {
+    private boolean isSingleRunRequested() {
         TestOptions options = spec.options();
         return options.hasPlan() || options.stress() || options.isQuietRun() || spec.policy() == Policy.DEBUG;
     }

@@ -45,16 +45,17 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
      * Returns the series for {@code --seeds}: the official run with one seed after another. For a scenario, each run
      * instead loses or delays a different message.
      */
-    public Series seeds(long firstSeed) {
+    public Series planSeeds(long firstSeed) {
         TestOptions options = plan.spec().options();
-        Variants variants = options.hasPlan() ? SingleFaultMutations.of(options, player()) : Variants.only(options);
+        Variants variants =
+                options.hasPlan() ? SingleFaultMutations.recordAndMutate(options, player()) : Variants.only(options);
         List<Run> checks = decidingQuietRun().stream().toList();
         return new Series(variants::run, firstSeed, checks, objectionIfNeedsRealTime(firstSeed));
     }
 
     /** Returns a series that runs these variants in place of the test's search. */
-    public Series soak(Variants variants) throws IOException {
-        UsageException.refuse(sim.refusalOfManyRuns(plan.request()));
+    public Series planSoak(Variants variants) throws IOException {
+        UsageException.throwIfPresent(sim.whyUnfitForSearch(plan.request()));
         return new Series(variants::run, FIRST_RUN, quietAndOfficialRun(), objectionIfNeedsRealTime(FIRST_RUN));
     }
 
@@ -63,14 +64,14 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
      *
      * @param furtherFaults variants of the test with more faults. If there are any, they alternate with the search
      */
-    public Series search(List<TestOptions> furtherFaults) throws IOException {
-        UsageException.refuse(sim.refusalOfManyRuns(plan.request()));
+    public Series planSearch(List<TestOptions> furtherFaults) throws IOException {
+        UsageException.throwIfPresent(sim.whyUnfitForSearch(plan.request()));
         TestOptions official = plan.spec().options();
         SwarmSearch swarm = SwarmSearch.of(official, player(), CostModel.of(sim, plan.request()));
 
         boolean hasLongIds = official.newWorkload() instanceof UniqueIds && swarm.shortIds().isEmpty();
         Origin origin = hasLongIds ? Origin.SEARCH_OF_LONG_IDS : Origin.SEARCH;
-        LongFunction<Run> searchRuns = number -> new Run(swarm.plan().run((int) number - 1), origin);
+        LongFunction<Run> searchRuns = number -> new Run(swarm.plan().drawOptions((int) number - 1), origin);
         LongFunction<Run> runs =
                 furtherFaults.isEmpty() ? searchRuns : alternate(searchRuns, new Variants(furtherFaults));
 
@@ -101,14 +102,14 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
      * Returns how much {@code --invariants raft} can check, or an empty coverage without that option. Makes the
      * official run to find out, because a series does not keep the notes of its runs.
      */
-    public Coverage raftCoverage() {
+    public Coverage measureRaftCoverage() {
         TestOptions official = plan.spec().options();
         if (!official.checksRaft()) {
             return new Coverage(List.of(), Optional.empty());
         }
         RunResult run = player().play(official, Journal.NOBODY);
         Verdict invariants = run.verdicts().get("invariants");
-        List<Finding> notes = RaftCheck.notesOn(run);
+        List<Finding> notes = RaftCheck.coverageNotesOf(run);
         if (invariants == null || run.ending() != Status.UNKNOWN) {
             return new Coverage(notes, Optional.empty());
         }
@@ -116,19 +117,19 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
     }
 
     /** Makes the quiet run, if its failure would fail the test. Returns that run if it fails. */
-    public Optional<RunResult> failingQuietRun() {
+    public Optional<RunResult> findQuietRunFailure() {
         Optional<Run> quietRun = decidingQuietRun();
         if (quietRun.isEmpty()) {
             return Optional.empty();
         }
         RunResult result = player().play(quietRun.get().test(), Journal.NOBODY);
-        boolean fails = result.ending().isFailure() && !result.gaveUp();
+        boolean fails = result.ending().isFailure() && !result.simulatorGaveUp();
         return fails ? Optional.of(result) : Optional.empty();
     }
 
     /** Returns an objection if the program only works in real time, to which a series cannot fall back. */
     private Optional<Tally.Failure> objectionIfNeedsRealTime(long runNumber) {
-        Optional<ProcessDifference> difference = sim.unsimulatedDifference(plan.request());
+        Optional<ProcessDifference> difference = sim.differenceNeedingRealTime(plan.request());
         if (difference.isEmpty()) {
             return Optional.empty();
         }
@@ -139,7 +140,7 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
     /** Returns an objection if the program's unique ids are proven to be too short to avoid collisions. */
     private Optional<Tally.Failure> objectionIfIdsAreShort(SwarmSearch swarm) {
         return swarm.shortIds()
-                .filter(IdEntropyEstimator::areProven)
+                .filter(IdEntropyEstimator::areProvenTooShort)
                 .map(ids -> objection(FIRST_RUN, IDS_TOO_SHORT, ids.describe()));
     }
 
@@ -163,8 +164,8 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
 
     /** Returns the quiet run, or empty if the test has none, or if its failure would only be a warning. */
     private Optional<Run> decidingQuietRun() {
-        boolean decides = plan.step(Step.Kind.QUIET_RUN).filter(Step::decides).isPresent();
-        return decides ? Optional.of(new Run(plan.quietRun(), Origin.REQUEST)) : Optional.empty();
+        boolean decides = plan.step(Step.Kind.QUIET_RUN).filter(Step::decidesVerdict).isPresent();
+        return decides ? Optional.of(new Run(plan.quietRunOptions(), Origin.REQUEST)) : Optional.empty();
     }
 
     private Player player() {

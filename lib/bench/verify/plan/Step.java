@@ -9,7 +9,7 @@ import bench.engine.jepsen.JepsenEngine;
  * @param decidesVerdict whether a failure in this step fails the test. If not, the failure is only a warning, and
  *     upstream Maelstrom gives the verdict
  */
-public record Step(Kind kind, Engine engine, boolean decides) {
+public record Step(Kind kind, Engine engine, boolean decidesVerdict) {
 
     public enum Kind {
         // Planner chooses among these for a test that passes.
@@ -58,6 +58,6 @@ public record Step(Kind kind, Engine engine, boolean decides) {
 
     /** Returns a step of another kind on the same engine, which decides the test if this step does. */
     Step withKind(Kind newKind) {
-        return new Step(newKind, engine, decides);
+        return new Step(newKind, engine, decidesVerdict);
     }
 }

@@ -35,7 +35,7 @@ public record TestPlan(
         return steps.stream().filter(step -> step.kind() == kind).findFirst();
     }
 
-    public boolean has(Step.Kind kind) {
+    public boolean hasStep(Step.Kind kind) {
         return step(kind).isPresent();
     }
 
@@ -57,15 +57,15 @@ public record TestPlan(
     public boolean isPartOfSearch(Step step) {
         return switch (step.kind()) {
             case REMEMBERED_RUNS, EARLY_RUNS, SEARCH, RACE_CHECK -> true;
-            case OFFICIAL_RUN -> has(Step.Kind.SEARCH) && step.engine().isRepeatable();
+            case OFFICIAL_RUN -> hasStep(Step.Kind.SEARCH) && step.engine().isRepeatable();
             default -> false;
         };
     }
 
     /** Whether a failure in the search is only a warning, because upstream Maelstrom gives the verdict. */
-    public boolean onlyWarnsOfSearch() {
+    public boolean isSearchAdvisory() {
         Optional<Step> search = step(Step.Kind.SEARCH);
-        return search.isPresent() && !search.get().decides();
+        return search.isPresent() && !search.get().decidesVerdict();
     }
 
     /** Returns the seed that determines the official run and the search. */
@@ -78,7 +78,7 @@ public record TestPlan(
     }
 
     /** Returns the options of the quiet run: one request at a time, no faults, and at least one client per node. */
-    public TestOptions quietRun() {
+    public TestOptions quietRunOptions() {
         TestOptions quiet = spec.options().withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true);
         int clients = Math.max(quiet.settings().ownClients(), quiet.get(TestOption.NODE_COUNT));
         return quiet.withSeed(QUIET_SEED).withClients(clients);

@@ -65,8 +65,8 @@ public record Transitions(TestPlan plan, Engine live) {
             boolean isStillUseful =
                     switch (later.kind()) {
                         case SUMMARY -> searchContinues;
-                        case QUIET_RUN -> later.decides();
-                        default -> !later.isUpstream() || !step.decides(); // upstream need not confirm a failure
+                        case QUIET_RUN -> later.decidesVerdict();
+                        default -> !later.isUpstream() || !step.decidesVerdict(); // upstream need not confirm a failure
                     };
             if (isStillUseful) {
                 remaining.add(later);
@@ -77,7 +77,7 @@ public record Transitions(TestPlan plan, Engine live) {
 
     /** Returns no steps if the failure decides the test. If it is only a warning, upstream Maelstrom still runs. */
     private static List<Step> afterFailure(Step step, List<Step> rest) {
-        return step.decides() ? List.of() : rest.stream().filter(Step::decides).toList();
+        return step.decidesVerdict() ? List.of() : rest.stream().filter(Step::decidesVerdict).toList();
     }
 
     /**

@@ -69,14 +69,14 @@ final class BlindSpots {
         runsLeftOut().ifPresent(notes::add);
         runsGivenUp().ifPresent(notes::add);
         sizesNotReached().ifPresent(notes::add);
-        notes.addAll(runs.parity.gaps());
+        notes.addAll(runs.parity.incompleteCheckNotes());
         notes.addAll(runs.plan.omissions(Finding.Kind.UNCHECKED));
         incompleteQuietRun().ifPresent(notes::add);
         state.result().run().ifPresent(run -> notes.addAll(onlyUnchecked(run.findings())));
 
         if (search.swarm().isPresent()) {
             SwarmResult swarm = search.swarm().get();
-            if (swarm.hasTornWrites()) {
+            if (swarm.hasTestedTornWrites()) {
                 // The search has tested what the official run has not.
                 notes.removeIf(note -> note.is(Code.TORN_WRITES));
             }
@@ -90,7 +90,7 @@ final class BlindSpots {
 
     /** A scenario claims nothing beyond its own steps. So it only gets notes on the checks that it asks for. */
     private static List<Finding> ofScenario(RunResult run) {
-        List<Finding> notes = new ArrayList<>(RaftCheck.notesOn(run));
+        List<Finding> notes = new ArrayList<>(RaftCheck.coverageNotesOf(run));
         run.findings().stream().filter(note -> note.is(Code.SYNCS_GUESSED)).forEach(notes::add);
         return onlyUnchecked(notes);
     }
@@ -107,19 +107,19 @@ final class BlindSpots {
             return Optional.of(Finding.of(Code.NO_SEARCH));
         }
         boolean hasUserChosenSize = runs.plan.spec().randomizedRuns().isPresent();
-        boolean isShort = search.swarm().get().valid() < FEW_RUNS;
+        boolean isShort = search.swarm().get().validRuns() < FEW_RUNS;
         return isShort && !hasUserChosenSize ? Optional.of(Finding.of(Code.FEW_RUNS)) : Optional.empty();
     }
 
     /** Notes the randomized runs that were not made, because large messages had used up the search's budget. */
     private Optional<Finding> runsLeftOut() {
-        int count = search.swarm().map(SwarmResult::leftOut).orElse(0);
+        int count = search.swarm().map(SwarmResult::skippedRuns).orElse(0);
         return noteOnRuns(Code.LARGE_MESSAGES, count);
     }
 
     /** Notes the randomized runs on which the simulator gave up, even if they were then valid as processes. */
     private Optional<Finding> runsGivenUp() {
-        int count = search.swarm().map(swarm -> swarm.givenUp() + swarm.remade()).orElse(0);
+        int count = search.swarm().map(swarm -> swarm.abandonedRuns() + swarm.runsRepeatedAsProcesses()).orElse(0);
         return noteOnRuns(Code.RUNS_GIVEN_UP, count);
     }
 
@@ -136,18 +136,18 @@ final class BlindSpots {
             return Optional.empty();
         }
         SwarmResult swarm = search.swarm().get();
-        if (swarm.warning().isPresent()) {
+        if (swarm.firstWarning().isPresent()) {
             return Optional.empty();
         }
 
         Ranges ranges = options.ranges();
-        Sizes goal = ranges.ends();
-        List<String> blockingOptions = new LargerRuns(options).turnedOffBy();
+        Sizes goal = ranges.maxSizes();
+        List<String> blockingOptions = new LargerRuns(options).disablingOptions();
         if (!blockingOptions.isEmpty() && goal.has(Dimension.OVERLAP)) {
             return Optional.of(Finding.of(Code.NO_LARGER_RUNS).with("options", Nouns.list(blockingOptions)));
         }
 
-        Sizes missed = goal.only(dimension -> isMissed(dimension, swarm.reached(), goal));
+        Sizes missed = goal.filterDimensions(dimension -> isMissed(dimension, swarm.reachedSizes(), goal));
         String description = ranges.describeRuns(missed);
         if (description.isEmpty()) {
             return Optional.empty();
@@ -164,7 +164,7 @@ final class BlindSpots {
     }
 
     private Optional<Finding> incompleteQuietRun() {
-        if (!runs.plan.has(Step.Kind.QUIET_RUN)) {
+        if (!runs.plan.hasStep(Step.Kind.QUIET_RUN)) {
             return Optional.empty();
         }
         boolean isComplete = state.quietRun().isPresent() && hasServedAllRequests(state.quietRun().get().run());
@@ -215,7 +215,7 @@ final class BlindSpots {
         }
 
         Finding noKillsInsideHandlers = Finding.of(Code.KILLS_INSIDE_STEPS);
-        if (!runs.engines.sim().sharesJvm(runs.plan.request())) {
+        if (!runs.engines.sim().runsInProcess(runs.plan.request())) {
             notes.add(noKillsInsideHandlers.with("why", "the nodes run as separate processes, not as in-process Java"));
         } else if (!options.canAim()) {
             notes.add(noKillsInsideHandlers.with("why", "--sim-version is below 3"));

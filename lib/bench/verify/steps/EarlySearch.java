@@ -19,14 +19,14 @@ final class EarlySearch implements AutoCloseable {
     private final SimulationPool pool;
 
     /** Until this latch opens, one thread of the pool stays idle, which leaves a core for the official run. */
-    private final CountDownLatch lentThread;
+    private final CountDownLatch idleThreadLatch;
 
     /** The thread that drives the search. It is shut down when the pool is handed over. */
     private final ExecutorService searcher = Executors.newSingleThreadExecutor();
 
     EarlySearch(SimulationPool pool) {
         this.pool = pool;
-        this.lentThread = pool.lendThread();
+        this.idleThreadLatch = pool.lendThread();
     }
 
     /**
@@ -35,7 +35,7 @@ final class EarlySearch implements AutoCloseable {
      * port, or may have to move to processes in the middle of a test.
      */
     static boolean isSafeFor(SimEngine engine, Request request) {
-        if (!(engine.runtime(request) instanceof NodeRuntime.SharedJvm script)) {
+        if (!(engine.chooseRuntime(request) instanceof NodeRuntime.SharedJvm script)) {
             return false;
         }
         if (!engine.isDeterministic(request) || engine.context().isDebugged()) {
@@ -54,7 +54,7 @@ final class EarlySearch implements AutoCloseable {
      */
     synchronized void begin(SwarmSearch search, OptionalInt count) {
         if (!searcher.isShutdown()) {
-            searcher.submit(() -> search.playAhead(count, pool));
+            searcher.submit(() -> search.runInBackground(count, pool));
         }
     }
 
@@ -66,7 +66,7 @@ final class EarlySearch implements AutoCloseable {
         boolean wasTaken = searcher.isShutdown();
         searcher.shutdownNow();
         searcher.close(); // waits until the thread has ended
-        lentThread.countDown();
+        idleThreadLatch.countDown();
         return wasTaken ? Optional.empty() : Optional.of(pool);
     }
 

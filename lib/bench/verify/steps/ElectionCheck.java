@@ -55,13 +55,13 @@ final class ElectionCheck {
     private TestResult showFailedElection(RunReport report, TestResult unfinished) throws IOException {
         TestResult result = show(report, unfinished);
         Explanation leading = report.findings().ranked().getFirst();
-        return result.inPlaceOf(unfinished.ledBy(new Explanations(List.of(leading))));
+        return result.shownInPlaceOf(unfinished.withLeadingFindings(new Explanations(List.of(leading))));
     }
 
     /** Shows a report, and returns it as a result with the metrics and the status that the test has had before. */
     private TestResult show(RunReport report, TestResult unfinished) throws IOException {
         runs.listener.on(new TestEvent.RunEnded(runs.engines.sim(), report, /* getsShrunk= */ false));
-        runs.reporter.storePage(report);
+        runs.reporter.writeHtmlReport(report);
         return runs.resultOf(report).withMetricsOf(unfinished).withEnding(unfinished.ending());
     }
 
@@ -72,14 +72,14 @@ final class ElectionCheck {
     private Optional<RunReport> repeatAndExplain(Failure failure, ElectionChecklist checklist)
             throws IOException, InterruptedException {
         RunResult repeated = runs.simulate(failure.options());
-        boolean isAbortedByNode = repeated.failure().isPresent() && !repeated.gaveUp();
+        boolean isAbortedByNode = repeated.failure().isPresent() && !repeated.simulatorGaveUp();
         if (failure.violation().isEmpty() && !isAbortedByNode) {
             return Optional.empty();
         }
 
         RunReport report = runs.reporter.explain(failure.violation().map(repeated::failedOnlyBy).orElse(repeated));
         List<Explanation> findings = new ArrayList<>(report.findings().ranked());
-        findings.set(0, findings.getFirst().and(checklist.lines()));
+        findings.set(0, findings.getFirst().withMoreLines(checklist.lines()));
         findings.removeIf(explanation -> explanation.finding().is(Code.NEEDLESS_ELECTIONS)); // the checklist says so
         return Optional.of(report.with(new Explanations(findings)));
     }
@@ -90,6 +90,6 @@ final class ElectionCheck {
         List<String> text = new ArrayList<>(nextStage.text());
         text.addAll(1, checklist.lines());
         Explanations advice = new Explanations(List.of(nextStage.withText(text)));
-        return unfinished.with(advice.and(unfinished.findings()));
+        return unfinished.with(advice.mergedWith(unfinished.findings()));
     }
 }

@@ -43,7 +43,7 @@ final class ElectionChecklist {
     }
 
     /** Notes that the winner sends no heartbeats, and marks the items that need heartbeats as not written yet. */
-    void awaitHeartbeatsOf(String winner) {
+    void noteMissingHeartbeats(String winner) {
         silentWinner = Optional.of(winner);
         for (Item item : EnumSet.range(Item.HEARTBEATS, Item.REPLACEMENT)) {
             results.put(item, "- " + item.title + ": not yet");
@@ -51,7 +51,7 @@ final class ElectionChecklist {
     }
 
     /** Notes that the votes cannot be counted, because the checker cannot read these fields of the messages. */
-    void cannotRead(List<String> fields) {
+    void noteUnreadableFields(List<String> fields) {
         unreadFields = String.join("; ", fields);
     }
 

@@ -99,7 +99,9 @@ final class ElectionTrials {
 
     private static TestOptions withoutRequestsAndFaults(TestOptions level) {
         Duration length =
-                ElectionGrader.TIME_TO_WIN.plus(ElectionGrader.TIME_TO_LEAD).plus(ElectionGrader.TIME_TO_STAY);
+                ElectionGrader.ELECTION_DEADLINE
+                        .plus(ElectionGrader.FIRST_HEARTBEAT_DEADLINE)
+                        .plus(ElectionGrader.STABILITY_PERIOD);
         Set<Requirement> liveness = Set.of(Requirement.LIVENESS); // makes a scenario last until its faults end
         return level.withoutFaults()
                 .withoutLimits()
@@ -122,32 +124,32 @@ final class ElectionTrials {
             return failure;
         }
         // If the checker cannot read the votes, a missing winner does not show that the election has failed.
-        if (grader.firstWinner().isEmpty() && !trial.checker.readsVotes()) {
-            checklist.cannotRead(trial.checker.unreadFields());
+        if (grader.firstWinner().isEmpty() && !trial.checker.canReadVotes()) {
+            checklist.noteUnreadableFields(trial.checker.describeUnreadFields());
             return Optional.empty();
         }
 
         // Each check runs only if those before it have found no failure.
-        return applyGrade(Item.MAJORITY, grader.majority(), trial)
+        return applyGrade(Item.MAJORITY, grader.gradeMajority(), trial)
                 .or(() -> checkLeadership(grader, trial))
                 .or(() -> checkRulesUnderFaults(grader.firstCampaignNanos().orElse(0)));
     }
 
     /** Checks that the winner stays the leader, and can be replaced. A winner without heartbeats is no failure yet. */
     private Optional<Failure> checkLeadership(ElectionGrader grader, Trial trial) {
-        Optional<Holds> heartbeats = grader.heartbeats();
+        Optional<Holds> heartbeats = grader.gradeHeartbeats();
         if (heartbeats.isEmpty()) {
-            checklist.awaitHeartbeatsOf(grader.firstWinner().orElseThrow());
+            checklist.noteMissingHeartbeats(grader.firstWinner().orElseThrow());
             return Optional.empty();
         }
         checklist.pass(Item.HEARTBEATS, heartbeats.get().fact());
-        return applyGrade(Item.STABILITY, grader.stability(), trial)
-                .or(() -> checkReplacement(grader.isolationAfterStay()));
+        return applyGrade(Item.STABILITY, grader.gradeStability(), trial)
+                .or(() -> checkReplacement(grader.isolationAfterStabilityPeriod()));
     }
 
     /** Makes a run in which the leader is isolated, and checks that another node replaces it. */
     private Optional<Failure> checkReplacement(Isolation isolation) {
-        long healNanos = isolation.nanos() + ElectionGrader.TIME_TO_WIN.toNanos();
+        long healNanos = isolation.nanos() + ElectionGrader.ELECTION_DEADLINE.toNanos();
         Partition partition = Partition.isolating(isolation.leader(), faultless.settings().nodes());
         var begin = new Plan.FaultChange(isolation.nanos(), FaultType.PARTITION, /* begins= */ true, partition);
         var heal = new Plan.FaultChange(healNanos, FaultType.PARTITION, /* begins= */ false, partition);
@@ -155,7 +157,8 @@ final class ElectionTrials {
 
         // Only the time of the partition counts, because the old leader may depose the new one when it returns.
         Trial trial = simulate(faultless.withPlan(scenario), healNanos);
-        return checkRules(trial).or(() -> applyGrade(Item.REPLACEMENT, trial.grader().replacement(isolation), trial));
+        return checkRules(trial)
+                .or(() -> applyGrade(Item.REPLACEMENT, trial.grader().gradeReplacement(isolation), trial));
     }
 
     /**

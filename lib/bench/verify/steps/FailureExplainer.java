@@ -34,16 +34,16 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
         SearchResult search = state.search();
         RecordedRun failed = search.failure().orElseGet(() -> withSchedule(earlier.run().orElseThrow()));
         Optional<Deadline> deadline = runs.plan.spec().shrinkTime().map(Deadline::in);
-        BooleanSupplier isOutOfTime = () -> deadline.isPresent() && deadline.get().isOver();
+        BooleanSupplier isOutOfTime = () -> deadline.isPresent() && deadline.get().hasPassed();
 
         Counterexample counterexample = shrink(failed, isOutOfTime);
-        TestResult result = show(counterexample, failed, isOutOfTime).withMetricsOf(earlier).foundBy(search);
+        TestResult result = show(counterexample, failed, isOutOfTime).withMetricsOf(earlier).withFinder(search);
 
         // If an official or quiet run has failed before, scripts that read the result still get to see that run.
         boolean hasWholeRunFailed = !earlier.isValid() && !earlier.run().orElseThrow().test().hasPlan();
         if (hasWholeRunFailed) {
-            TestResult whole = search.failure().isPresent() ? earlier.ledBy(result.findings()) : earlier;
-            result = result.inPlaceOf(whole);
+            TestResult whole = search.failure().isPresent() ? earlier.withLeadingFindings(result.findings()) : earlier;
+            result = result.shownInPlaceOf(whole);
         }
 
         // After an exceeded limit, the search goes on to look for a wrong answer.
@@ -64,13 +64,13 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
     /** Shrinks a failing run. A run that should not be shrunk becomes a counterexample as it is. */
     private Counterexample shrink(RecordedRun failed, BooleanSupplier isOutOfTime) {
         RunResult original = failed.result();
-        if (!Counterexample.getsShrunk(runs.plan.spec(), original)) {
+        if (!Counterexample.shouldShrink(runs.plan.spec(), original)) {
             return new Counterexample(original, Optional.empty(), /* mayBeSmaller= */ false, /* isOutOfTime= */ false);
         }
 
         runs.listener.on(new TestEvent.ShrinkingBegan(original));
         Player player = runs.player(failed.test());
-        CostModel costs = CostModel.of(runs.engines.sim(), runs.request(failed.test()));
+        CostModel costs = CostModel.of(runs.engines.sim(), runs.requestWith(failed.test()));
         CounterexampleSearch search =
                 CounterexampleSearch.withWork(failed, player, runs.shrinkListener(original), costs, isOutOfTime);
         Counterexample counterexample = Counterexample.of(runs.plan.spec(), original, search);
@@ -82,19 +82,19 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
     private TestResult show(Counterexample counterexample, RecordedRun failed, BooleanSupplier isOutOfTime)
             throws IOException, InterruptedException {
         RunResult replay = replay(counterexample, isOutOfTime);
-        if (counterexample.isShownBy(replay)) {
-            remembered.keepScenario(counterexample);
+        if (counterexample.isReproducedBy(replay)) {
+            remembered.saveScenario(counterexample);
             replay = withNoteOnSizes(replay, counterexample);
         }
 
         RunReport report = runs.reporter.explainShrunk(counterexample.original(), replay).storeResults();
         TestEvent.Shrunk shrunk = new TestEvent.Shrunk(counterexample, report, runs.reporter.findRace(report));
         runs.listener.on(shrunk);
-        runs.reporter.storePage(report);
+        runs.reporter.writeHtmlReport(report);
 
         TestResult result = runs.resultOf(report).with(RetainedRuns.of(Optional.of(report), Optional.of(shrunk)));
         if (result.isValid()) { // the failure did not repeat, so report what is known of the original run
-            return result.and(List.of(failed.describeIn(Code.VALID_REPLAY)));
+            return result.withFindings(List.of(failed.failureFinding(Code.VALID_REPLAY)));
         }
         return result;
     }
@@ -103,14 +103,15 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
     private RunResult replay(Counterexample counterexample, BooleanSupplier isOutOfTime)
             throws IOException, InterruptedException {
         if (counterexample.shrunk().isPresent()) {
-            Request request = runs.request(counterexample.test());
+            Request request = runs.requestWith(counterexample.smallestOptions());
             TestOptions withFewStalls = StallRemover.withFewStalls(runs.engines.sim(), request, isOutOfTime);
             return runs.simulate(withFewStalls);
         }
         if (counterexample.original().store().isEmpty()) {
-            return runs.simulate(counterexample.test());
+            return runs.simulate(counterexample.smallestOptions());
         }
-        runs.reporter.awaitPages(); // the original's report may still be being written, and is about to be replaced
+        runs.reporter
+                .awaitHtmlReports(); // the original's report may still be being written, and is about to be replaced
         return counterexample.original();
     }
 

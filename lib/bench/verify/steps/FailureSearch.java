@@ -88,7 +88,7 @@ final class FailureSearch {
         List<Replay> replays = replayUntilWrongAnswer();
         for (Replay replay : replays) {
             if (replay.failure().isEmpty()) {
-                search = search.withRemembered(replay.finding());
+                search = search.withSavedFailureFinding(replay.finding());
             }
         }
 
@@ -101,15 +101,16 @@ final class FailureSearch {
         if (!runs.parity.admits(failure.result())) {
             return state.endStep(Outcome.DIFFERS);
         }
-        runs.noticeFallbacks(engine, request.withOptions(failure.test()));
-        return state.with(search.withRemembered(worst.get().finding()).withFailure(failure)).endStep(Outcome.FOUND);
+        runs.reportFallbacks(engine, request.withOptions(failure.test()));
+        return state.with(search.withSavedFailureFinding(worst.get().finding()).withFailure(failure))
+                .endStep(Outcome.FOUND);
     }
 
     /** Replays the saved failures in order, up to and including the first that still gives a wrong answer. */
     private List<Replay> replayUntilWrongAnswer() {
         FixCheck fixCheck = new FixCheck(runs, remembered);
         List<Replay> replays = new ArrayList<>();
-        for (FailureMemory.Entry entry : remembered.besidesOfficialRun()) {
+        for (FailureMemory.Entry entry : remembered.savedFailuresExceptOfficial()) {
             Replay replay = fixCheck.replay(entry);
             replays.add(replay);
             if (hasWrongAnswer(replay)) {
@@ -141,14 +142,14 @@ final class FailureSearch {
      */
     StepResult makeEarlyRuns(TestState state) throws InterruptedException {
         // If a node loops at its very first request, each of these runs would only wait for that loop again.
-        if (hasLoopedAtFirstRequest(state) || swarm.get().plan().earlyRuns() == 0) {
+        if (hasLoopedAtFirstRequest(state) || swarm.get().plan().earlyRunCount() == 0) {
             return state.endStep(Outcome.PASSED);
         }
 
         int count = runs.plan.spec().randomizedRuns().orElse(swarm.get().plan().size());
-        SearchResult found = runBatch(state, (pool, progress) -> swarm.get().playEarlyRuns(count, pool, progress));
+        SearchResult found = runBatch(state, (pool, progress) -> swarm.get().runBeforeOfficial(count, pool, progress));
         if (found.hasWrongAnswer()) {
-            return conclude(state, found);
+            return endStepWith(state, found);
         }
         return state.with(state.search().withCounts(found.counts())).endStep(Outcome.PASSED);
     }
@@ -158,7 +159,7 @@ final class FailureSearch {
             return false;
         }
         RunResult quietRun = state.quietRun().get().run();
-        return quietRun.hasLooped() && quietRun.operations() == 1;
+        return quietRun.hasEndlessLoop() && quietRun.operations() == 1;
     }
 
     /**
@@ -181,7 +182,7 @@ final class FailureSearch {
 
     /** Makes the remaining randomized runs, up to the first failure that counts. */
     StepResult makeRandomizedRuns(TestState state) throws InterruptedException {
-        if (runs.plan.has(Step.Kind.RACE_CHECK)) {
+        if (runs.plan.hasStep(Step.Kind.RACE_CHECK)) {
             raceCheck.get(); // starts the build, which then goes on beside the runs
         }
 
@@ -189,16 +190,16 @@ final class FailureSearch {
         boolean isOverLimits = !state.result().isValid();
         Until until = isOverLimits ? Until.WRONG_ANSWER : Until.FAILURE;
         OptionalInt count = runs.plan.spec().randomizedRuns();
-        SearchResult found = runBatch(state, (pool, progress) -> swarm.get().play(count, until, pool, progress));
+        SearchResult found = runBatch(state, (pool, progress) -> swarm.get().runUntil(count, until, pool, progress));
 
         // A second exceeded limit would tell the user nothing new.
         boolean hasFoundNothingWorse = isOverLimits && !found.hasWrongAnswer();
-        return conclude(state, hasFoundNothingWorse ? found.withoutFailure() : found);
+        return endStepWith(state, hasFoundNothingWorse ? found.withoutFailure() : found);
     }
 
     /** Makes the runs with Go's race detector. */
     StepResult checkRaces(TestState state) throws IOException, InterruptedException {
-        return conclude(state, raceCheck.get().addTo(state.search(), cores));
+        return endStepWith(state, raceCheck.get().runAndAddTo(state.search(), cores));
     }
 
     /**
@@ -216,13 +217,13 @@ final class FailureSearch {
         }
 
         boolean hasAnyFailure = search.showsBug() || !result.isValid();
-        SearchResult reported = hasAnyFailure ? search.withoutFixes() : search;
+        SearchResult reported = hasAnyFailure ? search.withoutFixedFindings() : search;
         runs.listener.on(new TestEvent.Searched(reported));
         if (search.failure().isPresent()) {
             // PASSED only lets the plan go on, to the step that explains the failing run.
             return state.endStep(Outcome.PASSED);
         }
-        return state.with(result.and(reported.problems()).foundBy(reported)).endStep(Outcome.PASSED);
+        return state.with(result.withFindings(reported.problems()).withFinder(reported)).endStep(Outcome.PASSED);
     }
 
     /**
@@ -234,7 +235,7 @@ final class FailureSearch {
         progress.update(state.search().counts().judged(), /* failures= */ 0);
         try (SimulationPool pool = earlySearch.flatMap(EarlySearch::takePool).orElseGet(this::newPool)) {
             SwarmResult result = batch.run(pool, progress);
-            runs.noticeFallbacks(engine, request);
+            runs.reportFallbacks(engine, request);
             return state.search().withSwarm(result);
         } finally {
             runs.listener.on(new TestEvent.Idle());
@@ -242,7 +243,7 @@ final class FailureSearch {
     }
 
     /** Ends a step with what it has found. A failing run counts, and is saved, only if it also fails on its own. */
-    private StepResult conclude(TestState state, SearchResult found) {
+    private StepResult endStepWith(TestState state, SearchResult found) {
         if (found.failure().isEmpty()) {
             return state.with(found).endStep(found.showsBug() ? Outcome.FAILED : Outcome.PASSED);
         }
@@ -254,11 +255,11 @@ final class FailureSearch {
         if (cores > 1) {
             boolean failsAlone = failsAgainAlone(failure.result());
             if (!failsAlone) {
-                runs.notice(failure.describeIn(Code.FAILS_BESIDE_OTHERS));
+                runs.reportFinding(failure.failureFinding(Code.FAILS_BESIDE_OTHERS));
                 return state.endStep(Outcome.DISTURBED);
             }
         }
-        remembered.keep(failure.result());
+        remembered.saveIfFailed(failure.result());
         return state.with(found).endStep(Outcome.FOUND);
     }
 

@@ -54,13 +54,13 @@ record FixCheck(TestRuns runs, RememberedRuns remembered) {
      *
      * @return empty if a repetition with another seed has failed before the saved seed got its turn
      */
-    Optional<Finding> afterOfficialRun(Entry entry, TestResult official) {
+    Optional<Finding> checkAfterOfficialRun(Entry entry, TestResult official) {
         RunResult run = official.run().orElseThrow();
         if (official.isValid()) {
             Result ofScenario = replayScenario(entry);
             return Optional.of(reportAndForgetIfFixed(entry, /* ofOriginal= */ Result.PASSES, ofScenario));
         }
-        if (!entry.isOf(run.test())) {
+        if (!entry.matches(run.test())) {
             return Optional.empty();
         }
         return Optional.of(RememberedRuns.isFaultOfNode(run) ? stillFails(entry) : undecided(entry));
@@ -136,11 +136,11 @@ record FixCheck(TestRuns runs, RememberedRuns remembered) {
     /** Whether a replay has no verdict, and so leaves it open whether the bug is fixed. */
     private static boolean isUndecided(RecordedRun replay) {
         RunResult run = replay.result().asVariant();
-        if (run.gaveUp()) {
+        if (run.simulatorGaveUp()) {
             return true;
         }
         // Once its bug is fixed, a short run may give the checkers too little to judge. That casts no doubt on the fix.
-        boolean isTooShortToJudge = run.test().hasPlan() || run.hasNothingToJudge();
+        boolean isTooShortToJudge = run.test().hasPlan() || run.hasNothingToCheck();
         return run.ending() == Status.UNKNOWN && !isTooShortToJudge;
     }
 

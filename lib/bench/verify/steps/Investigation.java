@@ -51,7 +51,7 @@ public final class Investigation {
     }
 
     /** Simulates the run, and records its schedule for shrinking. */
-    public RecordedRun record() {
+    public RecordedRun recordRun() {
         return RecordedRun.of(runs.plan.request().options(), player());
     }
 
@@ -65,7 +65,8 @@ public final class Investigation {
     public ShrinkResult shrink(RecordedRun large, boolean isStored) {
         Duration time = runs.plan.spec().shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
         CounterexampleSearch search =
-                CounterexampleSearch.until(large, player(), runs.shrinkListener(large.result()), Deadline.in(time));
+                CounterexampleSearch.withDeadline(
+                        large, player(), runs.shrinkListener(large.result()), Deadline.in(time));
 
         Optional<ShrinkResult> shrunk = search.shrink();
         if (!isStored) {
@@ -79,7 +80,7 @@ public final class Investigation {
     /** Simulates and explains a run in a temporary folder, so that it leaves no files. */
     public RunReport explain(TestOptions options) throws IOException {
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
-            RunResult run = runs.engines.sim().run(runs.request(options), scratch.path(), Engine.Observer.NONE);
+            RunResult run = runs.engines.sim().run(runs.requestWith(options), scratch.path(), Engine.Observer.NONE);
             RunReport report = runs.reporter.explain(run);
             if (report.failsByCost()) {
                 report.profile().get(); // compute the lazy profile now, while the journal's file still exists
@@ -99,28 +100,29 @@ public final class Investigation {
     }
 
     /** Returns the race behind a failure, if the run fails only when its threads stall. */
-    public Optional<Race> race(RunReport report) {
+    public Optional<Race> findRace(RunReport report) {
         return runs.reporter.findRace(report);
     }
 
     /** Returns the result of the whole command, with this status and with the run that the user was shown, if any. */
-    public TestResult result(Status ending, Optional<RunReport> shown) {
+    public TestResult finalResult(Status ending, Optional<RunReport> shown) {
         TestResult result = shown.map(runs::resultOf).orElseGet(runs::resultWithoutRun);
         SearchResult noSearch = SearchResult.empty(runs.plan.spec().options().seed());
         return runs.finish(result.withEnding(ending), noSearch);
     }
 
     /** Tries all runs of the scenario in which at most this many messages are lost or late, within the given time. */
-    public ExhaustiveResult exhaust(int messages, Duration time, Consumer<ExhaustiveResult.Level> progress)
+    public ExhaustiveResult searchExhaustively(int messages, Duration time, Consumer<ExhaustiveResult.Level> progress)
             throws InterruptedException {
         try (SimulationPool pool = new SimulationPool(runs.context.processors(), this::player)) {
-            Exhaustive search = new Exhaustive(pool, runs.plan.spec().options(), Deadline.in(time)::isOver, progress);
+            Exhaustive search =
+                    new Exhaustive(pool, runs.plan.spec().options(), Deadline.in(time)::hasPassed, progress);
             return search.explore(messages);
         }
     }
 
     /** Returns a run as a scenario, whose title is the run's first error, and which expects the run's verdict. */
-    public Scenario scenario(RunReport report) {
+    public Scenario toScenario(RunReport report) {
         List<Explanation> errors = report.findings().errors();
         String title = errors.isEmpty() ? "" : String.join("\n", errors.getFirst().text());
         return new Scenario(title, report.run().test(), runs.plan.spec().args(), report.run().reason().toString());

@@ -69,9 +69,9 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         TestState next = state.withOfficialRun(result);
         if (savedFailure.isPresent()) {
             FixCheck fixCheck = new FixCheck(runs, remembered);
-            Optional<Finding> whetherFixed = fixCheck.afterOfficialRun(savedFailure.get(), result);
+            Optional<Finding> whetherFixed = fixCheck.checkAfterOfficialRun(savedFailure.get(), result);
             if (whetherFixed.isPresent()) {
-                next = next.with(state.search().withRemembered(whetherFixed.get()));
+                next = next.with(state.search().withSavedFailureFinding(whetherFixed.get()));
             }
         }
         if (state.result().isValid()) {
@@ -88,7 +88,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         if (run.ending() != Status.VALID) {
             search.cancelEarlySearch();
         }
-        remembered.keep(run);
+        remembered.saveIfFailed(run);
     }
 
     /** Repeats the official run in real time, after the simulator has given up on it. */
@@ -150,8 +150,8 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
             }
             if (attempt == MAX_INCONCLUSIVE_RUNS) {
                 Finding neverConclusive = Finding.of(Code.NEVER_CONCLUSIVE).with("runs", attempt);
-                runs.notice(neverConclusive);
-                return Optional.of(admitted.get().and(List.of(neverConclusive)).withEnding(Status.UNKNOWN));
+                runs.reportFinding(neverConclusive);
+                return Optional.of(admitted.get().withFindings(List.of(neverConclusive)).withEnding(Status.UNKNOWN));
             }
             runs.listener.on(TestEvent.Restart.INCONCLUSIVE);
         }
@@ -163,7 +163,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
 
     /** Makes the result of an official run the verdict of the test, with warnings from the verdict so far. */
     private StepResult replaceVerdict(TestState state, TestResult result) {
-        TestResult verdict = result.and(warningsFrom(state.result()));
+        TestResult verdict = result.withFindings(warningsFrom(state.result()));
         return state.withOfficialRun(result).with(verdict).endStep(runs.outcomeOf(result));
     }
 
@@ -172,7 +172,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
      * verdict only says that its engine has refused the test, or has given up.
      */
     private Explanations warningsFrom(TestResult replaced) {
-        if (!replaced.isValid() && runs.plan.onlyWarnsOfSearch()) {
+        if (!replaced.isValid() && runs.plan.isSearchAdvisory()) {
             return Explanations.of(List.of(Finding.of(Code.FAILS_IN_SIMULATION)));
         }
         boolean hadEndlessTraffic = replaced.run().filter(RunResult::isRunaway).isPresent();

@@ -62,7 +62,7 @@ public final class ParityGate implements AutoCloseable {
         if (!usesSimulator || isKnownToDiffer || isExempt(sim, plan)) {
             return false;
         }
-        return sim.sharesJvm(plan.request());
+        return sim.runsInProcess(plan.request());
     }
 
     /**
@@ -84,10 +84,10 @@ public final class ParityGate implements AutoCloseable {
      * simulator: the script has no threads that real time could help, and the parity check tries it as a process. That
      * does not hold for an overload, about which a single process says nothing.
      */
-    RunResult confirm(RunResult run) {
-        Optional<ProcessDifference> unsimulated = sim.unsimulatedDifference(plan.request());
+    RunResult adjustVerdict(RunResult run) {
+        Optional<ProcessDifference> unsimulated = sim.differenceNeedingRealTime(plan.request());
         if (unsimulated.isPresent()) {
-            return run.brokenBy(unsimulated.get().asFailure());
+            return run.abortedBy(unsimulated.get().asFailure());
         }
         if (run.failure().isEmpty() || isExempt(sim, plan)) {
             return run;
@@ -97,19 +97,19 @@ public final class ParityGate implements AutoCloseable {
         if (failure.kind() == NodeFailure.Kind.OVERLOAD) {
             return run;
         }
-        boolean isHelperScript = sim.runtime(plan.request()) instanceof NodeRuntime.SharedJvm;
-        return isHelperScript ? run.brokenBy(failure.confirmed()) : run;
+        boolean isHelperScript = sim.chooseRuntime(plan.request()) instanceof NodeRuntime.SharedJvm;
+        return isHelperScript ? run.abortedBy(failure.confirmed()) : run;
     }
 
     /** Waits for the comparison of a single node with a process. A pass counts only if they behave the same. */
     boolean singleNodeMatchesProcess() {
-        return awaitMatch(ParityCheck::ofOneNode);
+        return awaitMatch(ParityCheck::compareOneNode);
     }
 
     /** Whether any verdict on runs with these options counts. With several nodes, their messages are compared, too. */
-    public boolean admitsAny(TestOptions options) {
+    public boolean admitsVerdictsOn(TestOptions options) {
         boolean isCluster = options.get(TestOption.NODE_COUNT) > 1;
-        return isCluster ? awaitMatch(ParityCheck::ofCluster) : singleNodeMatchesProcess();
+        return isCluster ? awaitMatch(ParityCheck::compareCluster) : singleNodeMatchesProcess();
     }
 
     /** Whether the verdict on this run counts. */
@@ -117,15 +117,16 @@ public final class ParityGate implements AutoCloseable {
         if (!run.ending().isFailure()) {
             return singleNodeMatchesProcess();
         }
-        if (run.gaveUp()) {
+        if (run.simulatorGaveUp()) {
             return true; // the run has no verdict that could be wrong
         }
-        boolean behavesAlike = run.wasStopped() ? awaitMatch(ParityCheck::ofHangingNode) : admitsAny(run.test());
+        boolean behavesAlike =
+                run.wasStopped() ? awaitMatch(ParityCheck::compareHangingNode) : admitsVerdictsOn(run.test());
         if (behavesAlike) {
             return true;
         }
         // A race between threads counts in spite of a difference, because processes would not show it.
-        return RaceDiagnosis.of(sim, plan.request().withOptions(run.test())).isPresent();
+        return RaceDiagnosis.diagnose(sim, plan.request().withOptions(run.test())).isPresent();
     }
 
     /**
@@ -138,12 +139,12 @@ public final class ParityGate implements AutoCloseable {
     }
 
     /** Returns the spec that restarts the test on processes. Call this only after a verdict was not admitted. */
-    public TestSpec onProcesses(TestSpec spec) {
+    public TestSpec specForProcesses(TestSpec spec) {
         return spec.withDifference(Optional.of(difference.orElseThrow()));
     }
 
     /** Returns a note if the real process did not get far enough to be compared. The next test tries it again. */
-    List<Finding> gaps() {
+    List<Finding> incompleteCheckNotes() {
         boolean isIncomplete = check.isPresent() && check.get().isIncomplete();
         return isIncomplete ? List.of(Finding.of(Code.NO_PARITY)) : List.of();
     }

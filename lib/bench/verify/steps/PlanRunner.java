@@ -59,8 +59,8 @@ public final class PlanRunner {
 
     public Ending run() throws IOException, InterruptedException {
         runs.listener.on(new TestEvent.Built(plan));
-        plan.omissions(Finding.Kind.FALLBACK).forEach(runs::noticeWhenRelevant);
-        runs.noticeFallbacks(plan.steps().getFirst().engine(), plan.request());
+        plan.omissions(Finding.Kind.FALLBACK).forEach(runs::reportFallbackWhenRelevant);
+        runs.reportFallbacks(plan.steps().getFirst().engine(), plan.request());
 
         TestState state = TestState.initial(runs.resultWithoutRun(), SearchResult.empty(plan.seed()));
         List<Step> remaining = plan.steps();
@@ -79,21 +79,21 @@ public final class PlanRunner {
             }
         } finally {
             search.cancelEarlySearch();
-            runs.reporter.awaitPages();
+            runs.reporter.awaitHtmlReports();
         }
         return new Finished(finalResult(state));
     }
 
     private StepResult carryOut(Step step, TestState state) throws IOException, InterruptedException {
         return switch (step.kind()) {
-            case EARLY_QUIET_RUN -> quiet.beforeOtherRuns(step, state);
+            case EARLY_QUIET_RUN -> quiet.runBeforeOtherRuns(step, state);
             case REMEMBERED_RUNS -> search.replayRemembered(state);
             case EARLY_RUNS -> search.makeEarlyRuns(state);
             case OFFICIAL_RUN -> official.run(step, state);
             case SEARCH -> search.makeRandomizedRuns(state);
             case RACE_CHECK -> search.checkRaces(state);
             case SUMMARY -> search.summarize(state);
-            case QUIET_RUN -> quiet.afterOtherRuns(step, state);
+            case QUIET_RUN -> quiet.checkAfterOtherRuns(step, state);
             case COUNTEREXAMPLE -> explainer.explain(state);
             case ELECTION_CHECK -> new ElectionCheck(runs).run(state);
             case TRAFFIC_CHECK -> new TrafficCheck(runs).run(state);
@@ -104,8 +104,8 @@ public final class PlanRunner {
     /** Returns the last verdict, completed with the warnings and notes that are about the test as a whole. */
     private TestResult finalResult(TestState state) {
         TestResult verdict = state.result();
-        RetainedRuns retained = verdict.runs().endingWith(state.official(), state.search());
-        TestResult withWarnings = verdict.with(retained).and(state.raftWarningsOfOtherRuns());
-        return runs.finish(withWarnings.and(BlindSpots.of(runs, state)), state.search());
+        RetainedRuns retained = verdict.runs().withFinalState(state.official(), state.search());
+        TestResult withWarnings = verdict.with(retained).withFindings(state.raftWarningsOfOtherRuns());
+        return runs.finish(withWarnings.withFindings(BlindSpots.of(runs, state)), state.search());
     }
 }

@@ -24,7 +24,7 @@ record QuietCheck(TestRuns runs) {
      * Makes the quiet run at the beginning of a level. Only a wrong reply or endless work fails the test here. A crash
      * or a warning waits until after the other runs, which can fall back to another engine, and may report the same.
      */
-    StepResult beforeOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
+    StepResult runBeforeOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
         RunReport report = runs.makeQuietRun(step.engine(), request());
         RunResult run = report.run();
         if (run.ending() == Status.VALID && report.findings().problems().isEmpty()) {
@@ -47,10 +47,10 @@ record QuietCheck(TestRuns runs) {
      * names a run by its seed gets to see that run.
      */
     private boolean failsByLoop(Step step, RunResult run) {
-        if (!step.decides() || !run.hasLooped() || !runs.plan.has(Step.Kind.SEARCH)) {
+        if (!step.decidesVerdict() || !run.hasEndlessLoop() || !runs.plan.hasStep(Step.Kind.SEARCH)) {
             return false;
         }
-        boolean mayBeLimitOfSimulator = runs.parity.confirm(run).gaveUp();
+        boolean mayBeLimitOfSimulator = runs.parity.adjustVerdict(run).simulatorGaveUp();
         return !mayBeLimitOfSimulator;
     }
 
@@ -58,11 +58,11 @@ record QuietCheck(TestRuns runs) {
      * Judges the quiet run of a node that has given no wrong answer in the other runs. A failing quiet run fails a test
      * with {@code --require}. In any other case, the problems of the quiet run become warnings.
      */
-    StepResult afterOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
+    StepResult checkAfterOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
         Optional<RunReport> early = state.quietRun();
         RunReport report = early.isPresent() ? early.get() : runs.makeQuietRun(step.engine(), request());
         TestState next = state.withQuietRun(report);
-        if (report.run().gaveUp()) {
+        if (report.run().simulatorGaveUp()) {
             return next.endStep(Outcome.PASSED);
         }
 
@@ -78,7 +78,7 @@ record QuietCheck(TestRuns runs) {
         if (!warnings.ranked().isEmpty()) {
             runs.listener.on(new TestEvent.Warned(warnings));
         }
-        return next.with(state.result().and(warnings)).endStep(Outcome.PASSED);
+        return next.with(state.result().withFindings(warnings)).endStep(Outcome.PASSED);
     }
 
     /** Returns the problems of the quiet run as warnings, except for those that the other runs have shown, too. */
@@ -115,6 +115,6 @@ record QuietCheck(TestRuns runs) {
     }
 
     private Request request() {
-        return runs.request(runs.plan.quietRun());
+        return runs.requestWith(runs.plan.quietRunOptions());
     }
 }

@@ -56,27 +56,27 @@ final class RaceCheck {
         this.context = builder.context();
         this.engine = runs.engines.sim();
         this.request = request;
-        this.program = (PatchedGo) engine.runtime(request);
+        this.program = (PatchedGo) engine.chooseRuntime(request);
         this.raceBuild =
                 BackgroundTask.start(
                         () -> new RaceBuild(context, builder.cache()).build(program.source(), waitsForLibrary));
     }
 
     /** Makes the runs, and adds what they show to a search. If the race detector cannot run, only tells the user. */
-    SearchResult addTo(SearchResult search, int cores) throws IOException, InterruptedException {
+    SearchResult runAndAddTo(SearchResult search, int cores) throws IOException, InterruptedException {
         RaceResult races;
         try {
             races = runRaceDetector(cores);
         } catch (GoPatchException e) {
-            runs.notice(Finding.of(Code.NO_RACE_DETECTOR).with("reason", e.getMessage()));
+            runs.reportFinding(Finding.of(Code.NO_RACE_DETECTOR).with("reason", e.getMessage()));
             return search;
         }
-        if (races.whyNoRun().isPresent()) {
-            runs.notice(Finding.of(Code.NO_RACE_DETECTOR).with("failure", races.whyNoRun().get()));
+        if (races.whyNoRunWorked().isPresent()) {
+            runs.reportFinding(Finding.of(Code.NO_RACE_DETECTOR).with("failure", races.whyNoRunWorked().get()));
             return search;
         }
 
-        if (races.isFatal()) {
+        if (races.hasFatalRace()) {
             return search.withRaces(races, describeFirstRace(races, Code.MAP_RACE), Optional.empty());
         }
         Optional<RecordedRun> failingRun = provokeViolation(races, cores);
@@ -89,16 +89,16 @@ final class RaceCheck {
                 SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
             RaceSearch search = new RaceSearch(program.launch(), raceBuild.await(), context.stuckTimeout());
             TestOptions options = request.options().reset(TestOption.POWER_LOSS); // a race build reports no syncs
-            return search.play(options, pool);
+            return search.findRaces(options, pool);
         }
     }
 
     /** Returns one finding with the two lines of the first race, or no finding if there is no race. */
     private List<Finding> describeFirstRace(RaceResult races, Code code) {
-        if (races.all().isEmpty()) {
+        if (races.allRaces().isEmpty()) {
             return List.of();
         }
-        DataRace first = races.all().getFirst();
+        DataRace first = races.allRaces().getFirst();
         return List.of(Finding.of(code).withStack(List.of(frame(first.earlier()), frame(first.later()))));
     }
 
@@ -118,7 +118,7 @@ final class RaceCheck {
         boolean usesUsualRuns = !racesAtUsualSizes.isEmpty();
         Predicate<RunKind> isWorthRunning = kind -> kind.isLarger() ? usesLargerRuns : usesUsualRuns;
 
-        List<String> lines = racingLines(usesLargerRuns ? races.all() : racesAtUsualSizes);
+        List<String> lines = racingLines(usesLargerRuns ? races.allRaces() : racesAtUsualSizes);
         if (lines.isEmpty()) {
             return Optional.empty();
         }
@@ -129,10 +129,10 @@ final class RaceCheck {
             SwarmSearch search =
                     SwarmSearch.of(stalling.options(), engine.player(stalling), CostModel.of(engine, stalling));
             int count = runs.plan.spec().randomizedRuns().orElse(search.plan().size());
-            SwarmResult result = search.playStressedRuns(count, isWorthRunning, pool);
+            SwarmResult result = search.runStressedOnly(count, isWorthRunning, pool);
             return result.failure().map(SwarmResult.Failure::run);
         } catch (BuildException e) {
-            runs.notice(Finding.of(Code.NO_STALLS).with("reason", e.getMessage()));
+            runs.reportFinding(Finding.of(Code.NO_STALLS).with("reason", e.getMessage()));
             return Optional.empty();
         }
     }
@@ -143,7 +143,7 @@ final class RaceCheck {
         SortedSet<String> lines = new TreeSet<>();
         for (DataRace race : races) {
             for (DataRace.Access access : List.of(race.earlier(), race.later())) {
-                stallingBuild.name(access.file(), access.line()).ifPresent(lines::add);
+                stallingBuild.stallLocationOf(access.file(), access.line()).ifPresent(lines::add);
             }
         }
         return List.copyOf(lines);

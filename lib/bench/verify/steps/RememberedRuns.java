@@ -21,27 +21,27 @@ record RememberedRuns(TestRuns runs) {
     }
 
     /** Returns the saved failures, except for the one that the official run replays. */
-    List<Entry> besidesOfficialRun() {
-        List<Entry> saved = runs.plan.memory().map(FailureMemory::recalled).orElse(List.of());
+    List<Entry> savedFailuresExceptOfficial() {
+        List<Entry> saved = runs.plan.memory().map(FailureMemory::savedFailures).orElse(List.of());
         Optional<Entry> official = runs.plan.rememberedOfficialRun();
         return saved.stream().filter(entry -> !official.equals(Optional.of(entry))).toList();
     }
 
     /** Saves a run if it has failed. A run with {@code --stall-at} is not saved, because an edit moves those lines. */
-    void keep(RunResult run) {
+    void saveIfFailed(RunResult run) {
         if (isFaultOfNode(run) && run.test().stallAt().isEmpty()) {
-            changeMemory(Code.NOT_REMEMBERED, memory -> memory.keep(run.test()));
+            changeMemory(Code.NOT_REMEMBERED, memory -> memory.saveRun(run.test()));
         }
     }
 
     /** Adds the shrunk scenario, if there is one, to the saved run from which it was made. */
-    void keepScenario(Counterexample counterexample) {
+    void saveScenario(Counterexample counterexample) {
         if (counterexample.shrunk().isEmpty()) {
             return;
         }
         TestOptions original = counterexample.original().test();
         TestOptions scenario = counterexample.shrunk().get().after();
-        changeMemory(Code.NOT_REMEMBERED, memory -> memory.keepScenario(original, scenario, runs.plan.spec().args()));
+        changeMemory(Code.NOT_REMEMBERED, memory -> memory.saveScenario(original, scenario, runs.plan.spec().args()));
     }
 
     /** Deletes a saved failure. */
@@ -58,12 +58,12 @@ record RememberedRuns(TestRuns runs) {
         try {
             change.applyTo(memory.get());
         } catch (IOException e) {
-            runs.notice(Finding.of(codeOfError).with("error", e));
+            runs.reportFinding(Finding.of(codeOfError).with("error", e));
         }
     }
 
     /** Whether a run has failed, and not merely because the simulator gave up. */
     static boolean isFaultOfNode(RunResult run) {
-        return run.ending().isFailure() && !run.gaveUp();
+        return run.ending().isFailure() && !run.simulatorGaveUp();
     }
 }

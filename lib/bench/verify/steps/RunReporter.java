@@ -41,7 +41,7 @@ final class RunReporter {
     private final Consumer<Finding> onNotStored;
 
     /** The task that writes an HTML report in the background. It returns a finding if that fails. */
-    private Optional<BackgroundTask<Optional<Finding>>> pendingPage = Optional.empty();
+    private Optional<BackgroundTask<Optional<Finding>>> pendingHtmlReport = Optional.empty();
 
     RunReporter(Engines engines, Request testRequest, Consumer<Finding> onNotStored) {
         this.sim = engines.sim();
@@ -68,9 +68,9 @@ final class RunReporter {
      */
     RunReport explainShrunk(RunResult original, RunResult shrunk) throws IOException {
         RunReport complete = explain(shrunk);
-        RunReport relevant = complete.asPartOf(original);
-        boolean hasKeptTrace = relevant.findings().trace().equals(complete.findings().trace());
-        return hasKeptTrace ? relevant : withSourceLines(relevant.withTrace());
+        RunReport relevant = complete.withoutShrinkArtifacts(original);
+        boolean hasKeptTrace = relevant.findings().firstTrace().equals(complete.findings().firstTrace());
+        return hasKeptTrace ? relevant : withSourceLines(relevant.withTraceOnFirstFinding());
     }
 
     /** Adds source lines to the findings, unless the run only exceeds a limit, and to the profile, if that is shown. */
@@ -85,27 +85,29 @@ final class RunReporter {
 
     private RunReport withLinesInFindings(RunReport report) {
         try (var _ = context.activities().begin("replaying the run for its source lines")) {
-            return report.withReplayed(locator(report).locate(report.findings(), report.run()));
+            return report.withReplayedFindings(locator(report).addSourceLines(report.findings(), report.run()));
         }
     }
 
     /** Returns the profile of a run, with source lines from a replay of some of its messages. */
     private Profile profileWithLines(RunReport report) {
         Run recorded = report.explainer().run;
-        List<Long> wantedMessages = new ArrayList<>(recorded.profiler().examples());
+        List<Long> wantedMessages = new ArrayList<>(recorded.profiler().exampleMessageIds());
         if (report.failsByCost()) {
-            wantedMessages.addAll(recorded.profiler().slowHops());
+            wantedMessages.addAll(recorded.profiler().slowHopMessageIds());
         }
-        Sample sample = CostSampler.of(sim, requestOf(report), recorded, wantedMessages);
+        Sample sample = CostSampler.replayAndSample(sim, requestOf(report), recorded, wantedMessages);
 
         boolean wasStoppedForTraffic = report.run().failure().isPresent();
-        return wasStoppedForTraffic ? recorded.profiler().profileOfStorm(sample) : recorded.profiler().profile(sample);
+        return wasStoppedForTraffic
+                ? recorded.profiler().buildProfileOfMessageStorm(sample)
+                : recorded.profiler().profile(sample);
     }
 
     /** If the run is a short scenario that passes, adds the trace of its steps, with source lines. */
     RunReport withTraceOfPassingScenario(RunReport report) {
-        RunReport traced = report.withStepsOfPass();
-        if (traced.pass().isEmpty()) {
+        RunReport traced = report.withTraceIfScenarioPassed();
+        if (traced.passTrace().isEmpty()) {
             return traced;
         }
 
@@ -113,13 +115,13 @@ final class RunReporter {
         if (run.operations() > MAX_REPLAYED_REQUESTS) {
             String reason = "this scenario passes, and has more than " + MAX_REPLAYED_REQUESTS + " requests";
             Finding noLines = Finding.of(Code.NO_SOURCE_LINES).with("reason", reason);
-            return traced.with(traced.findings().and(Explanations.of(List.of(noLines))));
+            return traced.with(traced.findings().mergedWith(Explanations.of(List.of(noLines))));
         }
 
         try (var _ = context.activities().begin("replaying the run for its source lines")) {
             Consumer<Journal> events = run.store().orElseThrow().recording()::replay;
-            SourceLocator.Annotated annotated = locator(report).annotate(traced.pass().get(), events);
-            return traced.withPass(annotated.traced()).with(traced.findings().and(annotated.notes()));
+            SourceLocator.Annotated annotated = locator(report).annotateTrace(traced.passTrace().get(), events);
+            return traced.withPassTrace(annotated.traced()).with(traced.findings().mergedWith(annotated.notes()));
         }
     }
 
@@ -140,34 +142,34 @@ final class RunReporter {
         if (report.run().isRunaway() || report.failsByStaleRead()) {
             return Optional.empty();
         }
-        return RaceDiagnosis.of(sim, requestOf(report));
+        return RaceDiagnosis.diagnose(sim, requestOf(report));
     }
 
     /** Writes the results and the HTML report of a run. Returns the report with notes on what could not be written. */
     RunReport store(RunReport report) throws IOException {
         RunReport stored = report.storeResults();
-        storePage(stored);
+        writeHtmlReport(stored);
         return stored;
     }
 
     /** Writes the HTML report of a run, with its profile and its explanations. */
-    void storePage(RunReport report) {
+    void writeHtmlReport(RunReport report) {
         try (var _ = context.activities().begin("writing the report")) {
-            report.storePage(context.installation()).ifPresent(onNotStored);
+            report.storeHtmlReport(context.installation()).ifPresent(onNotStored);
         }
     }
 
     /** Starts writing the HTML report of a run, so that shrinking or the search can go on meanwhile. */
-    void storePageInBackground(RunReport report) throws IOException {
-        awaitPages();
-        pendingPage = Optional.of(BackgroundTask.start(() -> report.storePage(context.installation())));
+    void writeHtmlReportInBackground(RunReport report) throws IOException {
+        awaitHtmlReports();
+        pendingHtmlReport = Optional.of(BackgroundTask.start(() -> report.storeHtmlReport(context.installation())));
     }
 
     /** Waits until no report is being written in the background. */
-    void awaitPages() throws IOException {
-        if (pendingPage.isPresent()) {
-            pendingPage.get().await().ifPresent(onNotStored);
-            pendingPage = Optional.empty();
+    void awaitHtmlReports() throws IOException {
+        if (pendingHtmlReport.isPresent()) {
+            pendingHtmlReport.get().await().ifPresent(onNotStored);
+            pendingHtmlReport = Optional.empty();
         }
     }
 }

@@ -65,24 +65,24 @@ public final class TestRuns {
         this.plan = plan;
         this.listener = listener;
         this.parity = parity;
-        this.reporter = new RunReporter(engines, plan.request(), this::notice);
+        this.reporter = new RunReporter(engines, plan.request(), this::reportFinding);
     }
 
     // ---- making runs ----
 
     /** Returns the request to run the test's program with other options. */
-    Request request(TestOptions options) {
+    Request requestWith(TestOptions options) {
         return plan.request().withOptions(options);
     }
 
     /** Returns a player that simulates runs with these options, and stores nothing. */
     Player player(TestOptions options) {
-        return engines.sim().player(request(options));
+        return engines.sim().player(requestWith(options));
     }
 
     /** Simulates and checks a run in a new folder of the store, but does not explain it. */
     RunResult simulate(TestOptions options) throws IOException, InterruptedException {
-        return runInStore(engines.sim(), request(options));
+        return runInStore(engines.sim(), requestWith(options));
     }
 
     /** Makes and explains the quiet run in a temporary folder, so that it leaves no files. */
@@ -93,7 +93,7 @@ public final class TestRuns {
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers");
                 var _ = context.activities().begin("running the quiet run")) {
             RunResult run = engine.run(request, scratch.path(), (_, event) -> watchForStart(event));
-            noticeFallbacks(engine, request);
+            reportFallbacks(engine, request);
             return RunReport.of(run, plan.request(), context);
         }
     }
@@ -111,10 +111,10 @@ public final class TestRuns {
         RunResult run = runInStore(engine, request);
 
         if (engine.isRepeatable()) {
-            run = parity.confirm(run);
+            run = parity.adjustVerdict(run);
 
             // If a search follows, a passing run is not yet the verdict. The search asks the parity gate at its end.
-            boolean givesVerdict = run.ending().isFailure() || !plan.has(Step.Kind.SEARCH);
+            boolean givesVerdict = run.ending().isFailure() || !plan.hasStep(Step.Kind.SEARCH);
             if (givesVerdict && !parity.admits(run)) {
                 FileTree.delete(run.store().orElseThrow().folder());
                 return Optional.empty();
@@ -127,7 +127,7 @@ public final class TestRuns {
     /** Reports the engine's fallbacks. If the run must use real time, waits until no other work disturbs it. */
     private void prepareFor(Engine engine, Request request) {
         List<Finding> fallbacks = engine.fallbacks(request);
-        fallbacks.forEach(this::noticeWhenRelevant);
+        fallbacks.forEach(this::reportFallbackWhenRelevant);
         if (fallbacks.stream().anyMatch(fallback -> fallback.is(Code.REAL_TIME))) {
             engines.beforeRealTime().run();
         }
@@ -136,7 +136,7 @@ public final class TestRuns {
     private RunResult runInStore(Engine engine, Request request) throws IOException, InterruptedException {
         RunResult run = engine.run(request, context.absoluteFolder(), new RunObserver(request.isLogged()));
         listener.on(new TestEvent.Idle());
-        noticeFallbacks(engine, request);
+        reportFallbacks(engine, request);
 
         // Upstream Maelstrom reports no events, so only a verdict shows that its nodes have started.
         if (run.ending().isJudged()) {
@@ -177,11 +177,12 @@ public final class TestRuns {
     /** Explains a checked run, sends its report to the listener, and stores the report. */
     private TestResult show(Engine engine, RunResult run) throws IOException {
         listener.on(new TestEvent.Explaining(run));
-        boolean getsShrunk = engine.isRepeatable() && Counterexample.getsShrunk(plan.spec(), run);
+        boolean getsShrunk = engine.isRepeatable() && Counterexample.shouldShrink(plan.spec(), run);
         Optional<String> level = run.test().isQuietRun() ? Optional.empty() : plan.spec().level();
-        RunReport report = explain(engine, run, getsShrunk).atLevel(level).storeResults();
+        RunReport report = explain(engine, run, getsShrunk).withLevel(level).storeResults();
 
-        boolean precedesSearch = engine.isRepeatable() && run.ending() == Status.VALID && plan.has(Step.Kind.SEARCH);
+        boolean precedesSearch =
+                engine.isRepeatable() && run.ending() == Status.VALID && plan.hasStep(Step.Kind.SEARCH);
         if (precedesSearch) {
             // The profile replays the nodes. Compute it now, because not every program can run beside the search.
             listener.on(new TestEvent.Profiling());
@@ -192,9 +193,9 @@ public final class TestRuns {
         // The HTML report comes last, so that the user need not wait for it to see the verdict.
         listener.on(new TestEvent.RunEnded(engine, report, getsShrunk));
         if (getsShrunk || precedesSearch) {
-            reporter.storePageInBackground(report);
+            reporter.writeHtmlReportInBackground(report);
         } else {
-            reporter.storePage(report);
+            reporter.writeHtmlReport(report);
         }
         return TestResult.of(plan.spec(), engine, report);
     }
@@ -215,7 +216,7 @@ public final class TestRuns {
     // ---- informing the listener ----
 
     /** Sends a finding that belongs to no single run to the listener, unless it is a fallback that was sent before. */
-    void notice(Finding finding) {
+    void reportFinding(Finding finding) {
         if (finding.kind() == Finding.Kind.FALLBACK) {
             boolean isNew = reportedFallbacks.add(finding);
             if (!isNew) {
@@ -226,9 +227,9 @@ public final class TestRuns {
     }
 
     /** Reports the simulator's fallbacks so far. Any run can add a fallback, if it turns out to need processes. */
-    void noticeFallbacks(Engine engine, Request request) {
+    void reportFallbacks(Engine engine, Request request) {
         if (engine.isRepeatable()) {
-            engine.fallbacks(request).forEach(this::notice);
+            engine.fallbacks(request).forEach(this::reportFinding);
         }
     }
 
@@ -236,11 +237,11 @@ public final class TestRuns {
      * Reports a fallback. If the fallback says that the program cannot be simulated, it is held back until the nodes
      * have started, because it would only mislead the author of a program that starts on no engine at all.
      */
-    void noticeWhenRelevant(Finding fallback) {
+    void reportFallbackWhenRelevant(Finding fallback) {
         if (fallback.is(Code.REAL_TIME) || fallback.is(Code.UPSTREAM_ALONE)) {
-            onceNodesHaveStarted(() -> notice(fallback));
+            onceNodesHaveStarted(() -> reportFinding(fallback));
         } else {
-            notice(fallback);
+            reportFinding(fallback);
         }
     }
 
@@ -288,7 +289,7 @@ public final class TestRuns {
         if (plan.spec().testsElectionsAfter(run)) {
             return Outcome.UNFINISHED;
         }
-        return Counterexample.getsShrunk(plan.spec(), run) ? Outcome.FOUND : Outcome.FAILED;
+        return Counterexample.shouldShrink(plan.spec(), run) ? Outcome.FOUND : Outcome.FAILED;
     }
 
     /** Returns the result of a test that this simulated run decides. */
@@ -305,12 +306,12 @@ public final class TestRuns {
 
     /** Completes a result with the fallbacks, the duration of the test, and the size of its search. */
     TestResult finish(TestResult result, SearchResult search) {
-        TestResult withFallbacks = result.and(List.copyOf(reportedFallbacks));
+        TestResult withFallbacks = result.withFindings(List.copyOf(reportedFallbacks));
         Duration elapsed = Duration.ofNanos(System.nanoTime() - beginNanos);
-        if (!plan.has(Step.Kind.SEARCH)) {
-            return withFallbacks.finished(elapsed, Optional.empty());
+        if (!plan.hasStep(Step.Kind.SEARCH)) {
+            return withFallbacks.withTimeAndSearch(elapsed, Optional.empty());
         }
         TestResult.Search size = new TestResult.Search(search.seed(), search.counts().ended());
-        return withFallbacks.finished(elapsed, Optional.of(size));
+        return withFallbacks.withTimeAndSearch(elapsed, Optional.of(size));
     }
 }

@@ -40,8 +40,8 @@ record TrafficCheck(TestRuns runs) {
         boolean isLevelOnDefaultEngine = spec.level().isPresent() && spec.engine().isEmpty();
         if (isLevelOnDefaultEngine && stopped.hasExhaustedMessageLimit()) {
             Finding flood = describeFlood(stopped);
-            runs.notice(flood);
-            return state.with(state.result().and(List.of(flood))).endStep(Outcome.FAILED);
+            runs.reportFinding(flood);
+            return state.with(state.result().withFindings(List.of(flood))).endStep(Outcome.FAILED);
         }
         return state.endStep(Outcome.STOPPED);
     }

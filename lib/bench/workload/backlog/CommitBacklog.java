@@ -70,7 +70,7 @@ public final class CommitBacklog implements Backlog {
     }
 
     private ClientStep onReply(List<String> batch, List<String> laterKeys) {
-        Map<String, MissingCommit> stillMissing = checker.missingOn(node);
+        Map<String, MissingCommit> stillMissing = checker.missingCommitsOn(node);
         for (String key : batch) {
             if (!stillMissing.containsKey(key)) {
                 remainingKeys.remove(key);
@@ -85,7 +85,7 @@ public final class CommitBacklog implements Backlog {
         if (remainingKeys.isEmpty() || !isLatestRoundComplete) {
             return Optional.empty();
         }
-        MissingCommit commit = checker.missingOn(node).get(remainingKeys.first());
+        MissingCommit commit = checker.missingCommitsOn(node).get(remainingKeys.first());
         String waited = Times.seconds(waitedNanos);
         List<String> proof =
                 List.of(

@@ -16,7 +16,7 @@ import bench.history.Op;
 record FinalRead(Op invocation, Op completion, Map<Object, Op> known) {
 
     /** Returns the final reads of a history, whether they succeeded or not, in the order of their completions. */
-    static List<FinalRead> in(History history) {
+    static List<FinalRead> allIn(History history) {
         Map<Object, Op> known = knownElements(history);
         return finalReadCompletions(history).stream()
                 .map(completion -> new FinalRead(history.invocationOf(completion), completion, known))

@@ -56,11 +56,11 @@ public final class SetBacklog implements Backlog {
      *
      * @param readField the field of a read's reply that has the elements
      */
-    public static List<Backlog> in(History history, Settings settings, String readField) {
+    public static List<Backlog> findAll(History history, Settings settings, String readField) {
         boolean mayLag = settings.rules().contains(Rule.TOLERATE_LAG);
 
         Map<String, Backlog> byNode = new TreeMap<>();
-        for (FinalRead read : FinalRead.in(history)) {
+        for (FinalRead read : FinalRead.allIn(history)) {
             if (!read.completion().isOk() && !mayLag) {
                 continue;
             }

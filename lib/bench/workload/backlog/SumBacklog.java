@@ -33,7 +33,7 @@ public final class SumBacklog implements Backlog {
      * Returns the backlog of each node that has a wrong value in the last round of final reads, sorted by node. If a
      * node has several wrong reads, uses the earliest.
      */
-    public static List<Backlog> in(History history, Settings settings) {
+    public static List<Backlog> findAll(History history, Settings settings) {
         List<Op> ops = history.clientOps().toList();
         CounterTotal total = CounterTotal.of(ops);
         List<Op> lastRoundNewestFirst = ops.reversed().stream().takeWhile(Op::isFinal).toList();
@@ -57,7 +57,7 @@ public final class SumBacklog implements Backlog {
 
     @Override
     public int size() {
-        return total.distance(latestValue);
+        return total.distanceToAcceptable(latestValue);
     }
 
     @Override
@@ -76,7 +76,7 @@ public final class SumBacklog implements Backlog {
         if (size() == 0) {
             return Optional.empty();
         }
-        Violation wrongTotal = total.violatedBy(finalRead);
+        Violation wrongTotal = total.violationFor(finalRead);
         String waited = Times.seconds(waitedNanos);
         String noProgress = "%s later, %s read %d, and made no progress.".formatted(waited, node, latestValue);
         Violation.Proof proof = clients -> append(wrongTotal.proof().lines(clients), noProgress);

@@ -18,8 +18,8 @@ import bench.workload.Settings;
 public record FinalPhase(
         Supplier<Generator> official,
         Supplier<Generator> strict,
-        UnaryOperator<List<Invocation>> ofScenario,
-        Predicate<Op> beginsWith) {
+        UnaryOperator<List<Invocation>> finalOperationsForScenario,
+        Predicate<Op> isFirstOperation) {
 
     /**
      * Returns a phase in which each client invokes this read once.

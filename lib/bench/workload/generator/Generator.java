@@ -53,6 +53,6 @@ public interface Generator {
      * each node.
      */
     static Generator finalReads(Settings settings, List<Invocation> reads) {
-        return deal(settings.nodesWithClients(), reads.stream().map(Invocation::asFinal).toList());
+        return deal(settings.countNodesWithClients(), reads.stream().map(Invocation::asFinal).toList());
     }
 }

@@ -16,13 +16,13 @@ import bench.workload.larger.Ranges;
  *     hide a lost one from the audit
  * @param finalPhase what clients do after the faults are healed; empty if they do nothing more
  * @param ranges the sizes up to which a search tests the nodes in larger runs, such as the number of keys
- * @param largerRunFactory makes the operations of such a larger run
+ * @param larger makes the operations of such a larger run
  * @param renamer gives an operation other keys and values, for the shrinker. That is only possible where they are mere
  *     names: a counter's deltas are not
  */
 public record Requests(
         Generator.Factory official,
-        Generator.Factory brief,
+        Generator.Factory shortRun,
         Generator.Factory chaos,
         Optional<Generator.Factory> singleUseKeys,
         Optional<FinalPhase> finalPhase,
@@ -53,18 +53,18 @@ public record Requests(
     }
 
     public Requests withSingleUseKeys(Generator.Factory generator) {
-        return new Requests(official, brief, chaos, Optional.of(generator), finalPhase, ranges, larger, renamer);
+        return new Requests(official, shortRun, chaos, Optional.of(generator), finalPhase, ranges, larger, renamer);
     }
 
     public Requests withFinalPhase(FinalPhase phase) {
-        return new Requests(official, brief, chaos, singleUseKeys, Optional.of(phase), ranges, larger, renamer);
+        return new Requests(official, shortRun, chaos, singleUseKeys, Optional.of(phase), ranges, larger, renamer);
     }
 
     public Requests withLargerRuns(Ranges ranges, BiFunction<Keys, RandomGenerator, Operations> larger) {
-        return new Requests(official, brief, chaos, singleUseKeys, finalPhase, ranges, larger, renamer);
+        return new Requests(official, shortRun, chaos, singleUseKeys, finalPhase, ranges, larger, renamer);
     }
 
     public Requests renamedBy(BiFunction<Renaming, Invocation, Invocation> renamer) {
-        return new Requests(official, brief, chaos, singleUseKeys, finalPhase, ranges, larger, renamer);
+        return new Requests(official, shortRun, chaos, singleUseKeys, finalPhase, ranges, larger, renamer);
     }
 }

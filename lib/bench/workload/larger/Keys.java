@@ -56,7 +56,7 @@ public final class Keys {
     }
 
     /** Returns the key to write next, with a value that the key has never had. A key's values count up from 1. */
-    KeyAccess write() {
+    KeyAccess nextWrite() {
         if (unwrittenKeys.isEmpty() && isNewKeyDue()) {
             int newKey = lastValues.size();
             unwrittenKeys.add(newKey);

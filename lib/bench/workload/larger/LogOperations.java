@@ -55,7 +55,7 @@ public final class LogOperations implements Operations {
 
     @Override
     public Invocation write() {
-        return send(keys.write());
+        return send(keys.nextWrite());
     }
 
     @Override
@@ -105,7 +105,7 @@ public final class LogOperations implements Operations {
             Invocation assignFew = assign(keys.allUsed().limit(MAX_ASSIGNED_KEYS));
             Invocation assignAll = assign(keys.allUsed());
             List<Invocation> operations = List.of(CRASH, assignFew, assignFew, assignAll, POLL);
-            for (int thread = 0; thread < settings.nodesWithClients(); thread++) {
+            for (int thread = 0; thread < settings.countNodesWithClients(); thread++) {
                 remainingByThread.add(new ArrayDeque<>(operations));
             }
         }

@@ -11,7 +11,7 @@ import bench.base.text.Nouns;
  * @param container the noun for what one key holds, such as "log"
  * @param item the noun for what one write adds to it, such as "message"
  */
-public record Ranges(Sizes ends, String container, String item) {
+public record Ranges(Sizes maxSizes, String container, String item) {
 
     /** A little beyond 1,000 and 1,024, the usual capacities of a queue, a page or a segment. */
     private static final int MAX_WRITES = 1_100;
@@ -40,7 +40,7 @@ public record Ranges(Sizes ends, String container, String item) {
 
     /** Returns the basic ranges of a workload that stores data: {@link #STATELESS}, plus many writes to one key. */
     public static Ranges of(String container, String item) {
-        return new Ranges(STATELESS.ends, container, item).with(Dimension.KEY_WRITES, MAX_WRITES);
+        return new Ranges(STATELESS.maxSizes, container, item).with(Dimension.KEY_WRITES, MAX_WRITES);
     }
 
     /** Adds many writes during one partition, for nodes that go on accepting writes while they are isolated. */
@@ -63,7 +63,7 @@ public record Ranges(Sizes ends, String container, String item) {
     }
 
     private Ranges with(Dimension dimension, int maxSize) {
-        return new Ranges(ends.with(dimension, maxSize), container, item);
+        return new Ranges(maxSizes.with(dimension, maxSize), container, item);
     }
 
     /** Describes the sizes of many runs, as in "4 requests at once on a node, logs of 1,100 messages". */
@@ -83,7 +83,7 @@ public record Ranges(Sizes ends, String container, String item) {
     /** Returns a phrase for each size whose dimension this workload has. */
     private List<String> phrases(Sizes sizes, BiFunction<Dimension, Integer, String> toPhrase) {
         return sizes.dimensions()
-                .filter(ends::has)
+                .filter(maxSizes::has)
                 .map(dimension -> toPhrase.apply(dimension, sizes.get(dimension)))
                 .toList();
     }

@@ -39,7 +39,7 @@ public final class RegisterOperations implements Operations {
 
     @Override
     public Invocation write() {
-        KeyAccess write = keys.write();
+        KeyAccess write = keys.nextWrite();
         long key = keyOrReplacement((Long) write.key());
         writtenKeys.add(key);
 

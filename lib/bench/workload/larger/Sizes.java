@@ -38,14 +38,14 @@ public record Sizes(Map<Dimension, Integer> values) {
     }
 
     /** Returns the sizes in those dimensions that pass the filter. */
-    public Sizes only(Predicate<Dimension> isKept) {
+    public Sizes filterDimensions(Predicate<Dimension> isKept) {
         Stream<Dimension> kept = dimensions().filter(isKept);
         return new Sizes(kept.collect(Collectors.toUnmodifiableMap(Function.identity(), this::get)));
     }
 
     /** Returns the sizes that are large enough for a failure to depend on them, and so are worth reporting. */
     public Sizes notable() {
-        return only(dimension -> get(dimension) > largestOrdinarySize(dimension));
+        return filterDimensions(dimension -> get(dimension) > largestOrdinarySize(dimension));
     }
 
     private int largestOrdinarySize(Dimension dimension) {

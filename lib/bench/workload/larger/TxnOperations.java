@@ -14,7 +14,7 @@ import bench.workload.generator.Invocation;
  *
  * @param usesLists true if transactions append to lists, and false if they write to registers
  */
-public record TxnOperations(Settings settings, Keys keys, RandomGenerator random, boolean ofLists)
+public record TxnOperations(Settings settings, Keys keys, RandomGenerator random, boolean usesLists)
         implements Operations {
 
     /** Returns a transaction with at least one write. Each draws its own share of reads, from none to nearly all. */
@@ -27,7 +27,7 @@ public record TxnOperations(Settings settings, Keys keys, RandomGenerator random
         List<List<Object>> microOperations = new ArrayList<>();
         for (int i = 0; i < length; i++) {
             boolean isRead = i != guaranteedWriteIndex && random.nextDouble() < readProbability;
-            microOperations.add(isRead ? microRead(keys.drawUsedKey()) : microWrite(keys.write()));
+            microOperations.add(isRead ? microRead(keys.drawUsedKey()) : microWrite(keys.nextWrite()));
         }
         return new Invocation("txn", microOperations);
     }
@@ -45,7 +45,7 @@ public record TxnOperations(Settings settings, Keys keys, RandomGenerator random
     }
 
     private List<Object> microWrite(KeyAccess write) {
-        return new Mop(Keyword.of(ofLists ? "append" : "w"), write.key(), write.value()).toList();
+        return new Mop(Keyword.of(usesLists ? "append" : "w"), write.key(), write.value()).toList();
     }
 
     private static List<Object> microRead(long key) {
@@ -59,7 +59,7 @@ public record TxnOperations(Settings settings, Keys keys, RandomGenerator random
     /** Reads all lists, in transactions of the largest length. Registers are read by the bench's audit instead. */
     @Override
     public Optional<Generator> finalReads() {
-        if (!ofLists) {
+        if (!usesLists) {
             return Optional.empty();
         }
         Stream<List<Long>> batches = keys.allUsed().boxed().gather(Gatherers.windowFixed(settings.maxTxnLength()));

@@ -14,8 +14,8 @@ public final class EchoModel implements Model {
     @Override
     public void exercise(QuietClient client) {
         int number = 1;
-        for (String node : client.turns()) {
-            client.ask(node, body("echo", "echo", "Please echo " + number));
+        for (String node : client.roundRobinNodes()) {
+            client.sendUntilAccepted(node, body("echo", "echo", "Please echo " + number));
             number++;
         }
     }

@@ -18,14 +18,16 @@ import bench.history.format.Json;
 public record Expected(
         Kind kind,
         String field,
-        Object shown,
+        Object displayValue,
         Predicate<Object> accepts,
         Predicate<Map<?, ?>> tolerates,
-        Expected form) {
+        Expected requiredFormat) {
 
     private static final String ERROR_CODE_FIELD = "code";
+
     /** The {@link #field} of a bare acknowledgement, in which only the type of the reply matters. */
     private static final String NO_FIELD = null;
+
     private static final Expected ANY_FORM = null;
 
     /** A bare acknowledgement of a change, such as {@code write_ok}. */
@@ -65,13 +67,13 @@ public record Expected(
 
     /** Returns a copy for which these wrong replies deserve only a warning. */
     Expected tolerating(Predicate<Map<?, ?>> isTolerated) {
-        return new Expected(kind, field, shown, accepts, isTolerated, form);
+        return new Expected(kind, field, displayValue, accepts, isTolerated, requiredFormat);
     }
 
     /** Returns a copy for which a reply is unusable unless the value of its field passes this test. */
     Expected requiringForm(Description description, Predicate<Object> isUsable) {
         Expected requiredForm = matching(kind, field, description, isUsable);
-        return new Expected(kind, field, shown, accepts, tolerates, requiredForm);
+        return new Expected(kind, field, displayValue, accepts, tolerates, requiredForm);
     }
 
     boolean isChange() {
@@ -80,11 +82,11 @@ public record Expected(
 
     /** Whether the reply has the field, but in a form that Maelstrom cannot check. */
     boolean isUnusable(Exchange exchange) {
-        if (form == null) {
+        if (requiredFormat == null) {
             return false;
         }
         Map<?, ?> reply = exchange.reply();
-        return reply.containsKey(field) && !form.accepts.test(reply.get(field));
+        return reply.containsKey(field) && !requiredFormat.accepts.test(reply.get(field));
     }
 
     /** Whether the reply is right. */
@@ -103,12 +105,12 @@ public record Expected(
     /** Returns a text such as {@code read_ok {"value":3}}. If the reply is unusable, it describes the form instead. */
     String describe(Exchange exchange) {
         if (isUnusable(exchange)) {
-            return form.describe(exchange);
+            return requiredFormat.describe(exchange);
         }
         if (field == null) {
             return replyType(exchange);
         }
-        String value = shown instanceof Description(String text) ? " " + text : Json.write(shown);
+        String value = displayValue instanceof Description(String text) ? " " + text : Json.write(displayValue);
         return replyType(exchange) + " {\"%s\":%s}".formatted(field, value);
     }
 

@@ -27,8 +27,8 @@ public final class IdModel implements Model {
 
     @Override
     public void exercise(QuietClient client) {
-        for (String node : client.turns()) {
-            client.ask(node, body("generate"));
+        for (String node : client.roundRobinNodes()) {
+            client.sendUntilAccepted(node, body("generate"));
         }
     }
 

@@ -51,7 +51,7 @@ final class LogScript {
         String firstKey = Integer.toString(2 * round);
         String secondKey = Integer.toString(2 * round + 1);
         List<String> keys = List.of(firstKey, secondKey);
-        String node = client.node(round);
+        String node = client.nodeForTurn(round);
 
         // One log has a message, the other is empty, and nothing is committed.
         send(node, firstKey);
@@ -60,8 +60,8 @@ final class LogScript {
 
         // Both logs get messages through several nodes.
         for (int turn = round; turn < round + SENDS_PER_KEY; turn++) {
-            send(client.node(turn), firstKey);
-            send(client.node(turn), secondKey);
+            send(client.nodeForTurn(turn), firstKey);
+            send(client.nodeForTurn(turn), secondKey);
         }
         pollEverywhere(keys, BEGINNING);
         pollEverywhere(keys, AFTER_FIRST);
@@ -78,15 +78,15 @@ final class LogScript {
     }
 
     private void send(String node, String key) {
-        client.ask(node, body("send", "key", key, "msg", FIRST_MESSAGE + model.acknowledgedSends()));
+        client.sendUntilAccepted(node, body("send", "key", key, "msg", FIRST_MESSAGE + model.acknowledgedSends()));
     }
 
     private void commit(String node, List<String> keys, Position position) {
-        client.ask(node, body("commit_offsets", "offsets", offsetsAt(keys, position)));
+        client.sendUntilAccepted(node, body("commit_offsets", "offsets", offsetsAt(keys, position)));
     }
 
     private void listCommits(String node, List<String> keys) {
-        client.ask(node, body("list_committed_offsets", "keys", keys.stream().sorted().toList()));
+        client.sendUntilAccepted(node, body("list_committed_offsets", "keys", keys.stream().sorted().toList()));
     }
 
     /** Polls each node until it has returned all messages from this position on. A single poll may return fewer. */
@@ -94,7 +94,7 @@ final class LogScript {
         for (String node : client.nodes()) {
             Map<String, Long> from = offsetsAt(keys, start);
             do {
-                Map<?, ?> reply = client.ask(node, body("poll", "offsets", new TreeMap<>(from)));
+                Map<?, ?> reply = client.sendUntilAccepted(node, body("poll", "offsets", new TreeMap<>(from)));
                 from.replaceAll((key, offset) -> LogMessages.nextOffset(reply.get("msgs"), key).orElse(offset));
             } while (!model.fullPollResult(from).isEmpty());
         }

@@ -57,7 +57,7 @@ public final class QuietClient {
         this.checker = checker;
         this.skippedTypes = skippedTypes;
         if (coordination != Coordination.NONE) { // the nodes may first elect a leader
-            pause(Duration.ofNanos(LivenessChecker.RECOVERY_NANOS));
+            delayNextRequest(Duration.ofNanos(LivenessChecker.RECOVERY_NANOS));
         }
     }
 
@@ -80,17 +80,17 @@ public final class QuietClient {
     }
 
     /** Returns the node whose turn this is, round-robin. */
-    String node(int turn) {
+    String nodeForTurn(int turn) {
         return nodes.get(turn % nodes.size());
     }
 
     /** Returns all nodes in order, repeated if necessary until the list has {@link #MIN_TURNS} entries. */
-    List<String> turns() {
-        return IntStream.range(0, Math.max(MIN_TURNS, nodes.size())).mapToObj(this::node).toList();
+    List<String> roundRobinNodes() {
+        return IntStream.range(0, Math.max(MIN_TURNS, nodes.size())).mapToObj(this::nodeForTurn).toList();
     }
 
     /** Adds to the time that passes before the next request. */
-    void pause(Duration time) {
+    void delayNextRequest(Duration time) {
         pendingPause = pendingPause.plus(time);
     }
 
@@ -100,7 +100,7 @@ public final class QuietClient {
      *
      * @throws StopException if the reply is a mismatch, or the run has ended
      */
-    Map<?, ?> ask(String node, Map<String, Object> request) {
+    Map<?, ?> sendUntilAccepted(String node, Map<String, Object> request) {
         if (skippedTypes.contains(request.get("type"))) {
             return Map.of();
         }
@@ -111,16 +111,16 @@ public final class QuietClient {
             switch (checker.check(exchange)) {
                 case CHANGED -> {
                     transport.accepted(exchange);
-                    pause(settlingTime(coordination));
+                    delayNextRequest(settlingTime(coordination));
                     return exchange.reply();
                 }
                 case READ -> {
                     transport.accepted(exchange);
                     return exchange.reply();
                 }
-                case TRY_NEXT_NODE -> target = node(nodes.indexOf(target) + 1);
+                case TRY_NEXT_NODE -> target = nodeForTurn(nodes.indexOf(target) + 1);
                 case TRY_LATER -> {
-                    pause(retryPause);
+                    delayNextRequest(retryPause);
                     retryPause = Collections.min(List.of(retryPause.multipliedBy(2), MAX_RETRY));
                     target = node;
                 }

@@ -13,7 +13,7 @@ import bench.workload.generator.Invocation;
 
 /**
  * The quiet run of a workload: a test without faults, which sends one request at a time, and compares each reply with
- * the workload's {@link Model}. {@link #sendRequests} sends the requests, and {@link #check} gives the verdict on a
+ * the workload's {@link Model}. {@link #drive} sends the requests, and {@link #check} gives the verdict on a
  * history.
  *
  * @param isAlwaysAvailable whether the test demands availability. A node then gets no time for an election, and may not
@@ -39,7 +39,8 @@ public record QuietRun(Workload workload, Settings settings, boolean isAlwaysAva
      * @param warning the first reply that was wrong, but tolerated
      * @param checkedRequestCount how many requests were compared with the model, from the first one on
      */
-    public record Deviations(Map<Requirement, Violation> violations, Optional<Violation> warning, int checked) {}
+    public record Deviations(
+            Map<Requirement, Violation> violations, Optional<Violation> warning, int checkedRequestCount) {}
 
     /** Sends the requests of the model's script, up to the first mismatch. */
     public void drive(Transport transport) {
@@ -104,7 +105,7 @@ public record QuietRun(Workload workload, Settings settings, boolean isAlwaysAva
      *
      * @param proof the invocations of the violation's operations
      */
-    public static Optional<Op> firstTry(List<Op> proof) {
+    public static Optional<Op> firstTryOfRepeatedRequest(List<Op> proof) {
         if (proof.size() < 2) {
             return Optional.empty();
         }

@@ -31,11 +31,11 @@ public final class RegisterModel implements Model {
     /** Takes each key through the same changes on different nodes, and reads it on all nodes after each change. */
     @Override
     public void exercise(QuietClient client) {
-        int keyCount = client.turns().size();
+        int keyCount = client.roundRobinNodes().size();
         for (int key = 0; key < keyCount; key++) {
-            String firstNode = client.node(key);
-            String secondNode = client.node(key + 1);
-            String thirdNode = client.node(key + 2);
+            String firstNode = client.nodeForTurn(key);
+            String secondNode = client.nodeForTurn(key + 1);
+            String thirdNode = client.nodeForTurn(key + 2);
             casAndRead(client, firstNode, key, 0, 1); // fails, because the key does not exist
             writeAndRead(client, firstNode, key, 3);
             casAndRead(client, secondNode, key, 1, 2); // fails, because the value is 3
@@ -51,18 +51,18 @@ public final class RegisterModel implements Model {
     }
 
     private static void writeAndRead(QuietClient client, String node, long key, long value) {
-        client.ask(node, body("write", "key", key, "value", value));
+        client.sendUntilAccepted(node, body("write", "key", key, "value", value));
         readEverywhere(client, key);
     }
 
     private static void casAndRead(QuietClient client, String node, long key, long from, long to) {
-        client.ask(node, body("cas", "key", key, "from", from, "to", to));
+        client.sendUntilAccepted(node, body("cas", "key", key, "from", from, "to", to));
         readEverywhere(client, key);
     }
 
     private static void readEverywhere(QuietClient client, long key) {
         for (String node : client.nodes()) {
-            client.ask(node, body("read", "key", key));
+            client.sendUntilAccepted(node, body("read", "key", key));
         }
     }
 

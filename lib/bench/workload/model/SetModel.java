@@ -32,10 +32,10 @@ public final class SetModel implements Model {
     public void exercise(QuietClient client) {
         readEverywhere(client);
 
-        addNextElement(client, client.node(0));
+        addNextElement(client, client.nodeForTurn(0));
         readEverywhere(client);
 
-        for (String node : client.turns()) {
+        for (String node : client.roundRobinNodes()) {
             addNextElement(client, node);
         }
         readEverywhere(client);
@@ -44,12 +44,12 @@ public final class SetModel implements Model {
     /** Adds the next of 1, 0, 3, 2, 5, 4, … A node must not rely on ascending elements, which nobody promises. */
     private void addNextElement(QuietClient client, String node) {
         long element = elements.size() ^ 1; // flipping the lowest bit swaps each pair of neighbours
-        client.ask(node, body(addType, elementField, element));
+        client.sendUntilAccepted(node, body(addType, elementField, element));
     }
 
     private static void readEverywhere(QuietClient client) {
-        for (String node : client.turns()) {
-            client.ask(node, body("read"));
+        for (String node : client.roundRobinNodes()) {
+            client.sendUntilAccepted(node, body("read"));
         }
     }
 

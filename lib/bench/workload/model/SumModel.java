@@ -45,8 +45,8 @@ public final class SumModel implements Model {
             readFrom(client, client.nodes());
         }
         for (int batch = 0; batch < FULL_BATCHES; batch++) {
-            addBatch(client, client.turns().size());
-            readFrom(client, client.turns());
+            addBatch(client, client.roundRobinNodes().size());
+            readFrom(client, client.roundRobinNodes());
         }
     }
 
@@ -55,14 +55,14 @@ public final class SumModel implements Model {
             long signedDelta = DELTAS.get(additions % DELTAS.size());
             long delta = onlyGrows ? Math.abs(signedDelta) : signedDelta;
             // Begins with the second node, so that the reads which follow ask idle nodes before and after the writer.
-            String node = client.node(additions + 1);
-            client.ask(node, body("add", "delta", delta));
+            String node = client.nodeForTurn(additions + 1);
+            client.sendUntilAccepted(node, body("add", "delta", delta));
         }
     }
 
     private static void readFrom(QuietClient client, List<String> nodes) {
         for (String node : nodes) {
-            client.ask(node, body("read"));
+            client.sendUntilAccepted(node, body("read"));
         }
     }
 

@@ -22,7 +22,7 @@ public final class TxnModel implements Model {
     /** A micro-operation is {@code [function, key, value]}. */
     private static final int MICRO_OP_LENGTH = 3;
 
-    private final boolean ofLists;
+    private final boolean usesLists;
     private final boolean mayLag;
 
     /** For each key, all values that were written or appended to it, oldest first. */
@@ -51,11 +51,11 @@ public final class TxnModel implements Model {
     private record LastWrite(long endNanos, Set<String> readers) {}
 
     /**
-     * @param ofLists true if transactions append to lists, and false if they write to registers
+     * @param usesLists true if transactions append to lists, and false if they write to registers
      * @param mayLag  whether the consistency model lets a read miss the latest writes
      */
-    public TxnModel(boolean ofLists, boolean mayLag) {
-        this.ofLists = ofLists;
+    public TxnModel(boolean usesLists, boolean mayLag) {
+        this.usesLists = usesLists;
         this.mayLag = mayLag;
     }
 
@@ -71,7 +71,7 @@ public final class TxnModel implements Model {
 
     /** Returns the JSON form of a write. */
     List<Object> write(long key, long value) {
-        return List.of(ofLists ? "append" : "w", key, value);
+        return List.of(usesLists ? "append" : "w", key, value);
     }
 
     @Override
@@ -155,7 +155,7 @@ public final class TxnModel implements Model {
             } else if (visible.isEmpty()) {
                 results.add(read(op.key()));
             } else {
-                Object result = ofLists ? List.copyOf(visible) : visible.getLast();
+                Object result = usesLists ? List.copyOf(visible) : visible.getLast();
                 results.add(List.of("r", op.key(), result));
             }
         }
@@ -164,7 +164,7 @@ public final class TxnModel implements Model {
 
     /** Replaces each empty list in a reply with null, because a list without appends may be read as either. */
     private Object normalize(Object value) {
-        if (ofLists && value instanceof List<?> items) {
+        if (usesLists && value instanceof List<?> items) {
             return items.isEmpty() ? null : items.stream().map(this::normalize).toList();
         }
         return value;

@@ -36,8 +36,8 @@ final class TxnScript {
     private void runRound(int round) {
         long x = 2L * round;
         long y = x + 1;
-        String firstNode = client.node(round);
-        String secondNode = client.node(round + 1);
+        String firstNode = client.nodeForTurn(round);
+        String secondNode = client.nodeForTurn(round + 1);
         List<List<Object>> readBack = List.of(read(x), read(y), read(0)); // key 0 must outlast the later rounds
 
         writeAndReadBack(firstNode, List.of(read(x), write(x, 5), read(x)), readBack);
@@ -48,11 +48,11 @@ final class TxnScript {
 
     /** Runs a writing transaction on one node, and then a read-only transaction on every node. */
     private void writeAndReadBack(String writer, List<List<Object>> transaction, List<List<Object>> readBack) {
-        client.ask(writer, body("txn", "txn", transaction));
+        client.sendUntilAccepted(writer, body("txn", "txn", transaction));
         for (String reader : client.nodes()) {
-            client.ask(reader, body("txn", "txn", readBack));
+            client.sendUntilAccepted(reader, body("txn", "txn", readBack));
         }
-        client.pause(PAUSE_BETWEEN_WRITES);
+        client.delayNextRequest(PAUSE_BETWEEN_WRITES);
     }
 
     private List<Object> write(long key, long value) {

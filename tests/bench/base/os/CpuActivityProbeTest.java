@@ -28,15 +28,15 @@ class CpuActivityProbeTest {
         Process loops = new ProcessBuilder("sh", "-c", "while :; do :; done").start();
         Process sleeps = new ProcessBuilder("sleep", "1000").start();
         try {
-            looks.computes(loops.toHandle());
-            assertTrue(happens(() -> looks.computes(loops.toHandle())), "it loops");
+            looks.isComputing(loops.toHandle());
+            assertTrue(happens(() -> looks.isComputing(loops.toHandle())), "it loops");
             assertTrue(happens(() -> looks.processorTime(loops.toHandle()).isPositive()), "it uses the processor");
-            assertTrue(happens(() -> !looks.computes(sleeps.toHandle())), "it sleeps");
+            assertTrue(happens(() -> !looks.isComputing(sleeps.toHandle())), "it sleeps");
         } finally {
             loops.destroyForcibly().waitFor();
             sleeps.destroyForcibly().waitFor();
         }
-        assertFalse(looks.computes(loops.toHandle()), "it has ended");
+        assertFalse(looks.isComputing(loops.toHandle()), "it has ended");
     }
 
     /** The first four are in the format of macOS, the others in that of POSIX. An ended process has no line. */
@@ -57,7 +57,7 @@ class CpuActivityProbeTest {
             throws IOException {
         CpuActivityProbe looks =
                 new CpuActivityProbe(folder, Shell.program(folder.resolve("ps"), "echo '" + line + "'").toString());
-        assertEquals(computes, looks.computes(ProcessHandle.current()));
+        assertEquals(computes, looks.isComputing(ProcessHandle.current()));
         assertEquals(time, looks.processorTime(ProcessHandle.current()));
     }
 

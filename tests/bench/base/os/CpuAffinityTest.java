@@ -22,7 +22,7 @@ class CpuAffinityTest {
         Process process = new ProcessBuilder("cat").start();
         FutureTask<String> sharing =
                 new FutureTask<>(() -> {
-                    CpuAffinity.shareWith(process.toHandle());
+                    CpuAffinity.pinThreadAndProcess(process.toHandle());
                     return allowed(THREAD);
                 });
         Thread.ofPlatform().start(sharing);

@@ -11,7 +11,7 @@ class WaitNoticeTest {
 
     private String printedUntilTheFirstNotice(TerminalStream out) throws InterruptedException {
         printed.reset();
-        try (WaitNotice _ = WaitNotice.of(out, "building")) {
+        try (WaitNotice _ = WaitNotice.start(out, "building")) {
             while (!printed.toString().contains("building")) {
                 Thread.sleep(20);
             }

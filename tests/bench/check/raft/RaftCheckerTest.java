@@ -153,7 +153,7 @@ keys have another order      | elected    | 0>1 {'type':'AppendEntries','Term':1
     void aCorrectNodeMaySendThis(String what, String start, String steps) {
         RaftChecker checker = after(start, steps);
         assertEquals("none", headline(checker));
-        assertEquals(Map.of(), checker.suspensions());
+        assertEquals(Map.of(), checker.suspendedRulesByReason());
     }
 
     @Test
@@ -161,8 +161,8 @@ keys have another order      | elected    | 0>1 {'type':'AppendEntries','Term':1
         RaftChecker checker =
                 after("elected", "0>1 append 1 0@0 0 1; 0>1 append 1 0@0 0 1 1; 1>0 ack 1 yes; 0>1 append 1 2@1 2");
         assertEquals("none", headline(checker));
-        assertEquals(List.of(List.of("commitment")), List.copyOf(checker.suspensions().values()));
-        assertEquals(1, checker.unlinkedReplies());
+        assertEquals(List.of(List.of("commitment")), List.copyOf(checker.suspendedRulesByReason().values()));
+        assertEquals(1, checker.unlinkedReplyCount());
     }
 
     @Test
@@ -170,7 +170,10 @@ keys have another order      | elected    | 0>1 {'type':'AppendEntries','Term':1
         String lists = "0>1 {'type':'append_entries','term':1,'prev_log_index':0,'prev_log_term':0,'entries':[[1,5]]};";
         RaftChecker checker = after("elected", lists + "1>0 ack 1 yes; 0>1 append 1 1@1 1; 1>0 ack 1 yes");
         assertEquals("none", headline(checker));
-        assertTrue(checker.suspensions().get("a message had no readable term in an entry").contains("commitment"));
+        assertTrue(
+                checker.suspendedRulesByReason()
+                        .get("a message had no readable term in an entry")
+                        .contains("commitment"));
         assertTrue(headline(after("elected", lists + "2>1 ask 1 0@0; 1>2 vote 1 yes")).contains("one vote per term"));
     }
 
@@ -178,7 +181,7 @@ keys have another order      | elected    | 0>1 {'type':'AppendEntries','Term':1
     void aRuleCountsOnlyIfItsFieldsOccurInTheRun() {
         String unread = "0>1 ask 1 0@0; 1>0 {'type':'vote','term':1,'ok':true}; 0>1 append 1 0@0 0";
         assertEquals("none", headline(play(unread)));
-        assertTrue(play(unread).missingFields().get("vote_granted").contains("majority of votes"));
+        assertTrue(play(unread).uncheckedRulesByMissingField().get("vote_granted").contains("majority of votes"));
         assertTrue(headline(play(unread + "; 0>2 ask 1 0@0; 2>0 vote 1 yes")).contains("majority of votes"));
     }
 
@@ -261,7 +264,7 @@ request_vote_ok has vote_granted, but needs vote_granted as a JSON boolean \
 ``  | 0>1 ask 1 0@0; 1>0 {'type':'request_vote_ok','term':1}
 """)
     void fieldsUnderOtherNamesAreNamedAndOmittedZerosAreNot(String unread, String steps) {
-        assertEquals(unread, String.join("; ", play(steps).unreadFields()));
+        assertEquals(unread, String.join("; ", play(steps).describeUnreadFields()));
     }
 
     @Test
@@ -285,7 +288,7 @@ request_vote_ok has vote_granted, but needs vote_granted as a JSON boolean \
     void otherProtocolsAreNotRecognized() {
         RaftChecker checker = play("0>1 {'type':'append','term':1,'entries':[]}; 1>0 {'type':'ack','term':1}");
         assertFalse(checker.hasSeenLeader());
-        assertEquals(0, checker.requests());
+        assertEquals(0, checker.requestCount());
     }
 
     @Test
@@ -353,8 +356,8 @@ request_vote_ok has vote_granted, but needs vote_granted as a JSON boolean \
                                     .limit(60)
                                     .collect(Collectors.joining(";")));
             assertEquals(NODES.size(), checker.table().rows().size());
-            assertTrue(checker.unreadFields().stream().allMatch(clause -> clause.contains(", but needs ")));
-            recognized += checker.requests();
+            assertTrue(checker.describeUnreadFields().stream().allMatch(clause -> clause.contains(", but needs ")));
+            recognized += checker.requestCount();
         }
         assertTrue(recognized > 300);
     }

@@ -23,7 +23,7 @@ class CounterexamplePrinterTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Context context = Contexts.printingTo(out, Contexts.in(folder));
 
-        new CounterexamplePrinter(context).printMetrics(run, official.limits());
+        new CounterexamplePrinter(context).printLimitComparison(run, official.limits());
 
         assertLinesMatch(
                 List.of(

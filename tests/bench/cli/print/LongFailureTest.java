@@ -84,7 +84,7 @@ class LongFailureTest {
                                 .orElseThrow(() -> new AssertionError(text))
                                 .group(1));
         assertEquals(TOO_MANY_LINES, codeLinesIn(Files.readString(file)));
-        assertTrue(OwnedRun.at(file.getParent()).isPresent());
+        assertTrue(OwnedRun.ifOwned(file.getParent()).isPresent());
     }
 
     @ParameterizedTest

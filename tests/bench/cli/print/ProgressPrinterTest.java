@@ -36,8 +36,10 @@ class ProgressPrinterTest {
                         .filter(name -> !name.contains("@"))
                         .toList();
         assertTrue(names.contains("G1c") && names.contains("poll-skip"), names::toString);
-        assertEquals(List.of(), names.stream().filter(name -> !Anomaly.named(name).inWords().contains(" ")).toList());
-        assertEquals(Anomaly.named("G1c").inWords(), Anomaly.named("G1c-realtime").inWords());
+        assertEquals(
+                List.of(),
+                names.stream().filter(name -> !Anomaly.named(name).plainDescription().contains(" ")).toList());
+        assertEquals(Anomaly.named("G1c").plainDescription(), Anomaly.named("G1c-realtime").plainDescription());
         assertEquals("G1c", Anomaly.named("G1c").noun(), "warnings in results keep Jepsen's name");
     }
 

@@ -72,12 +72,13 @@ class SearchPrinterTest {
                 TestSpec.of(script.toString(), CommandReader.parse(List.of(options.split(" "))))
                         .withEngine(EngineKind.SIM);
 
-        TestResult result = new TestPrinter(context, "", false).print(new TestService(context), spec);
+        TestResult result = new TestPrinter(context, "", false).runAndPrint(new TestService(context), spec);
 
         SwarmResult search = result.runs().search().orElseThrow().swarm().orElseThrow();
-        assertTrue(search.cutShort() > 0, search::toString);
+        assertTrue(search.runsStoppedForCost() > 0, search::toString);
         String printed = out.toString(StandardCharsets.UTF_8);
-        assertTrue(printed.contains("no wrong answer in " + (search.ended() - search.unjudged()) + " "), printed);
-        assertEquals(search.ended(), result.search().orElseThrow().runs(), "the JSON counts every run");
+        assertTrue(
+                printed.contains("no wrong answer in " + (search.endedRuns() - search.unjudgedRuns()) + " "), printed);
+        assertEquals(search.endedRuns(), result.search().orElseThrow().runs(), "the JSON counts every run");
     }
 }

@@ -22,7 +22,7 @@ class WarmUpTest {
         WarmUp warmUp = new WarmUp(Contexts.of(Shell.in(folder), printed, printed, 1, Context.NodeLimits.DEFAULT));
         assertFalse(warmUp.nextRound().isPresent());
 
-        warmUp.expect(TestSpec.of("missing.java", TestOptions.minimal("echo", 1).withLatestSimVersion()));
+        warmUp.chooseLevelFor(TestSpec.of("missing.java", TestOptions.minimal("echo", 1).withLatestSimVersion()));
         warmUp.nextRound().orElseThrow().cancel(true);
         int rounds = 0;
         for (; warmUp.nextRound().orElse(null) instanceof FutureTask<Boolean> round; rounds++) {
@@ -33,9 +33,9 @@ class WarmUpTest {
         assertEquals("", printed.toString());
         assertEquals(List.of(), FileTree.children(folder).toList());
 
-        warmUp.expect(Catalogue.require("1").spec("missing.java"));
+        warmUp.chooseLevelFor(Catalogue.require("1").spec("missing.java"));
         assertFalse(warmUp.nextRound().isPresent());
-        warmUp.expect(Catalogue.require("3c").spec("missing.java"));
+        warmUp.chooseLevelFor(Catalogue.require("3c").spec("missing.java"));
         assertTrue(warmUp.nextRound().isPresent());
     }
 }

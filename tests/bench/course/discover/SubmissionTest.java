@@ -65,7 +65,8 @@ class SubmissionTest {
         for (String name : files.split(" ")) {
             write(name);
         }
-        List<String> found = Submission.in(Contexts.in(folder), folder, true).stream().map(Submission::shown).toList();
+        List<String> found =
+                Submission.findByNames(Contexts.in(folder), folder, true).stream().map(Submission::shown).toList();
         assertEquals(programs == null ? "" : programs, String.join(", ", found));
     }
 
@@ -79,7 +80,7 @@ class SubmissionTest {
                         List.of("/bin/sh", folder.resolve("echo").toString()),
                         List.of("sh", "-e", folder.resolve("kafka.py").toString()),
                         List.of("python3", folder.resolve("txn.py").toString())),
-                Submission.in(Contexts.in(folder), folder, false).stream().map(Submission::command).toList());
+                Submission.findByNames(Contexts.in(folder), folder, false).stream().map(Submission::command).toList());
     }
 
     @Test
@@ -89,7 +90,7 @@ class SubmissionTest {
         Files.writeString(folder.resolve("kafka.sh"), "#!/bin/sh\nmaelstrom test -w kafka --bin ./node\n");
         assertEquals(
                 List.of("broadcast.js", "echo.py"),
-                Submission.in(Contexts.in(folder), folder, true).stream().map(Submission::shown).toList());
+                Submission.findByNames(Contexts.in(folder), folder, true).stream().map(Submission::shown).toList());
     }
 
     @Test
@@ -99,6 +100,6 @@ class SubmissionTest {
         Files.setLastModifiedTime(folder.resolve("target/debug/echo"), FileTime.fromMillis(1));
         assertEquals(
                 List.of("target/release/echo"),
-                Submission.in(Contexts.in(folder), folder, true).stream().map(Submission::shown).toList());
+                Submission.findByNames(Contexts.in(folder), folder, true).stream().map(Submission::shown).toList());
     }
 }

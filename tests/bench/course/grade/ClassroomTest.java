@@ -102,8 +102,9 @@ class ClassroomTest {
         handIn("echo.java", solution("echo.java"));
         handIn("mine/echo.java", solution("echo.java").replace("request.echo()", "1"));
         ClassroomTable.Person ada = grade(1);
-        assertEquals("1", ada.failed());
-        assertTrue(ada.why().matches("(?s).* Not counted[^:]*: echo.java"), ada.why());
+        assertEquals("1", ada.firstFailedLevel());
+        assertTrue(
+                ada.explanationWithCopies().matches("(?s).* Not counted[^:]*: echo.java"), ada.explanationWithCopies());
         assertEquals(ada, grade(0));
     }
 
@@ -115,7 +116,7 @@ class ClassroomTest {
         handIn("b_3d.java", variant("hub.java"));
         handIn("c_3e.java", variant("retry.java"));
         ClassroomTable.Person ada = grade(3);
-        assertEquals("3e", ada.failed());
+        assertEquals("3e", ada.firstFailedLevel());
         JsonNode costs =
                 JsonMapper.shared().readTree(new ClassroomTable(List.of(), List.of(ada)).json()).at("/0/costs");
         assertEquals(1.7, costs.at("/3d/msgs-per-op").asDouble(), 0.3, costs::toString);
@@ -132,18 +133,18 @@ class ClassroomTest {
     void upstreamsDemosDoNotCount() throws Exception {
         handIn("demo/ruby/echo.rb", "");
         handIn("demo/java/echo.java", solution("echo.java").replace("request", "message"));
-        assertEquals(0, grade(0).passed());
+        assertEquals(0, grade(0).passedLevelCount());
     }
 
     @Test
     void onlyWhatHasChangedIsTestedAgain() throws Exception {
         handIn("echo.java", "//SOURCES lib/Part.java\n" + solution("echo.java").replace("request", "message"));
         handIn("lib/Part.java", "class Part {}");
-        assertEquals(1, grade(1).passed());
+        assertEquals(1, grade(1).passedLevelCount());
         handIn("unique_ids.java", solution("unique_ids.java") + "does not compile");
         assertEquals(grade(1), grade(0));
         handIn("lib/Part.java", "class Part {{");
-        assertEquals(0, grade(1).passed());
+        assertEquals(0, grade(1).passedLevelCount());
         randomizedRuns++;
         grade(2);
     }
@@ -193,7 +194,7 @@ class ClassroomTest {
         handIn("echo.java", solution("echo.java").replace("request", "message"));
         launcher = _ -> new ProcessBuilder("sleep", "600").start();
         timeout = Duration.ofSeconds(1);
-        String explanation = grade(1).story();
+        String explanation = grade(1).explanation();
         assertTrue(explanation.contains("within 1 s"), explanation);
         grade(1);
     }
@@ -203,7 +204,7 @@ class ClassroomTest {
     void aFailureInRealTimeIsNotCached() throws Exception {
         handIn("echo.java", solution("echo.java").replace("request.echo()", "1"));
         engine = EngineKind.LIVE;
-        assertEquals("1", grade(1).failed());
+        assertEquals("1", grade(1).firstFailedLevel());
         grade(1);
     }
 }

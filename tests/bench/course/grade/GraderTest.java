@@ -59,7 +59,7 @@ class GraderTest {
         Files.writeString(folder.resolve("unique_ids.java"), "void main() { int id = true; }");
         Scorecard card = new Grader(context(), CommandThread::start, QUICK).gradeRepository(folder, GradeListener.NONE);
         assertEquals(List.of(Grade.Mark.PASSED, Grade.Mark.NOT_RUN), card.grades().stream().map(Grade::mark).toList());
-        assertEquals(List.of("1"), card.passed().stream().map(Challenge::level).toList());
+        assertEquals(List.of("1"), card.passedLevels().stream().map(Challenge::level).toList());
         assertEquals("echo.java", new ProgressFiles(context().folder(), _ -> {}).read().passed().get("1").file());
     }
 

@@ -67,7 +67,7 @@ class JepsenJournalTest {
     }
 
     private List<String> faultPeriods() throws IOException {
-        return FaultPeriod.in(JepsenHistory.read(store.resolve("history.edn"))).stream()
+        return FaultPeriod.allIn(JepsenHistory.read(store.resolve("history.edn"))).stream()
                 .map(period ->
                         "%s %d-%d".formatted(period.fault(), period.start().time() / MILLI, period.endNanos() / MILLI))
                 .toList();

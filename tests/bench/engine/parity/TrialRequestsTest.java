@@ -68,7 +68,7 @@ class TrialRequestsTest {
                                 .with(TestOption.WITHOUT, without == null ? Set.of() : Set.of(without))
                                 .validated());
         try (ParityCheck check = new ParityCheck(service.engines().sim(), service.prepare(spec).request())) {
-            assertEquals(Optional.empty(), check.ofOneNode());
+            assertEquals(Optional.empty(), check.compareOneNode());
             assertFalse(check.isIncomplete());
         }
         assertEquals(

@@ -51,7 +51,7 @@ class StackReplayTest extends ScriptPromise {
         Set<String> started = new HashSet<>();
 
         boolean isSame =
-                StackReplay.play(
+                StackReplay.replayAndCompare(
                         plan,
                         test,
                         new Player(

@@ -139,7 +139,7 @@ class JvmProbeTest {
         TestService service = new TestService(Contexts.in(folder));
         for (String workload : Workloads.names()) {
             TestOptions test = TestOptions.minimal(workload, 1).withLatestSimVersion().validated();
-            assertTrue(service.engines().sim().sharesJvm(service.prepare(TestSpec.of("thin.jar", test)).request()));
+            assertTrue(service.engines().sim().runsInProcess(service.prepare(TestSpec.of("thin.jar", test)).request()));
         }
     }
 

@@ -687,7 +687,9 @@ class SimulationProbeTest {
     void theSimulatorStopsWhenItHasGivenUpOnANode() throws InterruptedException {
         Python.assumeInstalled();
         Path library =
-                new ShimBuild(Contexts.in(folder), Contexts.cache(Contexts.installation().cache())).library().file();
+                new ShimBuild(Contexts.in(folder), Contexts.cache(Contexts.installation().cache()))
+                        .buildWorkingLibrary()
+                        .file();
         LaunchSpec launch = new LaunchSpec(List.of("python3", "-c", "while True: pass"), folder, System.getenv());
         NodeFactory nodes = ExternalSimNode.preloaded(launch, library);
         CompletableFuture<Thread> simulator = new CompletableFuture<>();
@@ -698,7 +700,7 @@ class SimulationProbeTest {
                             return nodes.create(around);
                         }),
                         Duration.ofMillis(300));
-        assertTrue(player.play(Scripts.parse(ECHO, 1), Journal.NOBODY).gaveUp());
+        assertTrue(player.play(Scripts.parse(ECHO, 1), Journal.NOBODY).simulatorGaveUp());
         assertTrue(simulator.join().join(Duration.ofMinutes(1)));
     }
 

@@ -99,7 +99,7 @@ class PatchedGoBuildTest {
                         .formatted(statement));
         Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("main.go"), List.of());
         for (Path go : installations()) {
-            assertEquals(can, GoSideEffects.arePossible(clock(go, Map.of()).build(source)), go::toString);
+            assertEquals(can, GoSideEffects.mayOccurIn(clock(go, Map.of()).build(source)), go::toString);
         }
     }
 
@@ -123,7 +123,7 @@ class PatchedGoBuildTest {
                         Contexts.cache(folder.resolve("cache")),
                         go,
                         Map.of("GOROOT", installation.toString(), "GOTOOLCHAIN", "local", "PLAN", plan.toString()))
-                .prepare(folder);
+                .precompileLibrary(folder);
         assertTrue(Files.readString(plan).contains("-p encoding/json"));
     }
 
@@ -132,7 +132,7 @@ class PatchedGoBuildTest {
     void thePatchApplies() throws IOException {
         for (Path go : installations()) {
             for (String system : GoOverlay.SYSTEMS) {
-                String version = clock(go, Map.of("GOOS", system)).check(folder);
+                String version = clock(go, Map.of("GOOS", system)).checkSupportedVersion(folder);
                 assertTrue(Files.readString(go.resolve("VERSION")).startsWith(version), version);
             }
         }

@@ -208,7 +208,7 @@ class ClassRewriterTest {
                         .orElseThrow();
         assertTrue(failure.reason().matches("is deadlocked at script.java:(3|10): .*"), failure.reason());
         assertTrue(failure.reason().contains("waits in node.rpc at script.java:3. Remove " + lock), failure.reason());
-        assertFalse(failure.isUnproven());
+        assertFalse(failure.mayPassInRealTime());
     }
 
     @Test

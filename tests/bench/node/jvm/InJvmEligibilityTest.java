@@ -63,7 +63,7 @@ class InJvmEligibilityTest {
                                 "class MaelstromProtocol { static int n; "
                                         + "} class Ids { int id = MaelstromProtocol.n++; }")),
                 classes);
-        assertEquals(1, InJvmEligibility.reasons(List.of(classes), new JavaOptions(List.of())).size());
+        assertEquals(1, InJvmEligibility.reasonsAgainst(List.of(classes), new JavaOptions(List.of())).size());
     }
 
     private String valid(String... options) {
@@ -115,6 +115,6 @@ class InJvmEligibilityTest {
                                         + " } }")),
                 library);
         JavaOptions given = new JavaOptions(options == null ? List.of() : List.of(options.split(" ")));
-        assertEquals(share, InJvmEligibility.reasons(List.of(script, library), given).isEmpty());
+        assertEquals(share, InJvmEligibility.reasonsAgainst(List.of(script, library), given).isEmpty());
     }
 }

@@ -2,8 +2,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.program.NotSimulatableException;
 import bench.node.preload.ShimBuild;
+import bench.program.NotSimulatableException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,7 +19,7 @@ class MissingCompilerTest {
                 new ShimBuild(
                         Contexts.withEnvironment(Map.of("PATH", folder.toString())),
                         Contexts.cache(folder.resolve("cache")));
-        String reason = assertThrows(NotSimulatableException.class, build::library).getMessage();
+        String reason = assertThrows(NotSimulatableException.class, build::buildWorkingLibrary).getMessage();
         assertTrue(reason.matches(".*C compiler.* gcc"), reason);
     }
 }

@@ -18,7 +18,7 @@ class StallsTest {
 
     private static List<String> stallsOf(ThreadedProgram program, int seed, String sample) {
         List<String> stalls = new ArrayList<>();
-        new SampleRun(seed).finish(program.stallingAt(StallPlaces.watched(it -> stalls.add("" + it))), sample);
+        new SampleRun(seed).finish(program.withStallStrategy(StallPlaces.watched(it -> stalls.add("" + it))), sample);
         return stalls;
     }
 
@@ -32,7 +32,7 @@ class StallsTest {
             assertFalse(stalls.isEmpty());
             assertEquals(
                     new SampleRun(seed).finish(program, "race").history(),
-                    new SampleRun(seed).finish(program.stallingAt(StallPlaces.of(stalls)), "race").history());
+                    new SampleRun(seed).finish(program.withStallStrategy(StallPlaces.of(stalls)), "race").history());
         }
     }
 

@@ -48,7 +48,7 @@ class UnsupportedThreadsTest {
             NodeFailure failure =
                     assertThrows(SimulationAbortedException.class, () -> run.finish(PROGRAM, sample), run::toString)
                             .failure();
-            assertTrue(failure.isUnproven() && failure.reason().contains(reason), failure::reason);
+            assertTrue(failure.mayPassInRealTime() && failure.reason().contains(reason), failure::reason);
             assertEquals(List.of(), run.lines());
         }
         assertEquals(List.of("supported: works"), new SampleRun(0).finish(PROGRAM, "supported").lines());

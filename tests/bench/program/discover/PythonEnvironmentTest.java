@@ -39,7 +39,9 @@ class PythonEnvironmentTest {
     }
 
     private List<String> commands() throws IOException {
-        return ProgramFinder.in(top, true, context).stream().map(program -> shown(program.words())).toList();
+        return ProgramFinder.findInRepository(top, true, context).stream()
+                .map(program -> shown(program.commandLine()))
+                .toList();
     }
 
     @Test

@@ -69,7 +69,7 @@ class ValuePropagationTest {
         send(640, "n1", "n2", "{" + field + ",'type':'news'}", 740);
         send(700, "n0", "n2", "{'type':'news'," + field + "}", 800);
 
-        Route route = propagation().slowestKnown().orElseThrow();
+        Route route = propagation().slowestCompleteRoute().orElseThrow();
         assertEquals(List.of("n0 n1 waited 30 travelled 100", "n1 n2 waited 500 travelled 100"), hops(route));
         assertEquals(730 * MILLI, route.tookNanos());
     }
@@ -85,7 +85,7 @@ class ValuePropagationTest {
 
         assertEquals(
                 List.of("n0 n1 waited 190 travelled 100", "n1 n2 waited 100 travelled 100"),
-                hops(propagation().slowestKnown().orElseThrow()));
+                hops(propagation().slowestCompleteRoute().orElseThrow()));
     }
 
     @Test
@@ -99,7 +99,7 @@ class ValuePropagationTest {
                         new Op(0, 50 * MILLI, Op.Type.OK, 0, "read", List.of(7L), null, List.of()), "n2", "c2"));
         send(60, "n1", "n2", "{'type':'news','values':[7]}", 70);
 
-        assertEquals(Optional.empty(), propagation().slowestKnown());
+        assertEquals(Optional.empty(), propagation().slowestCompleteRoute());
     }
 
     @Test
@@ -115,7 +115,7 @@ class ValuePropagationTest {
 
         assertEquals(
                 List.of("n0 n1 waited 10 travelled 10", "n1 n2 waited 30 travelled 10"),
-                hops(propagation().slowestKnown().orElseThrow()));
+                hops(propagation().slowestCompleteRoute().orElseThrow()));
     }
 
     @Test
@@ -126,8 +126,8 @@ class ValuePropagationTest {
                 send(100 * value, "n0", peer, "{'type':'news','value':" + value + "}", 100 * value + 10);
             }
         }
-        assertEquals("3", propagation().median().orElseThrow().value());
-        assertEquals("5", propagation().slowestKnown().orElseThrow().value());
+        assertEquals("3", propagation().medianRoute().orElseThrow().value());
+        assertEquals("5", propagation().slowestCompleteRoute().orElseThrow().value());
     }
 
     @Test
@@ -138,6 +138,7 @@ class ValuePropagationTest {
                         .mapToObj(millis -> send(millis, "n0", "n2", "{'type':'news','value':7}", -millis))
                         .toList();
 
-        assertEquals(List.of(tries.getFirst(), tries.getLast()), propagation().attempts(7L, "n2", 100 * MILLI));
+        assertEquals(
+                List.of(tries.getFirst(), tries.getLast()), propagation().deliveryAttemptIds(7L, "n2", 100 * MILLI));
     }
 }

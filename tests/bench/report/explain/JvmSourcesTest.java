@@ -52,7 +52,7 @@ class JvmSourcesTest {
                                 List.of("-cp", folder.resolve("app/classes").toString(), "Main")),
                         context);
         return Stream.of(logs)
-                .flatMap(log -> SourceAnnotator.ofLoggedStack(SourceLocation.stackIn(log), files).stream())
+                .flatMap(log -> SourceAnnotator.quoteLoggedStack(SourceLocation.stackIn(log), files).stream())
                 .map(SourceExcerpt::file)
                 .toList();
     }

@@ -30,7 +30,7 @@ class LastScreenTest {
     }
 
     private static List<String> rows(List<String> steps, List<String> listing) {
-        return new LastScreen(HEADLINE, HEAD, joined(List.of(steps, GAP, listing)), List.of()).rows();
+        return new LastScreen(HEADLINE, HEAD, joined(List.of(steps, GAP, listing)), List.of()).rowsForConsole();
     }
 
     @Test
@@ -76,7 +76,7 @@ class LastScreenTest {
         int height = 22;
         List<String> page =
                 new LastScreen(HEADLINE, HEAD, joined(List.of(steps, GAP, listing(50))), List.of())
-                        .rowsInWindow(height);
-        return page.stream().skip(LastScreen.openingRow(page, height)).limit(height).toList();
+                        .rowsForScrollableWindow(height);
+        return page.stream().skip(LastScreen.initialTopRow(page, height)).limit(height).toList();
     }
 }

@@ -110,7 +110,8 @@ class SourceAnnotatorTest {
     void aListingIsSafeForATerminal() throws IOException {
         source("main.go", "\n".repeat(8) + "\tfor {\n\t\tsend(\"\u001b]0;title\")\n");
         send("n0", "n1", "gossip", frames(10));
-        assertEquals(List.of("   9 | for {", "> 10 |     send(\"\\u001b]0;title\")"), excerpts().getFirst().listing());
+        assertEquals(
+                List.of("   9 | for {", "> 10 |     send(\"\\u001b]0;title\")"), excerpts().getFirst().numberedLines());
     }
 
     @Test

@@ -17,7 +17,7 @@ class SourceFilesTest {
     }
 
     private static String shownName(Path file, SourceFiles files) {
-        return SourceAnnotator.ofLoggedStack(List.of(new Frame(file.toString(), 1)), files).getFirst().file();
+        return SourceAnnotator.quoteLoggedStack(List.of(new Frame(file.toString(), 1)), files).getFirst().file();
     }
 
     @Test

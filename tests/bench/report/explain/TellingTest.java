@@ -51,7 +51,8 @@ class TellingTest {
         return stories.tell(Map.of("workload", new SetFull("broadcast").check(history))).stream()
                 .flatMap(story ->
                         (switch (question.group(1)) {
-                                    case "trace" -> ExplanationLayout.whole(stories.stories().trace(story)).table(100);
+                                    case "trace" ->
+                                            ExplanationLayout.unabridged(stories.stories().trace(story)).table(100);
                                     case "clues" ->
                                             List.of(
                                                     "value %s, messages %s"

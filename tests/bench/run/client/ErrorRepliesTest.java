@@ -40,7 +40,7 @@ class ErrorRepliesTest {
                                 op -> test.settings().nodeOf(op.process()),
                                 test.newWorkload().coordination(),
                                 false)
-                        .warnings(test.newWorkload()::accesses);
+                        .findWarnings(test.newWorkload()::accesses);
         assertEquals(List.of(said), Verdict.of(Map.of(), warnings).complaints());
     }
 

@@ -25,7 +25,7 @@ uncaught-timeout  | [uncaught-error 0 9] a.java:1: | a.java:1: {} failed: n1 has
         for (String line : List.of(prefix + " in other words", released)) {
             LoggedNodeErrors log = new LoggedNodeErrors();
             log.record(0, new Event.Log("n0", line));
-            assertEquals(List.of(code), log.withOccurrences().keySet().stream().map(Finding::code).toList(), line);
+            assertEquals(List.of(code), log.occurrencesByFinding().keySet().stream().map(Finding::code).toList(), line);
         }
     }
 }

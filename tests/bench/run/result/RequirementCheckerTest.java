@@ -288,7 +288,8 @@ class RequirementCheckerTest {
     void requirementsAreRepeatedButNeitherNameATestNorReachUpstream() {
         TestOptions test = Scripts.parse(List.of("-w", "echo", "--require", "safety,liveness"), 1);
         assertTrue(CommandWriter.write(test, true, List.of(), List.of()).contains("liveness,safety"));
-        assertFalse(CommandWriter.spellings(test, List.of()).anyMatch(command -> command.contains("--require")));
+        assertFalse(
+                CommandWriter.equivalentCommands(test, List.of()).anyMatch(command -> command.contains("--require")));
         assertFalse(CommandWriter.forMaelstrom(test).contains("--require"));
     }
 
@@ -305,7 +306,7 @@ class RequirementCheckerTest {
         Scripts.Run run = FakeNode.run(options, () -> new LazyCluster("echo", Habit.NONE));
         assertEquals(
                 Optional.ofNullable(gap),
-                FaultCoverage.gap(
+                FaultCoverage.findGap(
                                 Scripts.parse(List.of(options.split(" ")), 1), run.outcome().history(), run.verdicts())
                         .map(Finding::code));
     }

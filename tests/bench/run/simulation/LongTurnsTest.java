@@ -43,7 +43,7 @@ class LongTurnsTest {
                 new Player(looping, NO_LIMIT, List.of(), Optional.empty(), first.longTurns())
                         .play(ECHO, Journal.NOBODY);
 
-        assertTrue(run.hasLooped());
+        assertTrue(run.hasEndlessLoop());
         assertEquals(run.failure(), again.failure());
         assertEquals(run.history().ops(), again.history().ops());
     }

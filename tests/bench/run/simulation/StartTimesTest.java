@@ -169,7 +169,8 @@ void main(String[] args) {
     @Test
     void noVariantOfAScenarioLosesAMessageFromBeforeTheLastStart() {
         long links =
-                SingleFaultMutations.of(Scripts.parse(Scripts.scenario(SCENARIO)), scripts.player("greeter"))
+                SingleFaultMutations.recordAndMutate(
+                                Scripts.parse(Scripts.scenario(SCENARIO)), scripts.player("greeter"))
                         .all()
                         .stream()
                         .flatMap(variant -> variant.plan().mishaps().stream())

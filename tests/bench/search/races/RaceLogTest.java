@@ -34,17 +34,18 @@ class RaceLogTest {
     void aRaceOnAMapIsFatalAndNamesTheUsersLines() {
         assertEquals(
                 List.of(new DataRace(new Access(true, MAIN, 12), new Access(false, MAIN, 20), true)),
-                LOG.races(ON_A_MAP));
+                LOG.parseRaces(ON_A_MAP));
     }
 
     @Test
     void aMapThatIsHandedOverInAVariableIsNotFatal() {
         assertEquals(
-                List.of(false, false), LOG.races(ON_A_VARIABLE + ON_A_MAP).stream().map(DataRace::isFatal).toList());
+                List.of(false, false),
+                LOG.parseRaces(ON_A_VARIABLE + ON_A_MAP).stream().map(DataRace::isFatal).toList());
     }
 
     @Test
     void aReportThatIsCutOffIsLeftOut() {
-        assertEquals(List.of(), LOG.races(ON_A_MAP.substring(0, ON_A_MAP.indexOf("Previous"))));
+        assertEquals(List.of(), LOG.parseRaces(ON_A_MAP.substring(0, ON_A_MAP.indexOf("Previous"))));
     }
 }

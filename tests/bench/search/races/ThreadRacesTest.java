@@ -90,7 +90,7 @@ class ThreadRacesTest {
         RacyNode twin = RacyNode.named(name).twin();
         SwarmResult result = twin.search(twin.build(folder), 1, OptionalInt.of(RUNS_OF_A_TWIN));
         assertEquals(List.of(), result.failures());
-        assertEquals(0, result.givenUp());
+        assertEquals(0, result.abandonedRuns());
     }
 
     @ParameterizedTest
@@ -139,7 +139,7 @@ class ThreadRacesTest {
         Context context = Contexts.of(Shell.in(folder), nowhere, nowhere, 1, Context.NodeLimits.DEFAULT);
         TestSpec spec = node.level().benchSpec(context, node.file().toString(), 1);
         TestService service = new TestService(context);
-        return service.carryOut(
+        return service.runPlan(
                         service.prepare(spec.withEngine(EngineKind.SIM).with(TestSpec.Policy.STATELESS)),
                         TestListener.NONE)
                 .orElseThrow();

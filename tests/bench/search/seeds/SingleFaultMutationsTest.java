@@ -26,7 +26,7 @@ class SingleFaultMutationsTest {
     /** The first so many nodes cannot be started. */
     private Variants variants(int failures) {
         AtomicInteger starts = new AtomicInteger();
-        return SingleFaultMutations.of(
+        return SingleFaultMutations.recordAndMutate(
                 SCENARIO,
                 new Player(
                         nodes.madeBy(around -> {

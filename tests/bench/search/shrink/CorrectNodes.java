@@ -45,7 +45,7 @@ final class CorrectNodes {
     }
 
     static boolean fails(RunResult run) {
-        return run.reason().ending().isFailure() && !run.hasNothingToJudge();
+        return run.reason().ending().isFailure() && !run.hasNothingToCheck();
     }
 
     /**

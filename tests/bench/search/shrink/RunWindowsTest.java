@@ -41,7 +41,7 @@ class RunWindowsTest {
         return LongStream.rangeClosed(1, 50)
                 .mapToObj(seed -> RecordedRun.of(Scripts.parse(CHAOS, seed), buggy))
                 .filter(run -> run.result().cause().anomalies().equals(List.of("not-linearizable")))
-                .filter(run -> !run.schedule().mishaps().isEmpty())
+                .filter(run -> !run.schedule().recordedMessageFaults().isEmpty())
                 .findFirst()
                 .orElseThrow();
     }
@@ -94,7 +94,7 @@ class RunWindowsTest {
         Player buggy = player(RaftBug.STALE_CANDIDATE);
         RecordedRun large = failingRun(buggy);
         ShrinkResult result =
-                CounterexampleSearch.until(large, buggy, (_, _) -> {}, Deadline.in(Duration.ZERO))
+                CounterexampleSearch.withDeadline(large, buggy, (_, _) -> {}, Deadline.in(Duration.ZERO))
                         .shrink()
                         .orElseThrow();
 

@@ -60,13 +60,16 @@ class ShrunkFailuresTest {
 
         Counterexample found = result.runs().shrunk().orElseThrow().counterexample();
         int operations = found.shrunk().orElseThrow().operationsAfter();
-        String stored = new Scenario("", found.test(), List.of(), "").write();
+        String stored = new Scenario("", found.smallestOptions(), List.of(), "").write();
         correct.assertOnlyFailedBy(Specimen.compiled().player(broken.name()), broken.twin(), found.original(), stored);
         if (broken.neededOperations().isPresent()) {
             assertTrue(operations <= 2 * broken.neededOperations().get(), stored);
             assertEquals(
                     Reason.valid(),
-                    Specimen.compiled().player(broken.twin().orElseThrow()).play(found.test(), Journal.NOBODY).reason(),
+                    Specimen.compiled()
+                            .player(broken.twin().orElseThrow())
+                            .play(found.smallestOptions(), Journal.NOBODY)
+                            .reason(),
                     stored);
         } else if (!broken.crime().isEmpty() && !NEED_MANY.contains(broken.name())) {
             assertTrue(operations <= FEW_OPERATIONS, stored);
@@ -101,14 +104,14 @@ class ShrunkFailuresTest {
                         ? Catalogue.require(broken.level()).benchSpec(context, file, 1)
                         : TestSpec.of(file, broken.conviction().options());
         TestService service = new TestService(context);
-        return service.carryOut(
+        return service.runPlan(
                         service.prepare(spec.withEngine(EngineKind.SIM).with(TestSpec.Policy.STATELESS)),
                         TestListener.NONE)
                 .orElseThrow();
     }
 
     private static void assertTraceAgreesWithJournal(TestResult result) {
-        Trace trace = result.findings().trace();
+        Trace trace = result.findings().firstTrace();
         TraceOracle oracle = new TraceOracle(result.run().orElseThrow().store().orElseThrow().recording()::replay);
         assertFalse(trace.steps().isEmpty(), result.explanationLines()::toString);
         assertEquals(List.of(), oracle.falseSteps(trace));

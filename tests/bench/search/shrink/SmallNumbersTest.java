@@ -64,7 +64,8 @@ class SmallNumbersTest {
                     """)
     void numbersGetSmallAsFarAsTheFailureRemainsEvenWithoutABudget(String before, String after) {
         RecordedRun run = RecordedRun.of(scenario("txn-rw-register", "txn " + before), blind);
-        CounterexampleSearch search = CounterexampleSearch.until(run, blind, (_, _) -> {}, Deadline.in(Duration.ZERO));
+        CounterexampleSearch search =
+                CounterexampleSearch.withDeadline(run, blind, (_, _) -> {}, Deadline.in(Duration.ZERO));
         assertEquals(after, Edn.write(first(search.withSmallNumbers(search.shrink().orElseThrow()).after()).value()));
     }
 

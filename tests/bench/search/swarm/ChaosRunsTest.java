@@ -60,7 +60,7 @@ class ChaosRunsTest {
         assertEquals(
                 fails,
                 IntStream.range(0, plan.size())
-                        .mapToObj(plan::run)
+                        .mapToObj(plan::drawOptions)
                         .filter(test -> test.get(TestOption.CHAOS))
                         .anyMatch(test -> player.play(test, Journal.NOBODY).asVariant().ending().isFailure()));
     }
@@ -90,7 +90,7 @@ class ChaosRunsTest {
                                     Journal.NOBODY,
                                     () -> (_, _) -> {})
                             .outcome();
-            assertEquals(FaultPeriod.in(run.history()).isEmpty(), Testbed.beginsWithEmptyPartition(run.test()));
+            assertEquals(FaultPeriod.allIn(run.history()).isEmpty(), Testbed.beginsWithEmptyPartition(run.test()));
         }
     }
 }

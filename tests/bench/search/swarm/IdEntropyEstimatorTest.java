@@ -72,7 +72,9 @@ class IdEntropyEstimatorTest {
         Player player = Scripts.compile(List.of(script), classes).player(name);
         assertEquals(
                 Optional.ofNullable(areProven),
-                SwarmSearch.of(official, player, CostModel.IN_JVM).shortIds().map(IdEntropyEstimator::areProven));
+                SwarmSearch.of(official, player, CostModel.IN_JVM)
+                        .shortIds()
+                        .map(IdEntropyEstimator::areProvenTooShort));
     }
 
     @ParameterizedTest

@@ -53,7 +53,7 @@ class LargerRunsTest {
             throws InterruptedException {
         SwarmSearch search = SwarmSearch.of(official, player, CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> player)) {
-            return search.play(runs, SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
+            return search.runUntil(runs, SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
         }
     }
 
@@ -86,8 +86,8 @@ class LargerRunsTest {
         Player player = (isSolution ? scripts : Specimen.compiled()).player(script);
         SwarmResult result = search(player, official, OptionalInt.of(EARLY));
         assertFalse(result.showsBug());
-        Sizes ends = official.ranges().ends().only(each -> each != Dimension.SERVICE_LATENCY);
-        assertEquals(ends, result.reached().only(ends::has));
+        Sizes ends = official.ranges().maxSizes().filterDimensions(each -> each != Dimension.SERVICE_LATENCY);
+        assertEquals(ends, result.reachedSizes().filterDimensions(ends::has));
     }
 
     @Tag("slow")
@@ -97,7 +97,7 @@ class LargerRunsTest {
         TestOptions official = Catalogue.require(level).test().withSeed(1).withLatestSimVersion();
         SwarmPlan plan = SwarmSearch.of(official, scripts.player("one_store"), CostModel.IN_JVM).plan();
         Set<Integer> clients = new TreeSet<>();
-        for (TestOptions run : IntStream.range(0, 1_000).mapToObj(plan::run).toList()) {
+        for (TestOptions run : IntStream.range(0, 1_000).mapToObj(plan::drawOptions).toList()) {
             List<String> command = CommandWriter.write(run, true, List.of(), List.of());
             assertEquals(run.identity(), CommandReader.parse(command.subList(1, command.size())).identity());
             assertEquals(official.settings().nodes(), run.settings().nodes());

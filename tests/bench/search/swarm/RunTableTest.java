@@ -145,8 +145,8 @@ class RunTableTest {
                         working.patience());
         SwarmSearch search = SwarmSearch.of(official, givingUp, CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> givingUp)) {
-            SwarmResult result = search.playEarlyRuns(ENOUGH_RUNS, pool, (_, _) -> {});
-            assertEquals(List.of(1, 1), List.of(result.ended(), result.unjudged()));
+            SwarmResult result = search.runBeforeOfficial(ENOUGH_RUNS, pool, (_, _) -> {});
+            assertEquals(List.of(1, 1), List.of(result.endedRuns(), result.unjudgedRuns()));
         }
     }
 
@@ -172,13 +172,13 @@ class RunTableTest {
         SwarmSearch search = SwarmSearch.of(official, scripts.player(node), CostModel.IN_JVM);
         try (SimulationPool pool = pool(1, node)) {
             SwarmResult result =
-                    search.playStressedRuns(search.plan().size(), kind -> kind.name().equals("single-use keys"), pool);
+                    search.runStressedOnly(search.plan().size(), kind -> kind.name().equals("single-use keys"), pool);
             assertEquals(List.of(anomaly), result.failure().orElseThrow().run().result().cause().anomalies());
         }
     }
 
     private static SwarmResult playUntil(SwarmSearch search, int runs, SimulationPool pool)
             throws InterruptedException {
-        return search.play(OptionalInt.of(runs), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> {});
+        return search.runUntil(OptionalInt.of(runs), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> {});
     }
 }

@@ -26,8 +26,8 @@ class SwarmPlanTest {
         TestOptions brief = official.stressed(1, 20, 1);
         CostModel costs = CostModel.IN_JVM;
         SwarmPlan plan = Searches.of(official, costs, brief).plan();
-        assertEquals(isLong ? 0.05 : 0, plan.earlyRuns() * costs.millis(brief) / costs.millis(official), 0.01);
-        assertTrue(plan.earlyRuns() < plan.size());
+        assertEquals(isLong ? 0.05 : 0, plan.earlyRunCount() * costs.millis(brief) / costs.millis(official), 0.01);
+        assertTrue(plan.earlyRunCount() < plan.size());
     }
 
     @Test
@@ -38,7 +38,7 @@ class SwarmPlanTest {
             List<TestOptions> crowded =
                     IntStream.range(0, plan.size())
                             .filter(i -> !plan.kind(i).isLarger())
-                            .mapToObj(plan::run)
+                            .mapToObj(plan::drawOptions)
                             .filter(run -> run.settings().ownClients() > 1)
                             .toList();
             assertEquals(
@@ -57,9 +57,10 @@ class SwarmPlanTest {
                         official,
                         List.of(
                                 new SwarmPlan.PlannedRun(
-                                        RunKind.near("tiny", official.stressed(1, 10, 1), official), 0)),
+                                        RunKind.varyingRateAndInterval("tiny", official.stressed(1, 10, 1), official),
+                                        0)),
                         0);
-        List<TestOptions> runs = IntStream.range(0, 1_000).mapToObj(plan::run).toList();
+        List<TestOptions> runs = IntStream.range(0, 1_000).mapToObj(plan::drawOptions).toList();
         assertEquals(List.of(0.7, 1.3), rangeOf(runs, run -> run.rate() / 10));
         assertEquals(List.of(0.7, 1.5), rangeOf(runs, TestOptions::nemesisIntervalSeconds));
     }

@@ -186,9 +186,11 @@ void main() {
             SwarmSearch search = Searches.of(official, CostModel.IN_JVM, official.stressed(1, 20, 1));
             try (SimulationPool pool = new SimulationPool(cores, () -> scripts.player("bulky"))) {
                 SwarmResult result =
-                        search.play(OptionalInt.empty(), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> {});
-                assertTrue(result.ended() >= minRuns && result.ended() < search.plan().size() / 50, result::toString);
-                counts.add(result.ended());
+                        search.runUntil(OptionalInt.empty(), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> {});
+                assertTrue(
+                        result.endedRuns() >= minRuns && result.endedRuns() < search.plan().size() / 50,
+                        result::toString);
+                counts.add(result.endedRuns());
             }
         }
         assertEquals(1, counts.size(), counts::toString);
@@ -214,7 +216,7 @@ void main() {
             assertThrows(InterruptedException.class, () -> playUntil(search, 5, pool));
         }
         try (SimulationPool pool = new SimulationPool(2, () -> scripts.player("plain"))) {
-            assertEquals(5, playUntil(search, 5, pool).ended());
+            assertEquals(5, playUntil(search, 5, pool).endedRuns());
         }
     }
 
@@ -249,7 +251,7 @@ void main() {
                         BudgetSlice.Position.MAIN, BudgetSlice.Split.IN_ORDER, 1, Collections.nCopies(10, counted));
         SwarmSearch search = new SwarmSearch(official, List.of(slice), CostModel.IN_JVM, Optional.empty());
         try (SimulationPool pool = new SimulationPool(1, () -> scripts.player("wrong"))) {
-            result.complete(search.playAhead(OptionalInt.empty(), pool));
+            result.complete(search.runInBackground(OptionalInt.empty(), pool));
             assertTrue(result.join().showsBug());
             assertTrue(pool.submit(_ -> begun.get()).join() <= 2, "one run may begin before the first has counted");
         }
@@ -276,6 +278,6 @@ void main() {
 
     private static SwarmResult playUntil(SwarmSearch search, int runs, SimulationPool pool)
             throws InterruptedException {
-        return search.play(OptionalInt.of(runs), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> {});
+        return search.runUntil(OptionalInt.of(runs), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> {});
     }
 }

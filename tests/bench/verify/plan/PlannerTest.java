@@ -227,7 +227,7 @@ challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        | of
                 .map(step -> {
                     String engine = step.engine().name();
                     String name = name(step) + (engine.equals("sim") ? "" : "@" + engine);
-                    return step.decides() ? name : "(" + name + ")";
+                    return step.decidesVerdict() ? name : "(" + name + ")";
                 })
                 .collect(Collectors.joining(" "));
     }

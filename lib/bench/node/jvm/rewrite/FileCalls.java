@@ -157,10 +157,10 @@ final class FileCalls {
 
     /** Emits a call such as {@code stream.write(bytes)} or {@code file.delete()}. */
     private void emitChangeOfReceiver(CodeBuilder code) {
-        Operands arguments = Operands.take(code, type.parameterList());
+        Operands arguments = Operands.popIntoLocals(code, type.parameterList());
         // Only a copy of the receiver leaves the stack, so that a NullPointerException still names its variable.
         code.dup();
-        Operands receiver = Operands.take(code, List.of(ConstantDescs.CD_Object));
+        Operands receiver = Operands.popIntoLocals(code, List.of(ConstantDescs.CD_Object));
 
         emitKillPoint(code, "before", receiver, 0);
         if (name.equals("renameTo")) {
@@ -172,7 +172,7 @@ final class FileCalls {
 
     /** Emits a call such as {@code Files.delete(path)} or {@code new FileOutputStream(file)}. */
     private void emitChangeOfArgument(CodeBuilder code, int fileIndex) {
-        Operands arguments = Operands.take(code, type.parameterList());
+        Operands arguments = Operands.popIntoLocals(code, type.parameterList());
         emitKillPoint(code, "before", arguments, fileIndex);
         if (name.equals("move")) {
             emitReportOfChange(code, arguments, 1); // Files.move(source, target, options)
@@ -200,7 +200,7 @@ final class FileCalls {
 
     /** Emits a call such as {@code Files.writeString(path, text)}. The file is the first argument. */
     private void emitWriteOfWholeFile(CodeBuilder code) {
-        Operands arguments = Operands.take(code, type.parameterList());
+        Operands arguments = Operands.popIntoLocals(code, type.parameterList());
         arguments.load(0);
         code.loadConstant(displayName);
         int optionsIndex = type.parameterList().indexOf(OPEN_OPTIONS);
@@ -220,7 +220,7 @@ final class FileCalls {
 
     /** Emits {@code Files.copy(source, target, options)}, whose source is a path or an input stream. */
     private void emitCopy(CodeBuilder code) {
-        Operands arguments = Operands.take(code, type.parameterList());
+        Operands arguments = Operands.popIntoLocals(code, type.parameterList());
         MethodTypeDesc takesAnySource = type.changeParameterType(0, ConstantDescs.CD_Object);
         arguments.loadAll();
         code.invokestatic(MID_CALL_KILL_HOOKS, "beforeCopy", takesAnySource.changeReturnType(ConstantDescs.CD_void));

@@ -16,7 +16,7 @@ import module java.base;
 public record Operands(CodeBuilder code, List<ClassDesc> types, List<Integer> slots) {
 
     /** Emits the instructions that move operands of these types from the top of the stack into new local variables. */
-    public static Operands take(CodeBuilder code, List<ClassDesc> types) {
+    public static Operands popIntoLocals(CodeBuilder code, List<ClassDesc> types) {
         List<Integer> slots = new ArrayList<>();
         for (ClassDesc type : types) {
             slots.add(code.allocateLocal(TypeKind.from(type)));

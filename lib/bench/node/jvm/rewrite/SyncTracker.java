@@ -57,7 +57,7 @@ public final class SyncTracker {
             return; // As after Files.writeString(path, text), the node has nothing to sync the file with.
         }
 
-        Optional<Path> link = disk.find(opened.get().toPath());
+        Optional<Path> link = disk.trackFile(opened.get().toPath());
         for (Object handle : handles) {
             linksByHandle.put(handle, link);
         }
@@ -90,13 +90,13 @@ public final class SyncTracker {
 
     /** Syncs all files, because the node may have synced any of them just now. */
     void syncAllFiles() {
-        disk.syncUnknownFile();
+        disk.assumeAllFilesSynced();
         releaseDeletedFiles();
     }
 
     /** Records that the node can sync without a report from now on, so its next kill must not lose anything. */
     void expectUnreportedSyncs() {
-        disk.distrust();
+        disk.expectUnreportedSyncs();
     }
 
     private void releaseDeletedFiles() {

@@ -55,7 +55,7 @@ final class UnreportedSyncGuard {
 
     /** Emits a call of {@link SyncReports#beforeReflectiveCall} with the receiver, which lies below the arguments. */
     private static void emitReportOfReflection(CodeBuilder code, MethodTypeDesc type) {
-        Operands arguments = Operands.take(code, type.parameterList());
+        Operands arguments = Operands.popIntoLocals(code, type.parameterList());
         code.dup();
         code.invokestatic(SYNC_REPORTS, "beforeReflectiveCall", TAKES_CALLEE);
         arguments.loadAll();

@@ -50,7 +50,7 @@ final class NativeHook extends StackHook {
         }
         Path program = executableOf(launch);
         String hookSource = Resource.text("bench/node/preload/hook/stack_hook.c");
-        Path hookLibrary = new ShimBuild(context, cache).companion(hookSource);
+        Path hookLibrary = new ShimBuild(context, cache).buildCompanionLibrary(hookSource);
         return new NativeHook(context, program, hookLibrary, addr2line.get());
     }
 

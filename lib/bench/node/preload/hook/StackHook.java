@@ -59,12 +59,12 @@ public abstract sealed class StackHook implements AutoCloseable permits PythonHo
         }
 
         /** Reports the lines that the process has executed since the last call, if the hook records them. */
-        public void reportLines() throws IOException {
+        public void reportExecutedLines() throws IOException {
             hook.takeExecutedLines(file).forEach(listener.lines()::executes);
         }
 
         /** Discards the lines that the process has executed so far, which belong to its startup. */
-        public void skipLines() throws IOException {
+        public void discardExecutedLines() throws IOException {
             hook.takeExecutedLines(file);
         }
 

@@ -62,7 +62,8 @@ record DispatcherBody(
         code.return_(result);
 
         // The target of the branch needs a stack map frame.
-        List<VerificationTypeInfo> locals = signature.parameterList().stream().map(DispatcherBody::inFrame).toList();
+        List<VerificationTypeInfo> locals =
+                signature.parameterList().stream().map(DispatcherBody::verificationTypeOf).toList();
         StackMapFrameInfo frame = StackMapFrameInfo.of(originalCall, locals, /* stack= */ List.of());
         code.with(StackMapTableAttribute.of(List.of(frame)));
     }
@@ -75,7 +76,7 @@ record DispatcherBody(
     }
 
     /** Returns how a stack map frame describes a value of this type. */
-    private static VerificationTypeInfo inFrame(ClassDesc type) {
+    private static VerificationTypeInfo verificationTypeOf(ClassDesc type) {
         return switch (TypeKind.from(type)) {
             case REFERENCE -> ObjectVerificationTypeInfo.of(type);
             case LONG -> SimpleVerificationTypeInfo.LONG;

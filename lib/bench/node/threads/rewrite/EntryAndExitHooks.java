@@ -47,12 +47,12 @@ final class EntryAndExitHooks {
     /** Emits the hooks that go before the method's first instruction. */
     void emitEntry(CodeBuilder code) {
         if (isStaticInitializer) {
-            Hook.BEGIN_INITIALIZER.call(loadIsShared(code));
+            Hook.BEGIN_INITIALIZER.emitCall(loadIsShared(code));
         } else if (isSynchronized()) {
             // A thread may wait here, so its stack trace needs the method's first line number.
             original.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code::with);
             stallSites.insert(code);
-            Hook.ENTER_MONITOR.call(loadMonitor(code));
+            Hook.ENTER_MONITOR.emitCall(loadMonitor(code));
         } else if (origin == ClassOrigin.JDK) {
             reportArguments(code);
         }
@@ -61,25 +61,26 @@ final class EntryAndExitHooks {
 
     /** Makes the JDK's queues, futures and locks report the tasks, exceptions and owners that they are given. */
     private void reportArguments(CodeBuilder code) {
-        if (RedirectTable.SCHEDULES.has(methodName)) {
-            Hook.SCHEDULE.call(code.aload(FIRST_ARGUMENT_SLOT));
-        } else if (RedirectTable.HANDS_OVER.has(methodName)) {
-            Hook.HAND_OVER.call(code.aload(FIRST_ARGUMENT_SLOT));
-        } else if (RedirectTable.TAKES_OVER.has(methodName) && method.methodTypeSymbol().returnType().isPrimitive()) {
-            Hook.TAKE_OVER.call(code.aload(THIS_SLOT)); // the method returns no task, so its receiver is the task
-        } else if (RedirectTable.KEEPS_EXCEPTION.has(methodName)) {
-            Hook.KEPT_IN_FUTURE.call(code.aload(code.parameterSlot(0))); // the method may be static
-        } else if (RedirectTable.SETS_OWNER.has(methodName)) {
-            Hook.SET_OWNER.call(code.aload(THIS_SLOT).aload(FIRST_ARGUMENT_SLOT));
+        if (RedirectTable.SCHEDULES.includes(methodName)) {
+            Hook.SCHEDULE.emitCall(code.aload(FIRST_ARGUMENT_SLOT));
+        } else if (RedirectTable.HANDS_OVER.includes(methodName)) {
+            Hook.HAND_OVER.emitCall(code.aload(FIRST_ARGUMENT_SLOT));
+        } else if (RedirectTable.TAKES_OVER.includes(methodName)
+                && method.methodTypeSymbol().returnType().isPrimitive()) {
+            Hook.TAKE_OVER.emitCall(code.aload(THIS_SLOT)); // the method returns no task, so its receiver is the task
+        } else if (RedirectTable.KEEPS_EXCEPTION.includes(methodName)) {
+            Hook.KEPT_IN_FUTURE.emitCall(code.aload(code.parameterSlot(0))); // the method may be static
+        } else if (RedirectTable.SETS_OWNER.includes(methodName)) {
+            Hook.SET_OWNER.emitCall(code.aload(THIS_SLOT).aload(FIRST_ARGUMENT_SLOT));
         }
     }
 
     /** Emits a return, after hooks that report a task taken from a queue, a new object, or the method's exit. */
     void emitReturn(CodeBuilder code, ReturnInstruction instruction) {
-        if (instruction.typeKind() == TypeKind.REFERENCE && RedirectTable.TAKES_OVER.has(methodName)) {
-            Hook.TAKE_OVER.call(code.dup());
+        if (instruction.typeKind() == TypeKind.REFERENCE && RedirectTable.TAKES_OVER.includes(methodName)) {
+            Hook.TAKE_OVER.emitCall(code.dup());
         } else if (isConstructor && origin == ClassOrigin.PROBED_PROGRAM) {
-            Hook.CONSTRUCTED.call(code.aload(THIS_SLOT));
+            Hook.CONSTRUCTED.emitCall(code.aload(THIS_SLOT));
         }
         insertExitHook(code);
         code.with(instruction);
@@ -109,9 +110,9 @@ final class EntryAndExitHooks {
     /** Reports the end of a static initializer, or releases the monitor of a synchronized method. */
     private void insertExitHook(CodeBuilder code) {
         if (isStaticInitializer) {
-            Hook.END_INITIALIZER.call(loadIsShared(code));
+            Hook.END_INITIALIZER.emitCall(loadIsShared(code));
         } else if (isSynchronized()) {
-            Hook.LEAVE_MONITOR.call(loadMonitor(code));
+            Hook.LEAVE_MONITOR.emitCall(loadMonitor(code));
         }
     }
 

@@ -37,7 +37,7 @@ enum Hook {
     }
 
     /** Emits a call of this hook. Its arguments must already be on the operand stack. */
-    void call(CodeBuilder code) {
+    void emitCall(CodeBuilder code) {
         code.invokestatic(HOOKS, methodName, type);
     }
 }

@@ -52,7 +52,7 @@ final class HookInserter implements CodeTransform {
         switch (element) {
             case MonitorInstruction monitor -> {
                 Hook replacement = monitor.opcode() == Opcode.MONITORENTER ? Hook.ENTER_MONITOR : Hook.LEAVE_MONITOR;
-                replacement.call(code);
+                replacement.emitCall(code);
             }
             case ReturnInstruction instruction -> entryAndExit.emitReturn(code, instruction);
             case FieldInstruction read when read.opcode() == Opcode.GETSTATIC -> rewriteStaticRead(code, read);
@@ -63,11 +63,11 @@ final class HookInserter implements CodeTransform {
             }
             case ConstantInstruction constant when origin.isProgram() && isUnsupportedFileName(constant) -> {
                 code.with(constant);
-                Hook.UNSUPPORTED.call(code.dup());
+                Hook.UNSUPPORTED.emitCall(code.dup());
             }
             case StoreInstruction store when isAtStartOfCatch && origin.isProgram() -> {
                 code.with(store); // a catch block begins by storing its exception
-                Hook.CAUGHT.call(code.aload(store.slot()));
+                Hook.CAUGHT.emitCall(code.aload(store.slot()));
             }
             default -> code.with(element);
         }
@@ -86,7 +86,7 @@ final class HookInserter implements CodeTransform {
         String field = Descriptors.memberName(owner, name);
         MethodTypeDesc getterType = MethodTypeDesc.of(read.typeSymbol());
 
-        if (RedirectTable.SUBSTITUTED.has(field)) {
+        if (RedirectTable.SUBSTITUTED.includes(field)) {
             Optional<Consumer<CodeBuilder>> substitute = SubstituteFinder.find(name, getterType);
             if (substitute.isPresent()) {
                 substitute.get().accept(code);
@@ -102,7 +102,7 @@ final class HookInserter implements CodeTransform {
         String callee = Descriptors.calleeName(call);
         ClassDesc resultType = call.typeSymbol().returnType();
 
-        if (RedirectTable.STALLS_IN_CALLBACK.has(callee)) {
+        if (RedirectTable.STALLS_IN_CALLBACK.includes(callee)) {
             stallSites.wrapCallback(code, call.typeSymbol().parameterList());
         }
         refuseIfUnsupported(code, call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
@@ -118,10 +118,10 @@ final class HookInserter implements CodeTransform {
     private static void reportReflectiveCall(CodeBuilder code, String callee) {
         if (callee.equals("java.lang.reflect.Method#invoke")) {
             // method, receiver, arguments -> method, receiver, arguments, method, receiver
-            Hook.CHECK_METHOD_INVOKE.call(code.dup_x2().pop().dup2_x1());
+            Hook.CHECK_METHOD_INVOKE.emitCall(code.dup_x2().pop().dup2_x1());
         } else if (callee.equals("java.lang.reflect.Constructor#newInstance")) {
             // constructor, arguments -> constructor, arguments, constructor
-            Hook.CHECK_REFLECTIVE_TARGET.call(code.dup2().pop());
+            Hook.CHECK_REFLECTIVE_TARGET.emitCall(code.dup2().pop());
         }
     }
 
@@ -129,24 +129,24 @@ final class HookInserter implements CodeTransform {
     private void reportResult(CodeBuilder code, String callee, ClassDesc resultType) {
         boolean isLookup = callee.startsWith("java.lang.invoke.MethodHandles$Lookup#");
         if (isLookup && resultType.equals(ConstantDescs.CD_MethodHandle)) {
-            Hook.CHECK_METHOD_HANDLE.call(code.dup());
+            Hook.CHECK_METHOD_HANDLE.emitCall(code.dup());
         } else if (origin.isProgram() && isPoll(callee)) {
             Hook polled = resultType.isPrimitive() ? Hook.POLLED_PRIMITIVE : Hook.POLLED_OBJECT;
-            polled.call(code.dup());
+            polled.emitCall(code.dup());
         }
     }
 
     /** Whether a program may call this method in a loop until it succeeds, as with {@code queue.poll()}. */
     private boolean isPoll(String callee) {
-        if (RedirectTable.POLLS.has(callee)) {
+        if (RedirectTable.POLLS.includes(callee)) {
             return true;
         }
-        return redirector.rewriter().follows(Rule.YIELD_IN_RETRY_LOOPS) && RedirectTable.RETRIES.has(callee);
+        return redirector.rewriter().follows(Rule.YIELD_IN_RETRY_LOOPS) && RedirectTable.RETRIES.includes(callee);
     }
 
     /** Whether a constant is a name such as {@code /dev/stdout}, which would open one of the bench's own streams. */
     private static boolean isUnsupportedFileName(ConstantInstruction constant) {
-        return constant.constantValue() instanceof String text && RedirectTable.UNSUPPORTED_FILES.has(text);
+        return constant.constantValue() instanceof String text && RedirectTable.UNSUPPORTED_FILES.includes(text);
     }
 
     /** Emits code that ends the simulation if this instruction creates a reference to an unsupported method. */
@@ -171,8 +171,8 @@ final class HookInserter implements CodeTransform {
 
     /** If a member gives a shared object such as the common pool, replaces that object by the node's own instance. */
     private static void replaceIfPerNode(CodeBuilder code, String member, ClassDesc type) {
-        if (RedirectTable.PER_NODE.has(member)) {
-            Hook.PER_NODE.call(code);
+        if (RedirectTable.PER_NODE.includes(member)) {
+            Hook.PER_NODE.emitCall(code);
             code.checkcast(type);
         }
     }

@@ -61,12 +61,12 @@ record JdkCopyRenamer(String className, Set<Rule> rules) {
         }
         if (type.startsWith(ABSTRACT_LIST)) {
             // The iterators of Vector read a protected field of AbstractList, so both must be in the same package.
-            return className.startsWith(ABSTRACT_LIST) || RedirectTable.COPIED_FOR_MONITORS.has(className);
+            return className.startsWith(ABSTRACT_LIST) || RedirectTable.COPIED_FOR_MONITORS.includes(className);
         }
-        if (RedirectTable.COPIED_FOR_MONITORS.has(type)) {
+        if (RedirectTable.COPIED_FOR_MONITORS.includes(type)) {
             // Libraries keep the original Vector and Hashtable, because they pass them to the JDK.
-            return rules.contains(Rule.SIMULATE_JDK_MONITORS) && !RedirectTable.LIBRARY.has(className);
+            return rules.contains(Rule.SIMULATE_JDK_MONITORS) && !RedirectTable.LIBRARY.includes(className);
         }
-        return RedirectTable.COPIED.has(type);
+        return RedirectTable.COPIED.includes(type);
     }
 }

@@ -43,7 +43,7 @@ final class ParallelStreamGuard {
 
     /** Emits a call of {@code evaluates} for each stream among the operands, and leaves the operand stack as it was. */
     private static void reportStreams(CodeBuilder code, List<ClassDesc> operandTypes) {
-        Operands operands = Operands.take(code, operandTypes);
+        Operands operands = Operands.popIntoLocals(code, operandTypes);
         for (int i = 0; i < operandTypes.size(); i++) {
             if (STREAM_TYPES.contains(operandTypes.get(i))) {
                 operands.load(i);

@@ -31,7 +31,7 @@ final class RelativeFileGuard {
         List<ClassDesc> operands = signature.parameterList();
 
         boolean startsWithString = !operands.isEmpty() && operands.getFirst().equals(ConstantDescs.CD_String);
-        boolean opensByName = startsWithString && RedirectTable.OPENS_BY_NAME.has(callee);
+        boolean opensByName = startsWithString && RedirectTable.OPENS_BY_NAME.includes(callee);
         // The second argument, the link's target, is relative to the link and not to the working directory.
         boolean createsLink = callee.equals("java.nio.file.Files#createSymbolicLink");
         if (opensByName || createsLink) {
@@ -42,10 +42,10 @@ final class RelativeFileGuard {
             return Optional.empty();
         }
         IntPredicate isFile = index -> FILE_TYPES.contains(operands.get(index));
-        if (RedirectTable.INSPECTS_FILE.has(callee)) {
+        if (RedirectTable.INSPECTS_FILE.includes(callee)) {
             return Optional.of(code -> passThroughHook(code, operands, isFile, "inspect"));
         }
-        if (RedirectTable.USES_FILE.has(callee) || RedirectTable.SHARED.has(ownerName)) {
+        if (RedirectTable.USES_FILE.includes(callee) || RedirectTable.SHARED.includes(ownerName)) {
             return Optional.of(code -> passThroughHook(code, operands, isFile, "use"));
         }
         return Optional.empty();
@@ -58,7 +58,7 @@ final class RelativeFileGuard {
      * @param hook the name of a method of {@link RelativeFiles}
      */
     private static void passThroughHook(CodeBuilder code, List<ClassDesc> types, IntPredicate isFile, String hook) {
-        Operands operands = Operands.take(code, types);
+        Operands operands = Operands.popIntoLocals(code, types);
         for (int i = 0; i < types.size(); i++) {
             operands.load(i);
             if (isFile.test(i)) {

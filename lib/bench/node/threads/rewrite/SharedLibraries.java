@@ -55,7 +55,7 @@ public final class SharedLibraries extends StaticStateLoader {
             return false;
         }
         try (ZipFile jar = new ZipFile(classpathEntry.toFile())) {
-            return jar.stream().anyMatch(file -> RedirectTable.SHARED.has(file.getName().replace('/', '.')));
+            return jar.stream().anyMatch(file -> RedirectTable.SHARED.includes(file.getName().replace('/', '.')));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -68,7 +68,7 @@ public final class SharedLibraries extends StaticStateLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        if (!RedirectTable.SHARED.has(name)) {
+        if (!RedirectTable.SHARED.includes(name)) {
             throw new ClassNotFoundException(name);
         }
         return define(name, classes.find(name));

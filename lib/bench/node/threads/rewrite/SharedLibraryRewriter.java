@@ -23,8 +23,8 @@ final class SharedLibraryRewriter {
 
     SharedLibraryRewriter(String className) {
         this.site = className.hashCode();
-        this.isSerializer = RedirectTable.STALLS_WITHIN.has(className);
-        this.isCache = RedirectTable.CACHES.has(className);
+        this.isSerializer = RedirectTable.STALLS_WITHIN.includes(className);
+        this.isCache = RedirectTable.CACHES.includes(className);
     }
 
     /** Returns the rewritten class file, or the original if the class needs no change. */
@@ -41,9 +41,9 @@ final class SharedLibraryRewriter {
         CodeTransform insertHooks =
                 (code, element) -> {
                     if (isSerializer && isCallOfNext(element)) {
-                        Hook.MAY_STALL.call(code.loadConstant(site));
+                        Hook.MAY_STALL.emitCall(code.loadConstant(site));
                     } else if (createsCache && element instanceof ReturnInstruction) {
-                        Hook.CREATED_CACHE.call(code.aload(0)); // this
+                        Hook.CREATED_CACHE.emitCall(code.aload(0)); // this
                     }
                     code.with(element);
                 };

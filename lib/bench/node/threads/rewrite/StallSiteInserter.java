@@ -33,7 +33,7 @@ final class StallSiteInserter {
     /** Emits a site. */
     void insert(CodeBuilder code) {
         if (isAllowed) {
-            Hook.MAY_STALL.call(code.loadConstant(takeNextNumber()));
+            Hook.MAY_STALL.emitCall(code.loadConstant(takeNextNumber()));
         }
     }
 

@@ -72,10 +72,10 @@ record StallSites(ThreadRewriter rewriter, ClassOrigin origin) {
             Optional<String> declaringClass = rewriter.hierarchy().declaringClass(ownerName, name, type);
             return declaringClass.isEmpty() || !isProgramClass(declaringClass.get());
         }
-        if (RedirectTable.STATELESS.has(ownerName + "#" + name)) {
+        if (RedirectTable.STATELESS.includes(ownerName + "#" + name)) {
             return false;
         }
-        return !RedirectTable.IMMUTABLE.has(ownerName) || hasMutableParameter(type);
+        return !RedirectTable.IMMUTABLE.includes(ownerName) || hasMutableParameter(type);
     }
 
     private boolean isFinalField(FieldInstruction access) {
@@ -96,13 +96,13 @@ record StallSites(ThreadRewriter rewriter, ClassOrigin origin) {
     }
 
     private static boolean isMutable(ClassDesc type) {
-        return !type.isPrimitive() && !RedirectTable.IMMUTABLE.has(JdkCopyNames.originalName(type));
+        return !type.isPrimitive() && !RedirectTable.IMMUTABLE.includes(JdkCopyNames.originalName(type));
     }
 
     /** Whether this is one of the calls that get a site in the older versions, such as those of collections. */
     private static boolean isListedInTable(InvokeInstruction call) {
         boolean isVirtual = call.opcode() == Opcode.INVOKEVIRTUAL || call.opcode() == Opcode.INVOKEINTERFACE;
-        return isVirtual && RedirectTable.STALLS_BEFORE.has(Descriptors.calleeName(call));
+        return isVirtual && RedirectTable.STALLS_BEFORE.includes(Descriptors.calleeName(call));
     }
 
     private boolean isProgramClass(String className) {

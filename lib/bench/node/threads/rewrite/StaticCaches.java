@@ -31,7 +31,7 @@ public final class StaticCaches {
 
     /** Whether a frame is the static initializer of a shared class. */
     private static boolean isInitializer(StackWalker.StackFrame frame) {
-        return RedirectTable.SHARED.has(frame.getClassName())
+        return RedirectTable.SHARED.includes(frame.getClassName())
                 && frame.getMethodName().equals(ConstantDescs.CLASS_INIT_NAME);
     }
 

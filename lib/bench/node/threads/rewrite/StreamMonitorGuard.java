@@ -33,7 +33,7 @@ final class StreamMonitorGuard {
         if (name.equals("printStackTrace")) {
             return beforePrintStackTrace(type.parameterList());
         }
-        if (!RedirectTable.TAKES_MONITOR.has(Descriptors.memberName(owner, name))) {
+        if (!RedirectTable.TAKES_MONITOR.includes(Descriptors.memberName(owner, name))) {
             return Optional.empty();
         }
         MethodTypeDesc withReceiver = type.insertParameterTypes(RECEIVER, OBJECT);
@@ -53,7 +53,7 @@ final class StreamMonitorGuard {
 
     /** Emits the instructions that turn the arguments into text, and then wait for the receiver's monitor. */
     private static void convertArgumentsAndAwait(CodeBuilder code, String name, MethodTypeDesc withReceiver) {
-        Operands operands = Operands.take(code, withReceiver.parameterList());
+        Operands operands = Operands.popIntoLocals(code, withReceiver.parameterList());
         int last = withReceiver.parameterCount() - 1;
 
         if (name.equals("printf") || name.equals("format")) {

@@ -73,17 +73,17 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ClassOrigin orig
             return Optional.of(code -> code.invokespecial(NODE_THREAD, name, type));
         }
         boolean hasMessageAndCause = type.parameterCount() == 2;
-        if (hasMessageAndCause && RedirectTable.TAKES_CAUSE.has(callee)) {
+        if (hasMessageAndCause && RedirectTable.TAKES_CAUSE.includes(callee)) {
             return Optional.of(code -> constructAndInitCause(code, owner, type));
         }
-        if (RedirectTable.CALLED_IN_COPY.has(callee)) {
+        if (RedirectTable.CALLED_IN_COPY.includes(callee)) {
             ClassDesc copy = ClassDesc.of(JdkCopyNames.copyName(declaringClass));
             return Optional.of(code -> code.invokestatic(copy, name, type));
         }
-        if (RedirectTable.IGNORED.has(callee)) {
+        if (RedirectTable.IGNORED.includes(callee)) {
             return Optional.of(code -> skipCall(code, Descriptors.operandsOf(declaringClass, name, type)));
         }
-        if (RedirectTable.SUBSTITUTED.has(callee)) {
+        if (RedirectTable.SUBSTITUTED.includes(callee)) {
             return SubstituteFinder.find(name, Descriptors.operandsOf(declaringClass, name, type));
         }
         return Redirector.super.find(ClassDesc.of(declaringClass), name, type);
@@ -156,7 +156,7 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ClassOrigin orig
             return Optional.empty();
         }
         int site = (caller + owner.descriptorString() + name).hashCode(); // released seeds depend on this number
-        return Optional.of(code -> Hook.MAY_STALL.call(code.loadConstant(site)));
+        return Optional.of(code -> Hook.MAY_STALL.emitCall(code.loadConstant(site)));
     }
 
     /**

@@ -34,7 +34,7 @@ public record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicat
             return origin == ClassOrigin.JDK ? redirected : InterfaceCalls.redirectAll(redirected, redirector);
         } catch (IllegalArgumentException e) { // such as a method that has grown too long
             String reason = "has the class %s, which cannot be rewritten (%s)".formatted(className, e.getMessage());
-            throw ThreadedNode.current().scheduler.refuseAndUnwind(reason);
+            throw ThreadedNode.current().scheduler.abortWithoutBlocking(reason);
         }
     }
 

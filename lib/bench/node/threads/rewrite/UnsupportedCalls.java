@@ -19,7 +19,7 @@ record UnsupportedCalls(ThreadRedirector redirector) {
         if (ownerName.equals(redirector.caller())) {
             return Optional.empty(); // a class may always call its own methods
         }
-        boolean isForLogging = RedirectTable.SUPPORTED_FOR_LOGGING.has(ownerName + "#" + name);
+        boolean isForLogging = RedirectTable.SUPPORTED_FOR_LOGGING.includes(ownerName + "#" + name);
         if (isForLogging && redirector.rewriter().follows(Rule.LOGGING_IN_JVM)) {
             return Optional.empty();
         }
@@ -28,7 +28,7 @@ record UnsupportedCalls(ThreadRedirector redirector) {
         }
 
         String description = describe(owner, name, isForLogging);
-        return Optional.of(code -> Hook.UNSUPPORTED.call(code.loadConstant(description)));
+        return Optional.of(code -> Hook.UNSUPPORTED.emitCall(code.loadConstant(description)));
     }
 
     /** Describes a refused call for the user, as in {@code Socket.connect through org.example.Client}. */
@@ -41,10 +41,10 @@ record UnsupportedCalls(ThreadRedirector redirector) {
 
     private boolean isUnsupported(ClassDesc owner, String name, MethodTypeDesc type) {
         String callee = Descriptors.memberName(owner, name);
-        if (RedirectTable.UNSUPPORTED.has(callee) || passesCopyToRealJdk(owner, type)) {
+        if (RedirectTable.UNSUPPORTED.includes(callee) || passesCopyToRealJdk(owner, type)) {
             return true;
         }
-        boolean needsSubstitute = RedirectTable.SUBSTITUTED.has(callee);
+        boolean needsSubstitute = RedirectTable.SUBSTITUTED.includes(callee);
         return needsSubstitute && redirector.find(owner, name, type).isEmpty();
     }
 

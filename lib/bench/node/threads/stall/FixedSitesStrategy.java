@@ -87,7 +87,7 @@ final class FixedSitesStrategy implements StallStrategy {
     private boolean mayStallNow(Fiber fiber) {
         boolean hasBudgetLeft = budget.allows(node.now(), /* nanos= */ 0);
         boolean hasAnsweredInit = node.streams.hasSentMessage();
-        boolean isExemptReader = !stallsReader && node.streams.stdin.isReader(fiber);
+        boolean isExemptReader = !stallsReader && node.streams.stdin.isLastReader(fiber);
         return hasBudgetLeft && hasAnsweredInit && !isExemptReader;
     }
 

@@ -43,7 +43,7 @@ final class StallLengths {
 
         long nanosUntilOtherThread = Math.max(0, node.scheduler.nextTurnNanos() - node.now());
         // No request comes in while the reader of stdin stalls, so only an extended stall lets another thread run.
-        if (node.streams.stdin.isReader(fiber)) {
+        if (node.streams.stdin.isLastReader(fiber)) {
             return canExtend(shortNanos, nanosUntilOtherThread) ? nanosUntilOtherThread + shortNanos : 0;
         }
         if (wantsExtension && canExtend(shortNanos, nanosUntilOtherThread)) {

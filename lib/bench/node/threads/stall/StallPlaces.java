@@ -65,12 +65,12 @@ public final class StallPlaces {
 
     /** Returns the strategy by which the simulator's version lets the seed choose among all sites. */
     private static StallStrategy seeded(ThreadedNode node) {
-        return node.follows(Rule.STALL_ANYWHERE) ? new PctStrategy(node) : new FixedSitesStrategy(node, List.of());
+        return node.followsRule(Rule.STALL_ANYWHERE) ? new PctStrategy(node) : new FixedSitesStrategy(node, List.of());
     }
 
     /** Returns a strategy that lets the seed choose stalls, but only on these source lines. */
     private static StallStrategy onLines(ThreadedNode node, List<String> lines) {
-        if (!node.follows(Rule.STALL_ANYWHERE)) {
+        if (!node.followsRule(Rule.STALL_ANYWHERE)) {
             return new FixedSitesStrategy(node, lines);
         }
         Consumer<ExactStall> noListener = _ -> {};

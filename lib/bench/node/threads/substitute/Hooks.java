@@ -21,22 +21,22 @@ public final class Hooks {
 
     /** Replaces the instruction {@code monitorenter}, and the start of a synchronized method. */
     public static void enter(Object monitor) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
             node.monitors.enter(Objects.requireNonNull(monitor));
         }
     }
 
     /** Replaces the instruction {@code monitorexit}, and the end of a synchronized method. */
     public static void leave(Object monitor) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
             node.monitors.leave(monitor);
         }
     }
 
     /** Called at each place where the simulator may hold the thread up. The number identifies the place. */
     public static void mayStall(int site) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.preemptor.mayStall(site);
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            node.preemptor.passStallSite(site);
         }
     }
 
@@ -79,7 +79,7 @@ public final class Hooks {
 
     /** Returns the node's own instance in place of a singleton that all nodes would share, such as the common pool. */
     public static Object perNode(Object shared) {
-        return ThreadedNode.active() instanceof ThreadedNode node
+        return ThreadedNode.currentIfSimulating() instanceof ThreadedNode node
                 ? node.process.singletons.ownInstanceOf(shared)
                 : shared;
     }
@@ -93,7 +93,7 @@ public final class Hooks {
      */
     public static void unsupported(String feature) {
         if (ThreadedNode.current() instanceof ThreadedNode node) {
-            throw node.scheduler.refuse("uses " + feature);
+            throw node.scheduler.abortAsUnsupported("uses " + feature);
         }
     }
 
@@ -123,7 +123,7 @@ public final class Hooks {
      */
     private static void refuseIfNeedsRewriting(String className, String memberName) {
         String member = className + "#" + memberName;
-        if (RedirectTable.UNSUPPORTED.has(member) || RedirectTable.UNSUPPORTED_BY_REFLECTION.has(member)) {
+        if (RedirectTable.UNSUPPORTED.includes(member) || RedirectTable.UNSUPPORTED_BY_REFLECTION.includes(member)) {
             String simpleName = className.substring(className.lastIndexOf('.') + 1);
             unsupported(simpleName + " by reflection");
         }
@@ -133,54 +133,54 @@ public final class Hooks {
 
     /** Called when work is put into a queue, such as that of an executor. */
     public static void handOver(Object work) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.tasks.handsOver(work);
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            node.tasks.noteEnqueued(work);
         }
     }
 
     /** Called when work is put into the queue of a timer or a scheduled executor. */
     public static void schedule(Object work) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.tasks.schedules(work);
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            node.tasks.noteScheduled(work);
         }
     }
 
     /** Called when a thread has taken work from a queue. */
     public static void takeOver(Object work) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.tasks.takesOver(work);
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            node.tasks.noteDequeued(work);
         }
     }
 
     /** Called when a lock such as ReentrantLock is taken, and, with null as the owner, when it is released. */
     public static void setOwner(Object lock, Thread owner) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
             if (owner != null) {
-                node.observer.locked(lock);
+                node.observer.noteLocked(lock);
             } else {
-                node.observer.unlocked(lock);
+                node.observer.noteUnlocked(lock);
             }
         }
     }
 
     /** Called in a replay when a constructor of the program ends. */
     public static void constructed(Object object) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.observer.constructed(object);
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            node.observer.noteConstructed(object);
         }
     }
 
     /** Called when a future stores the exception that has ended its task. */
     public static void keptInFuture(Throwable exception) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.exceptions.keptInFuture(exception);
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            node.exceptions.onStoredInFuture(exception);
         }
     }
 
     /** Called at the start of each catch block of the program. */
     public static void caught(Throwable exception) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.exceptions.caught(exception);
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            node.exceptions.onCaught(exception);
             node.preemptor.countCaughtException();
         }
     }

@@ -37,7 +37,7 @@ public final class JdkSubstitutes {
      */
     public static void park(Object unsafe, boolean isAbsolute, long time) {
         ThreadedNode node = ThreadedNode.current();
-        Fiber fiber = node.scheduler.running();
+        Fiber fiber = node.scheduler.runningFiber();
         boolean hasTimeout = isAbsolute || time != 0;
         long nanos = isAbsolute ? TimeUnit.MILLISECONDS.toNanos(time - TimeSubstitutes.currentTimeMillis()) : time;
 
@@ -51,7 +51,7 @@ public final class JdkSubstitutes {
 
     /** Wakes a parked thread. If the thread is not parked, its next {@link #park} returns at once. */
     public static void unpark(Object unsafe, Object thread) {
-        if (thread instanceof NodeThread simulated && ThreadedNode.active() instanceof ThreadedNode node) {
+        if (thread instanceof NodeThread simulated && ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
             Fiber fiber = Fiber.of(simulated);
             fiber.setPermit(true);
             if (fiber.waitsFor(WaitReason.PARK)) {
@@ -91,11 +91,11 @@ public final class JdkSubstitutes {
     // ---- ThreadLocalRandom. A probe is a hash per thread, which picks a work queue or a counter cell. ----
 
     public static int getProbe() {
-        return ThreadedNode.current().scheduler.running().probe();
+        return ThreadedNode.current().scheduler.runningFiber().probe();
     }
 
     public static int advanceProbe(int probe) {
-        return ThreadedNode.current().scheduler.running().advanceProbe(probe);
+        return ThreadedNode.current().scheduler.runningFiber().advanceProbe(probe);
     }
 
     public static int nextSecondarySeed() {

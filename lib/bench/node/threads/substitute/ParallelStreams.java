@@ -18,8 +18,8 @@ public final class ParallelStreams {
 
     /** Called before each terminal operation of a stream, under {@link Rule#EXACT_FALLBACK}. Makes it sequential. */
     public static void evaluates(BaseStream<?, ?> stream) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
-            Fiber fiber = node.scheduler.running();
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            Fiber fiber = node.scheduler.runningFiber();
             boolean isInParallelStream = fiber.recheckParallelStream();
             if (!isInParallelStream && stream.isParallel()) { // only the outermost one is tracked
                 fiber.beginParallelStream();
@@ -32,11 +32,11 @@ public final class ParallelStreams {
     public static BaseStream<?, ?> parallel(BaseStream<?, ?> stream) {
         ThreadedNode node = ThreadedNode.current();
         node.noteParallelStream();
-        if (node.follows(Rule.EXACT_FALLBACK)) {
+        if (node.followsRule(Rule.EXACT_FALLBACK)) {
             return stream.parallel(); // until evaluates() is called
         }
         // In older versions, the stream stays sequential, and nothing reports which stream is evaluated.
-        node.scheduler.running().assumeParallelStream();
+        node.scheduler.runningFiber().assumeParallelStream();
         return stream;
     }
 

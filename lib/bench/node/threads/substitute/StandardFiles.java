@@ -72,7 +72,7 @@ public final class StandardFiles {
 
         @Override
         public FileChannel getChannel() {
-            throw ThreadedNode.current().scheduler.refuse("uses the channel of its input");
+            throw ThreadedNode.current().scheduler.abortAsUnsupported("uses the channel of its input");
         }
     }
 
@@ -106,7 +106,7 @@ public final class StandardFiles {
 
         @Override
         public FileChannel getChannel() {
-            throw ThreadedNode.current().scheduler.refuse("uses the channel of its output");
+            throw ThreadedNode.current().scheduler.abortAsUnsupported("uses the channel of its output");
         }
     }
 }

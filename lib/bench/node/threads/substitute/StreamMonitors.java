@@ -100,7 +100,7 @@ public final class StreamMonitors {
 
     /** Returns the active node, or null if there is none, or if its version does not simulate these monitors. */
     private static ThreadedNode simulatingNode() {
-        ThreadedNode node = ThreadedNode.active();
-        return node != null && node.follows(Rule.SIMULATE_JDK_MONITORS) ? node : null;
+        ThreadedNode node = ThreadedNode.currentIfSimulating();
+        return node != null && node.followsRule(Rule.SIMULATE_JDK_MONITORS) ? node : null;
     }
 }

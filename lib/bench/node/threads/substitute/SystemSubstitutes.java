@@ -136,13 +136,13 @@ public final class SystemSubstitutes {
     }
 
     public static String getenv(String name) {
-        return ThreadedNode.current().process.variable(name);
+        return ThreadedNode.current().process.environmentVariable(name);
     }
 
     // ---- Classes and resources ----
 
     public static ClassLoader getSystemClassLoader() {
-        return ThreadedNode.active() instanceof ThreadedNode node ? node.process.loader : JdkCopy.INSTANCE;
+        return ThreadedNode.currentIfSimulating() instanceof ThreadedNode node ? node.process.loader : JdkCopy.INSTANCE;
     }
 
     public static URL getSystemResource(String name) {

@@ -29,18 +29,19 @@ public final class ThreadSubstitutes {
         if (thread instanceof NodeThread simulated) {
             return Fiber.of(simulated);
         }
-        throw node().scheduler.refuse("uses a " + thread.getClass().getSimpleName() + " that the JDK has made");
+        throw node().scheduler
+                .abortAsUnsupported("uses a " + thread.getClass().getSimpleName() + " that the JDK has made");
     }
 
     // ---- The state of a thread ----
 
     public static Thread currentThread() {
         ThreadedNode node = node();
-        return node == null ? Thread.currentThread() : node.scheduler.running().thread;
+        return node == null ? Thread.currentThread() : node.scheduler.runningFiber().thread;
     }
 
     public static boolean interrupted() {
-        return node().scheduler.running().takeInterrupt();
+        return node().scheduler.runningFiber().takeInterrupt();
     }
 
     public static boolean isAlive(Thread thread) {
@@ -72,13 +73,13 @@ public final class ThreadSubstitutes {
     // ---- Busy waiting ----
 
     public static void yield() {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
             node.preemptor.yieldProcessor();
         }
     }
 
     public static void onSpinWait() {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
             node.preemptor.countPoll();
         }
     }
@@ -121,12 +122,12 @@ public final class ThreadSubstitutes {
                 node.monitors.await(target.thread, deadlineNanos);
             }
         } else if (target.isAlive()) {
-            Fiber caller = node.scheduler.running();
-            caller.checkInterrupt();
+            Fiber caller = node.scheduler.runningFiber();
+            caller.throwIfInterrupted();
             target.addJoiner(caller);
             node.scheduler.await(WaitReason.JOIN, deadlineNanos);
             target.removeJoiner(caller);
-            caller.checkInterrupt();
+            caller.throwIfInterrupted();
         }
     }
 

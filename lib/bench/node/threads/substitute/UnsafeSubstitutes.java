@@ -37,7 +37,9 @@ public final class UnsafeSubstitutes {
             field.setAccessible(true);
             return FIELDS.size() - 1;
         } catch (NoSuchFieldException | InaccessibleObjectException e) {
-            throw ThreadedNode.current().scheduler.refuse("uses the field " + type.getSimpleName() + "." + name);
+            throw ThreadedNode.current()
+                    .scheduler
+                    .abortAsUnsupported("uses the field " + type.getSimpleName() + "." + name);
         }
     }
 
@@ -47,7 +49,7 @@ public final class UnsafeSubstitutes {
      */
     public static Object staticFieldBase(Object unsafe, Field field) {
         if (field.getType() != int.class) {
-            throw ThreadedNode.current().scheduler.refuse("uses the field " + field.getName());
+            throw ThreadedNode.current().scheduler.abortAsUnsupported("uses the field " + field.getName());
         }
         return new AtomicInteger();
     }

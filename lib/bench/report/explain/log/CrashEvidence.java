@@ -33,7 +33,7 @@ record CrashEvidence(NodeFailure failure, Optional<LoggedNodeErrors.Printed> las
      * node exited, or empty if it has not exited.
      */
     Optional<Crash> crash() {
-        Optional<Crash> logged = lastException.map(printed -> loggedAt(failure.node(), printed.nanos()));
+        Optional<Crash> logged = lastException.map(printed -> crashLoggedAt(failure.node(), printed.nanos()));
         if (failure.exit().isEmpty()) {
             boolean hasThrown =
                     exceptionInsteadOfAnswer().isPresent() || errorType() == NodeError.Type.THREW_BEFORE_ANSWER;
@@ -43,7 +43,7 @@ record CrashEvidence(NodeFailure failure, Optional<LoggedNodeErrors.Printed> las
         return isExplainedByLog ? logged : Optional.of(exitedAt(failure.node(), exitNanos()));
     }
 
-    static Crash loggedAt(String node, long nanos) {
+    static Crash crashLoggedAt(String node, long nanos) {
         return new Crash(node, nanos, true);
     }
 
@@ -83,7 +83,7 @@ record CrashEvidence(NodeFailure failure, Optional<LoggedNodeErrors.Printed> las
         if (last.isEmpty()) {
             return lastThrown().filter(exception -> exception.fate() == Thrown.Fate.ENDED_THREAD);
         }
-        boolean followsRequest = Header.of(last.get().message().body()).type().equals(unansweredType());
+        boolean followsRequest = Header.of(last.get().message().body()).type().equals(unansweredRequestType());
         return followsRequest ? lastThrown() : Optional.empty();
     }
 
@@ -96,7 +96,7 @@ record CrashEvidence(NodeFailure failure, Optional<LoggedNodeErrors.Printed> las
     }
 
     /** Returns the type of the request that the node did not answer. Call this only for such a failure. */
-    Object unansweredType() {
+    Object unansweredRequestType() {
         return failure.mistake().values().getFirst();
     }
 }

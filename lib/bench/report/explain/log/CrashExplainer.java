@@ -44,7 +44,7 @@ public final class CrashExplainer {
      * @param log the last lines of the node's log
      */
     public static Explanation explainFailure(NodeFailure failure, Run run, List<String> log) {
-        if (failure.isAboutTraffic()) {
+        if (failure.isExcessiveTraffic()) {
             return RunawayExplainer.explain(failure, run);
         }
         return new CrashExplainer(failure, CrashEvidence.gather(failure, run)).explain(log);
@@ -74,7 +74,7 @@ public final class CrashExplainer {
         if (!isLogged || finding.nanos().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(CrashEvidence.loggedAt(finding.nodes().getFirst(), finding.nanos().getAsLong()));
+        return Optional.of(CrashEvidence.crashLoggedAt(finding.nodes().getFirst(), finding.nanos().getAsLong()));
     }
 
     /** Says what has happened, which message came last, and which other nodes have crashed. */
@@ -126,7 +126,7 @@ public final class CrashExplainer {
 
     /** Says how and when the node exited. Another thread can keep a process alive long after its exception. */
     private String describeExit() {
-        String how = failure.exit().orElseThrow().how();
+        String how = failure.exit().orElseThrow().describeWithoutCause();
         String crashTime = Times.seconds(evidence.crash().orElseThrow().nanos());
         String exitTime = Times.seconds(evidence.exitNanos());
         if (crashTime.equals(exitTime)) {
@@ -138,7 +138,7 @@ public final class CrashExplainer {
     private List<String> describeMissingAnswer(Thrown exception) {
         String title =
                 "%s threw an exception, and did not answer %s: %s"
-                        .formatted(failure.node(), evidence.unansweredType(), Phrases.plain(exception.text()));
+                        .formatted(failure.node(), evidence.unansweredRequestType(), Phrases.plain(exception.text()));
         boolean mayHaveRecovered =
                 exception.fate() == Thrown.Fate.PRINTED && evidence.errorType() == NodeError.Type.NO_ANSWER;
         if (mayHaveRecovered) {
@@ -160,7 +160,8 @@ public final class CrashExplainer {
         List<String> hints = new ArrayList<>();
         LoggedNodeErrors.cause(logText).ifPresent(hints::add);
 
-        Optional<SourceLocation> location = SourceLocation.in(logText).or(() -> SourceLocation.in(failure.reason()));
+        Optional<SourceLocation> location =
+                SourceLocation.innermostIn(logText).or(() -> SourceLocation.innermostIn(failure.reason()));
         if (location.isPresent()) {
             String format = LINE_HINT_PREFIX + "%d of %s: that is where it failed.";
             hints.add(format.formatted(location.get().line(), location.get().file()));

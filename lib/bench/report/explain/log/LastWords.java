@@ -25,7 +25,7 @@ public final class LastWords {
     private LastWords() {}
 
     /** Reads the last {@link #MAX_BYTES} bytes of a log file. Returns "" if the file cannot be read. */
-    public static String end(Path log) {
+    public static String readTail(Path log) {
         try (SeekableByteChannel file = Files.newByteChannel(log)) {
             file.position(Math.max(0, file.size() - MAX_BYTES));
             return new String(Channels.newInputStream(file).readAllBytes(), StandardCharsets.UTF_8);
@@ -38,7 +38,7 @@ public final class LastWords {
      * Returns the lines to show. These are the last lines of the log, unless the reason for the node's end is further
      * up. Then they begin at the reason.
      */
-    public static List<String> of(String log) {
+    public static List<String> linesToShow(String log) {
         List<String> lines = StackTraceFormats.withoutUnhelpfulFrames(log);
         int first = firstLineToShow(lines);
         return lines.subList(first, Math.min(first + MAX_LINES, lines.size()));
@@ -62,10 +62,10 @@ public final class LastWords {
      * Returns all frames of the stack trace with which a log ends, innermost first. After them come the frames in the
      * lines that {@link #linesToShow} shows.
      */
-    public static List<Frame> stack(String log) {
+    public static List<Frame> stackFrames(String log) {
         List<String> lines = log.lines().toList();
         List<String> lastTrace = lines.subList(StackTraceFormats.startOfLastTrace(lines), lines.size());
-        return Stream.concat(framesIn(lastTrace).stream(), framesIn(of(log)).stream()).toList();
+        return Stream.concat(framesIn(lastTrace).stream(), framesIn(linesToShow(log)).stream()).toList();
     }
 
     private static List<Frame> framesIn(List<String> lines) {
@@ -75,8 +75,8 @@ public final class LastWords {
     /**
      * Returns the lines of {@link #linesToShow}, followed by the line that names this frame if it is not among them.
      */
-    public static List<String> withFrame(String log, Frame frame) {
-        List<String> shown = new ArrayList<>(of(log));
+    public static List<String> linesToShowWithFrame(String log, Frame frame) {
+        List<String> shown = new ArrayList<>(linesToShow(log));
         if (shown.stream().anyMatch(line -> namesFrame(line, frame))) {
             return shown;
         }
@@ -103,6 +103,6 @@ public final class LastWords {
     private static boolean namesFrame(String line, Frame frame) {
         String fileName = Path.of(frame.file()).getFileName().toString();
         SourceLocation location = new SourceLocation(fileName, frame.line());
-        return line.contains(fileName) && SourceLocation.in(line).equals(Optional.of(location));
+        return line.contains(fileName) && SourceLocation.innermostIn(line).equals(Optional.of(location));
     }
 }

@@ -45,7 +45,7 @@ final class RunawayExplainer {
         Optional<RepeatedReply> usualReply = type.flatMap(traffic::usualReplyTo);
         if (circulating.isPresent()) {
             text.add(describeCirculation(circulating.get()));
-        } else if (traffic.feedsItself()) {
+        } else if (traffic.isMostlySelfLoop()) {
             text.add(describeSelfLoop());
         } else if (usualReply.isPresent()) {
             // The example must be a request that has got this very reply.
@@ -96,7 +96,7 @@ final class RunawayExplainer {
     }
 
     private String hint() {
-        if (traffic.feedsItself()) {
+        if (traffic.isMostlySelfLoop()) {
             return "A node receives what it sends to itself. Check how it compares the destination with its own id.";
         }
         if (traffic.forwards().circulatingBody().isPresent()) {

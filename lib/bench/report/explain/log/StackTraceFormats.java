@@ -87,7 +87,7 @@ final class StackTraceFormats {
     static int startOfLastTrace(List<String> lines) {
         int reason = lastReason(lines);
         int heading = lineAboveTrace(lines.subList(0, reason)).orElse(reason);
-        boolean isPythonTrace = heading < reason && lines.get(heading).contains(SourceLocation.LAST_CALL_LAST);
+        boolean isPythonTrace = heading < reason && lines.get(heading).contains(SourceLocation.PYTHON_TRACE_MARKER);
         return isPythonTrace ? heading : reason;
     }
 

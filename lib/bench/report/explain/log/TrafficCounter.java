@@ -175,7 +175,7 @@ final class TrafficCounter implements Journal {
      * Whether the node's messages to itself are the main cause of its traffic. A node that floods all nodes, including
      * itself, does not count, because most of its messages have other causes.
      */
-    boolean feedsItself() {
+    boolean isMostlySelfLoop() {
         return selfLoopCount > Math.max(MAX_HARMLESS_REPEATS, otherCauseCount);
     }
 

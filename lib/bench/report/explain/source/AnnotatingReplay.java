@@ -41,22 +41,22 @@ record AnnotatingReplay(SimEngine engine, Request request, RunExplainer explaine
     private record Recorded(ReplayPlan plan, boolean coversTrace, Replayer.Recording recording, SourceFiles files) {}
 
     /** Replays the nodes that the explanation's trace shows, and adds their lines. */
-    Located ofTrace(Explanation explanation) {
-        return ofTrace(explanation, onlyAnnotate(explanation));
+    Located replayTracedNodes(Explanation explanation) {
+        return replayTracedNodes(explanation, onlyAnnotate(explanation));
     }
 
     /** Replays the nodes that the explanation's trace shows, and applies the annotation to the recording. */
-    Located ofTrace(Explanation explanation, Annotation annotation) {
+    Located replayTracedNodes(Explanation explanation, Annotation annotation) {
         return replay(explanation, Optional.empty(), annotation);
     }
 
     /** Replays a node up to its failure, and adds its lines. */
-    Located ofFailedNode(Explanation explanation, NodeFailure failure) {
-        return ofFailedNode(explanation, failure, onlyAnnotate(explanation));
+    Located replayFailedNode(Explanation explanation, NodeFailure failure) {
+        return replayFailedNode(explanation, failure, onlyAnnotate(explanation));
     }
 
     /** Replays a node up to its failure, and applies the annotation to the recording. */
-    Located ofFailedNode(Explanation explanation, NodeFailure failure, Annotation annotation) {
+    Located replayFailedNode(Explanation explanation, NodeFailure failure, Annotation annotation) {
         return replay(explanation, Optional.of(failure), annotation);
     }
 
@@ -93,12 +93,14 @@ record AnnotatingReplay(SimEngine engine, Request request, RunExplainer explaine
             return Located.withoutLines(unchanged, whyNoStacks.get());
         }
 
-        ReplayPlan plan = planFor(explanation.trace(), culprit.map(NodeFailure::node), replayer.costs());
+        ReplayPlan plan = planFor(explanation.trace(), culprit.map(NodeFailure::node), replayer.costModel());
         boolean coversTrace = plan.coversTrace();
-        Optional<Long> firstTry = SourceAnnotator.firstTry(explanation);
+        Optional<Long> firstTry = SourceAnnotator.firstTryId(explanation);
         if (!coversTrace && firstTry.isPresent()) {
             // A request was retried too often to replay all tries. The first try still shows the line that sent it.
-            plan = new ReplayPlan(events, List.of(firstTry.get()), Scope.FIRST_TRY, Optional.empty(), replayer.costs());
+            plan =
+                    new ReplayPlan(
+                            events, List.of(firstTry.get()), Scope.FIRST_TRY, Optional.empty(), replayer.costModel());
         }
 
         Replayer.Recording recording;
@@ -110,7 +112,8 @@ record AnnotatingReplay(SimEngine engine, Request request, RunExplainer explaine
         if (plan.replayBudget().isExhausted()) {
             return Located.outOfBudget(unchanged);
         }
-        return annotate(explanation, annotation, new Recorded(plan, coversTrace, recording, replayer.files()));
+        return annotate(
+                explanation, annotation, new Recorded(plan, coversTrace, recording, replayer.findSourceFiles()));
     }
 
     /** Annotates an explanation from a finished replay, and notes what is missing. */
@@ -122,8 +125,8 @@ record AnnotatingReplay(SimEngine engine, Request request, RunExplainer explaine
                 new SourceAnnotator(plan::events, explainer.run.graph, recorded.recording.stacks(), files, tracer);
         List<Explanation> annotated = annotation.apply(annotator);
 
-        boolean isPrebuiltJava = engine.sharesJvm(request) && request.build().isEmpty();
-        if (isPrebuiltJava && !files.hasFoundAny()) {
+        boolean isPrebuiltJava = engine.runsInProcess(request) && request.build().isEmpty();
+        if (isPrebuiltJava && !files.hasFoundUserFile()) {
             return Located.withoutLines(annotated, NO_SOURCES); // without its sources, a jar still shows its fields
         }
 

@@ -51,13 +51,13 @@ public final class CostSampler {
      *
      * @param examples the ids of the messages that the replay should reach, the most important first
      */
-    public static Sample of(SimEngine engine, Request request, Run run, List<Long> examples) {
+    public static Sample replayAndSample(SimEngine engine, Request request, Run run, List<Long> examples) {
         Replayer replayer = new Replayer(engine, request);
         if (examples.isEmpty() || engine.context().isDebugged() || replayer.whyNoStacks().isPresent()) {
             return Sample.NONE;
         }
 
-        CostModel costs = replayer.costs();
+        CostModel costs = replayer.costModel();
         ReplayPlan plan = new ReplayPlan(run::replay, examples, ReplayPlan.Scope.SAMPLE, Optional.empty(), costs);
         plan.limitStateReading();
         RecordedStacks stacks;
@@ -70,12 +70,12 @@ public final class CostSampler {
             return Sample.NONE;
         }
 
-        SourceFiles files = replayer.files();
+        SourceFiles files = replayer.findSourceFiles();
         CostSampler sampler = new CostSampler(MessageIndex.read(plan::events, run.graph, stacks, files), files);
         sampler.addSendingLines();
 
         // Only in-process Java reports which task each turn belongs to.
-        boolean reportsTasks = replayer.costs() == CostModel.IN_JVM || replayer.costs().hasSimulatedThreads();
+        boolean reportsTasks = replayer.costModel() == CostModel.IN_JVM || replayer.costModel().hasSimulatedThreads();
         if (reportsTasks) {
             List<Turn> turns = stacks.turns();
             sampler.addUsefulness(turns);
@@ -99,7 +99,7 @@ public final class CostSampler {
 
     /** Notes for each received message whether its receiver had any use for it. */
     private void addUsefulness(List<Turn> turns) {
-        for (Turn turn : Turn.joined(turns, Turn::cause)) {
+        for (Turn turn : Turn.mergeConsecutive(turns, Turn::cause)) {
             if (turn.message().isPresent()) {
                 Optional<Sent> received = messages.message(turn.message().getAsLong());
                 received.ifPresent(message -> addUsefulness(message, turn));
@@ -161,10 +161,10 @@ public final class CostSampler {
 
     /** Returns a line without its indentation, and adds it and its neighbours to the sample's listing. */
     private SourceLine quote(Line line) {
-        String file = files.frame(line).file();
-        for (Line near : files.around(line)) {
-            sample.listing().add(new SourceLine(file, near.number(), files.printable(near)));
+        String file = files.toShownFrame(line).file();
+        for (Line near : files.withNeighbours(line)) {
+            sample.listing().add(new SourceLine(file, near.number(), files.printableText(near)));
         }
-        return new SourceLine(file, line.number(), files.printable(line).strip());
+        return new SourceLine(file, line.number(), files.printableText(line).strip());
     }
 }

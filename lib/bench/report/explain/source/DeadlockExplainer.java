@@ -33,11 +33,12 @@ final class DeadlockExplainer {
         }
 
         Optional<ViolationDetail> violation = leading.finding().detail(ViolationDetail.class);
-        Optional<SourceExcerpt> endlessWait = violation.isPresent() ? annotator.deadlock() : Optional.empty();
+        Optional<SourceExcerpt> endlessWait =
+                violation.isPresent() ? annotator.findEndlessLockWait() : Optional.empty();
         if (endlessWait.isEmpty()) {
             return List.of(annotated);
         }
-        if (violation.get().mayFollowFromStop()) {
+        if (violation.get().mayBeCausedByStuckNode()) {
             Explanation deadlock = explainEndlessWait(endlessWait.get(), severity);
             return List.of(deadlock.with(annotated.trace()), leading.with(Trace.NONE));
         }

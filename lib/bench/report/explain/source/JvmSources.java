@@ -91,7 +91,7 @@ final class JvmSources {
         places.addAll(searchPlaces);
 
         SequencedSet<Path> folders = new LinkedHashSet<>();
-        places.forEach(place -> folders.addAll(ProjectFolders.around(place)));
+        places.forEach(place -> folders.addAll(ProjectFolders.enclosingFolders(place)));
         return folders;
     }
 
@@ -125,6 +125,6 @@ final class JvmSources {
     }
 
     private static String readText(Path file) {
-        return LenientText.headOrEmpty(file, MAX_FILE_BYTES);
+        return LenientText.readHeadOrEmpty(file, MAX_FILE_BYTES);
     }
 }

@@ -37,7 +37,7 @@ record Located(List<Explanation> explanations, Optional<Finding> note) {
     }
 
     /** Returns the note, if there is one, in the form in which it is reported. */
-    Explanations notes() {
+    Explanations explainedNotes() {
         return Explanations.of(note.stream().toList());
     }
 

@@ -95,14 +95,14 @@ final class MessageIndex implements Journal {
             case Event.NodeChange(String node, Event.State state, _) when state == Event.State.KILLED ->
                     killedNanos.put(node, nanos);
             case Event.NodeChange(String node, Event.State state, String why) when state == Event.State.DEAF ->
-                    refusedOutputStacks.putIfAbsent(node, files.userLines(stacks.ofRefusedLine(node, why)));
+                    refusedOutputStacks.putIfAbsent(node, files.userLines(stacks.stackOfRefusedLine(node, why)));
             default -> {}
         }
     }
 
     private void add(long nanos, Event.Send send) {
         LinkedMessage linked = graph.get(send.id());
-        RecordedStacks.Write write = stacks.take(send);
+        RecordedStacks.Write write = stacks.takeWriteOf(send);
         String type = linked.type();
         boolean isTimeout = linked.header().code().equals(TIMEOUT_CODE);
         boolean isBare = Header.NAMES.containsAll(Json.tree(send.body()).propertyNames());
@@ -138,7 +138,7 @@ final class MessageIndex implements Journal {
     }
 
     /** Whether the node ran until the end of the run. A kill at the time of the last event does not count. */
-    boolean survived(String node) {
+    boolean ranUntilEnd(String node) {
         return killedNanos.getOrDefault(node, endNanos) == endNanos;
     }
 
@@ -146,7 +146,7 @@ final class MessageIndex implements Journal {
      * Returns, by node, the line of the program that printed something which Maelstrom does not accept. Lines through
      * which replies pass are skipped, because they belong to a shared function for output.
      */
-    Map<String, Line> refusedOutput() {
+    Map<String, Line> refusedOutputLines() {
         Map<String, Line> lines = new LinkedHashMap<>();
         refusedOutputStacks.forEach((node, stack) -> {
             Optional<Line> innermost = stack.stream().filter(line -> !sharedLines.sendsReplies(line)).findFirst();

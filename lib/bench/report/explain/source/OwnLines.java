@@ -31,7 +31,7 @@ final class OwnLines implements Replay {
     OwnLines(RecordedStacks stacks, MessageIndex messages, SourceFiles files) {
         this.messages = messages;
         this.files = files;
-        this.hasOwnLoop = stacks.hasOwnLoop();
+        this.hasOwnLoop = stacks.readsStdinInOwnLoop();
         this.turns = stacks.turns().stream().map(turn -> turn.withLines(this::toShownFrame)).toList();
         this.stalls = stacks.stalls().stream().map(this::withShownFrames).toList();
     }
@@ -43,14 +43,14 @@ final class OwnLines implements Replay {
     }
 
     private Stall withShownFrames(Stall stall) {
-        return stall.with(toShownFrames(files.userLines(stall.stack())));
+        return stall.withStack(toShownFrames(files.userLines(stall.stack())));
     }
 
     /** Returns these lines as the frames that are shown, and remembers which line each frame stands for. */
     private List<Frame> toShownFrames(List<Line> lines) {
         List<Frame> frames = new ArrayList<>();
         for (Line line : lines) {
-            Frame frame = files.frame(line);
+            Frame frame = files.toShownFrame(line);
             linesByShownFrame.put(frame, line);
             frames.add(frame);
         }
@@ -81,7 +81,7 @@ final class OwnLines implements Replay {
     @Override
     public SourceExcerpt quote(String event, Frame frame, List<Long> messageIds) {
         Line line = linesByShownFrame.get(frame);
-        return files.quote("%s at %s.".formatted(event, files.name(line)), line, messageIds);
+        return files.quote("%s at %s.".formatted(event, files.describeLocation(line)), line, messageIds);
     }
 
     @Override

@@ -29,7 +29,7 @@ final class ProjectFolders {
      * Returns the given folder, or the folder of the given file, followed by the modules and projects above it in the
      * same repository, nearest first.
      */
-    static List<Path> around(Path place) {
+    static List<Path> enclosingFolders(Path place) {
         Path folder = Files.isDirectory(place) ? place : place.getParent();
         List<Path> folders = new ArrayList<>();
         folders.add(folder);

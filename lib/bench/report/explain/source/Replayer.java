@@ -41,30 +41,30 @@ record Replayer(SimEngine engine, Request request) {
      */
     record Recording(RecordedStacks stacks, boolean matchesRun) {}
 
-    CostModel costs() {
+    CostModel costModel() {
         return CostModel.of(engine, request);
     }
 
     /** Returns the source files of the program. */
-    SourceFiles files() {
-        if (engine.runtime(request) instanceof PatchedGo go) {
+    SourceFiles findSourceFiles() {
+        if (engine.chooseRuntime(request) instanceof PatchedGo go) {
             GoParser parser = new GoParser(engine.context(), cache(), go.source().folder());
-            return SourceFiles.of(go.source(), engine.context()).outlinedBy(parser);
+            return SourceFiles.of(go.source(), engine.context()).useGoOutlines(parser);
         }
         return SourceFiles.of(request, engine.context());
     }
 
     /** Returns why the program's stacks cannot be recorded, as the end of a sentence, or empty if they can. */
     Optional<String> whyNoStacks() {
-        if (engine.runtime(request) instanceof ThreadedJvm jvm && jvm.fallback().hasRepeated(request.options())) {
+        if (engine.chooseRuntime(request) instanceof ThreadedJvm jvm && jvm.fallback().hasRepeated(request.options())) {
             return Optional.of("the nodes of this run are Java processes");
         }
         boolean lacksHook =
-                engine.runtime(request) instanceof Preloaded process && !StackHook.existsFor(process.launch());
+                engine.chooseRuntime(request) instanceof Preloaded process && !StackHook.existsFor(process.launch());
         if (!lacksHook) {
             return Optional.empty();
         }
-        if (costs() == CostModel.MANAGED) {
+        if (costModel() == CostModel.MANAGED) {
             return Optional.of("the nodes run as Java or .NET processes");
         }
         return Optional.of(
@@ -93,7 +93,7 @@ record Replayer(SimEngine engine, Request request) {
      * well change a long run. It would also stall in other places, because those depend on the addresses of its code.
      */
     private Optional<NodeFactory> buildGoWithCoverage() throws IOException {
-        if (!(engine.runtime(request) instanceof PatchedGo go)) {
+        if (!(engine.chooseRuntime(request) instanceof PatchedGo go)) {
             return Optional.empty();
         }
         TestOptions options = request.options();
@@ -107,7 +107,7 @@ record Replayer(SimEngine engine, Request request) {
 
     /** Replays the build that made the run. A process with the preloaded library gets a hook that reports stacks. */
     Recording replayOriginalBuild(ReplayPlan plan, Optional<String> loopingTurn) throws IOException {
-        if (!(engine.runtime(request) instanceof Preloaded process)) {
+        if (!(engine.chooseRuntime(request) instanceof Preloaded process)) {
             return replay(engine.player(request).nodes(), plan, loopingTurn);
         }
         try (StackHook hook = StackHook.open(process.launch(), engine.context(), cache())) {
@@ -122,13 +122,13 @@ record Replayer(SimEngine engine, Request request) {
     private Recording replay(NodeFactory nodes, ReplayPlan plan, Optional<String> loopingTurn) {
         Player player = new Player(nodes, loopingTurn.isPresent() ? KNOWN_LOOP_TIMEOUT : turnTimeout());
         RecordedStacks stacks = new RecordedStacks();
-        boolean matchesRun = StackReplay.play(plan, request.options(), player, stacks, loopingTurn);
+        boolean matchesRun = StackReplay.replayAndCompare(plan, request.options(), player, stacks, loopingTurn);
         return new Recording(stacks, matchesRun);
     }
 
     private Duration turnTimeout() {
         Duration usual = engine.context().stuckTimeout();
-        return engine.sharesJvm(request) ? usual.multipliedBy(IN_PROCESS_TIMEOUT_FACTOR) : usual;
+        return engine.runsInProcess(request) ? usual.multipliedBy(IN_PROCESS_TIMEOUT_FACTOR) : usual;
     }
 
     private Cache cache() {

@@ -57,13 +57,15 @@ public final class SourceAnnotator {
     }
 
     /** Quotes the program's innermost line, if any, in a stack trace that a node has logged. This needs no replay. */
-    public static List<SourceExcerpt> ofLoggedStack(List<Frame> stack, SourceFiles files) {
+    public static List<SourceExcerpt> quoteLoggedStack(List<Frame> stack, SourceFiles files) {
         List<Line> lines = files.userLines(stack);
         if (lines.isEmpty()) {
             return List.of();
         }
         Line innermost = lines.getFirst();
-        return List.of(files.quote("The log points to %s.".formatted(files.name(innermost)), innermost, List.of()));
+        return List.of(
+                files.quote(
+                        "The log points to %s.".formatted(files.describeLocation(innermost)), innermost, List.of()));
     }
 
     /**
@@ -96,35 +98,37 @@ public final class SourceAnnotator {
         }
 
         List<String> whereWriteWasLost = trace.trail().map(Trace.Trail::sentences).orElse(List.of());
-        return explanation.with(trace).withSource(excerpts).and(whereWriteWasLost);
+        return explanation.with(trace).withSource(excerpts).withMoreLines(whereWriteWasLost);
     }
 
     /** Quotes the line that printed something which Maelstrom does not accept, for the first node that did so. */
     private Optional<SourceExcerpt> quoteRefusedOutput() {
-        Map<String, Line> linesByNode = messages.refusedOutput();
+        Map<String, Line> linesByNode = messages.refusedOutputLines();
         if (linesByNode.isEmpty()) {
             return Optional.empty();
         }
         String node = linesByNode.keySet().iterator().next();
         Line line = linesByNode.get(node);
-        String sentence = "%s printed the line that Maelstrom does not accept at %s.".formatted(node, files.name(line));
+        String sentence =
+                "%s printed the line that Maelstrom does not accept at %s."
+                        .formatted(node, files.describeLocation(line));
         return Optional.of(files.quote(sentence, line, List.of()));
     }
 
     private Optional<SourceExcerpt> quoteFirstTry(Explanation explanation) {
-        Optional<Sent> firstTry = firstTry(explanation).flatMap(messages::message);
+        Optional<Sent> firstTry = firstTryId(explanation).flatMap(messages::message);
         return firstTry.flatMap(message -> quoteSender(message, List.of()));
     }
 
     /** If the explanation is about a request that was retried until a client timed out, returns its first try's id. */
-    static Optional<Long> firstTry(Explanation explanation) {
+    static Optional<Long> firstTryId(Explanation explanation) {
         Optional<ViolationDetail> violation = explanation.finding().detail(ViolationDetail.class);
         return violation.flatMap(ViolationDetail::retries).map(retries -> retries.first().id());
     }
 
     private static boolean mayFollowFromStuckNode(Explanation explanation) {
         Optional<ViolationDetail> violation = explanation.finding().detail(ViolationDetail.class);
-        return violation.isEmpty() || violation.get().mayFollowFromStop();
+        return violation.isEmpty() || violation.get().mayBeCausedByStuckNode();
     }
 
     /** Returns excerpts for the messages that prove the finding, and then for the trace's steps by importance. */
@@ -133,7 +137,7 @@ public final class SourceAnnotator {
         for (long id : explanation.finding().messages()) {
             messages.message(id).flatMap(message -> quoteSender(message, List.of(id))).ifPresent(excerpts::add);
         }
-        for (Trace.Step step : trace.byRank()) {
+        for (Trace.Step step : trace.stepsByRank()) {
             step.execution().source().ifPresent(excerpts::add);
         }
         return excerpts;
@@ -154,9 +158,9 @@ public final class SourceAnnotator {
         Line sender = frames.getFirst();
         Optional<Line> caller = frames.stream().filter(frame -> !areNear(frame, sender)).findFirst();
 
-        String reachedFrom = caller.isPresent() ? ", reached from " + files.name(caller.get()) : "";
+        String reachedFrom = caller.isPresent() ? ", reached from " + files.describeLocation(caller.get()) : "";
         String event = "%s sent %s to %s".formatted(message.src(), message.describeType(), message.dest());
-        String sentence = "%s at %s%s.".formatted(event, files.name(sender), reachedFrom);
+        String sentence = "%s at %s%s.".formatted(event, files.describeLocation(sender), reachedFrom);
         return Optional.of(files.quote(sentence, sender, shownAt));
     }
 
@@ -165,7 +169,7 @@ public final class SourceAnnotator {
     }
 
     /** Returns an excerpt for a thread that waits for a lock which nobody can release any more, if there is one. */
-    public Optional<SourceExcerpt> deadlock() {
+    public Optional<SourceExcerpt> findEndlessLockWait() {
         return stuckThreads.find(stacks.threads(), SourceAnnotator::waitsForLockForever).stream().findFirst();
     }
 

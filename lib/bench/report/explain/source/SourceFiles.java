@@ -92,7 +92,7 @@ public final class SourceFiles {
         searchPlaces.add(workingFolder);
 
         Optional<Path> goFile = knownFiles.stream().filter(file -> file.toString().endsWith(".go")).findFirst();
-        Optional<GoModules> goModules = goFile.flatMap(file -> GoModules.around(file, context));
+        Optional<GoModules> goModules = goFile.flatMap(file -> GoModules.ofSourceFile(file, context));
 
         List<Path> classpath = javaCommand.map(JavaCommand::classpath).orElse(List.of());
         JvmSources jvmSources = new JvmSources(knownFiles, classpath, searchPlaces);
@@ -100,7 +100,7 @@ public final class SourceFiles {
     }
 
     /** Makes {@link #listing} include the outlines of Go files. Returns this object. */
-    SourceFiles outlinedBy(GoParser parser) {
+    SourceFiles useGoOutlines(GoParser parser) {
         goParser = Optional.of(parser);
         return this;
     }
@@ -122,7 +122,7 @@ public final class SourceFiles {
     }
 
     /** Whether any frame so far was in one of the user's files. */
-    boolean hasFoundAny() {
+    boolean hasFoundUserFile() {
         return !texts.isEmpty();
     }
 
@@ -142,12 +142,12 @@ public final class SourceFiles {
     }
 
     /** Returns a line as a frame whose file has its short name. */
-    Frame frame(Line line) {
+    Frame toShownFrame(Line line) {
         return new Frame(shownName(line.file), line.number);
     }
 
     /** Returns the file name and the number of a line, such as {@code main.go:120}. */
-    String name(Line line) {
+    String describeLocation(Line line) {
         return shownName(line.file) + ":" + line.number;
     }
 
@@ -164,17 +164,17 @@ public final class SourceFiles {
     }
 
     /** Returns the text of a line as it is shown: without tabs and control characters, and not too long. */
-    String printable(Line line) {
+    String printableText(Line line) {
         String text = texts.get(line.file).get(line.number - 1);
-        return printable(text.replace("\t", TAB_AS_SPACES).stripTrailing());
+        return printableText(text.replace("\t", TAB_AS_SPACES).stripTrailing());
     }
 
-    private static String printable(String text) {
+    private static String printableText(String text) {
         return Printable.text(Printable.truncated(text, MAX_COLUMNS));
     }
 
     /** Returns a line with as many lines before and after it as a listing may show. */
-    List<Line> around(Line line) {
+    List<Line> withNeighbours(Line line) {
         int margin = CodeExcerpts.LINES_AROUND_A_SEND;
         int first = Math.max(1, line.number - margin);
         int last = Math.min(texts.get(line.file).size(), line.number + margin);
@@ -189,13 +189,13 @@ public final class SourceFiles {
     List<Trace.Code> listing(List<Line> executed) {
         Map<Line, LineOutline> outlines = outlinesOf(executed.stream().map(Line::file).distinct().toList());
         SequencedSet<Line> lines = new LinkedHashSet<>();
-        executed.forEach(line -> lines.addAll(around(line)));
+        executed.forEach(line -> lines.addAll(withNeighbours(line)));
         lines.addAll(outlines.keySet());
 
         List<Trace.Code> listing = new ArrayList<>();
         for (Line line : lines) {
             Optional<LineOutline> outline = Optional.ofNullable(outlines.get(line));
-            listing.add(new Trace.Code(shownName(line.file), line.number, printable(line), outline));
+            listing.add(new Trace.Code(shownName(line.file), line.number, printableText(line), outline));
         }
         return listing;
     }
@@ -206,7 +206,7 @@ public final class SourceFiles {
         if (goParser.isEmpty()) {
             return outlines;
         }
-        for (Map.Entry<Path, List<LineOutline>> parsed : goParser.get().outlines(files).entrySet()) {
+        for (Map.Entry<Path, List<LineOutline>> parsed : goParser.get().parseOutlines(files).entrySet()) {
             Path file = parsed.getKey();
             int lineCount = Math.min(parsed.getValue().size(), texts.get(file).size());
             for (int i = 0; i < lineCount; i++) {
@@ -234,7 +234,7 @@ public final class SourceFiles {
         }
 
         String block = String.join("\n", text.subList(first - 1, last)).replace("\t", TAB_AS_SPACES).stripIndent();
-        List<String> code = block.lines().map(SourceFiles::printable).toList();
+        List<String> code = block.lines().map(SourceFiles::printableText).toList();
         return new SourceExcerpt(sentence, shownName(line.file), line.number, first, code, messageIds, List.of());
     }
 }

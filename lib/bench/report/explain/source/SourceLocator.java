@@ -38,7 +38,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
      * Adds source lines and the values of fields to the leading explanation of a stored run. If the replay reveals a
      * deadlock that can be the cause, that deadlock becomes the leading explanation.
      */
-    public Explanations locate(Explanations findings, RunResult run) {
+    public Explanations addSourceLines(Explanations findings, RunResult run) {
         if (findings.problems().isEmpty()) {
             return findings;
         }
@@ -51,7 +51,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
             located = locateNodeFailure(leading, run.failure().get(), events);
         } else if (!leading.trace().steps().isEmpty() || kind == Kind.DEAF_NODE) {
             Annotation withDeadlock = annotator -> DeadlockExplainer.annotateWithDeadlock(annotator, leading);
-            located = newReplay(events).ofTrace(leading, withDeadlock);
+            located = newReplay(events).replayTracedNodes(leading, withDeadlock);
         } else {
             return findings;
         }
@@ -63,16 +63,16 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         // If the run was aborted, or the explanation has excerpts of its own, the user will not miss further lines.
         boolean dependsOnReplay = run.failure().isEmpty() && leading.source().isEmpty();
         boolean showsNote = located.isOutOfBudget() || dependsOnReplay;
-        return showsNote ? result.and(located.notes()) : result;
+        return showsNote ? result.mergedWith(located.explainedNotes()) : result;
     }
 
     /** Adds source lines and the values of fields to the trace of a run that passes, or that is not stored. */
-    public Annotated annotate(Explanation traced, Consumer<Journal> events) {
+    public Annotated annotateTrace(Explanation traced, Consumer<Journal> events) {
         if (traced.trace().steps().isEmpty()) {
             return new Annotated(traced, Explanations.NONE);
         }
-        Located located = newReplay(events).ofTrace(traced);
-        Explanations notes = located.isOutOfBudget() ? located.notes() : Explanations.NONE;
+        Located located = newReplay(events).replayTracedNodes(traced);
+        Explanations notes = located.isOutOfBudget() ? located.explainedNotes() : Explanations.NONE;
         return new Annotated(located.explanations().getFirst(), notes);
     }
 
@@ -80,16 +80,18 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
     private Located locateNodeFailure(Explanation explanation, NodeFailure failure, Consumer<Journal> events) {
         Located unchanged = Located.withoutNote(List.of(explanation));
         if (CrashExplainer.hasExited(failure)) {
-            return failure.exit().isPresent() ? newReplay(events).ofTrace(explanation) : unchanged;
+            return failure.exit().isPresent() ? newReplay(events).replayTracedNodes(explanation) : unchanged;
         }
         if (failure.kind().isRunaway() || failure.kind() == NodeFailure.Kind.OVERLOAD) {
             Annotation withOneSender = annotator -> List.of(withOnlyFirstSender(annotator.annotate(explanation)));
-            return newReplay(events).ofFailedNode(explanation, failure, withOneSender);
+            return newReplay(events).replayFailedNode(explanation, failure, withOneSender);
         }
         if (needsReplayOfFailedNode(failure)) {
-            return newReplay(events).ofFailedNode(explanation, failure);
+            return newReplay(events).replayFailedNode(explanation, failure);
         }
-        return failure.kind() == NodeFailure.Kind.PROTOCOL ? newReplay(events).ofTrace(explanation) : unchanged;
+        return failure.kind() == NodeFailure.Kind.PROTOCOL
+                ? newReplay(events).replayTracedNodes(explanation)
+                : unchanged;
     }
 
     /** Keeps only the first excerpt that is about a message, for the explanation of a flood. */
@@ -104,7 +106,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
      * explanation of a loop in in-process Java or in Go names its line already.
      */
     private boolean needsReplayOfFailedNode(NodeFailure failure) {
-        NodeRuntime runtime = engine.runtime(request);
+        NodeRuntime runtime = engine.chooseRuntime(request);
         if (failure.loopingTurn().isPresent()) {
             return runtime instanceof Preloaded;
         }

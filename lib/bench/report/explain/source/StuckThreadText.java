@@ -53,7 +53,7 @@ record StuckThreadText(SourceFiles files) {
 
     private String describe(Place place, List<String> nodes) {
         String nodeNames = Nouns.list(nodes.stream().distinct().toList());
-        String lineName = files.name(place.line);
+        String lineName = files.describeLocation(place.line);
         if (place.kind == Kind.RUNNING) {
             return "%s was running at %s when it was stopped, and did not wait.".formatted(nodeNames, lineName);
         }
@@ -83,7 +83,7 @@ record StuckThreadText(SourceFiles files) {
             return "";
         }
 
-        String where = lockedAt.get().equals(waitsAt) ? "there" : "at " + files.name(lockedAt.get());
+        String where = lockedAt.get().equals(waitsAt) ? "there" : "at " + files.describeLocation(lockedAt.get());
         String noun = threadNoun(waitsAt);
         String byWhom =
                 switch (holder.status()) {
@@ -95,7 +95,9 @@ record StuckThreadText(SourceFiles files) {
     }
 
     private String describeWaitOf(LockHolder holder) {
-        return innermostUserLine(holder.waitsAt()).map(line -> ", which waits at " + files.name(line)).orElse("");
+        return innermostUserLine(holder.waitsAt())
+                .map(line -> ", which waits at " + files.describeLocation(line))
+                .orElse("");
     }
 
     /** Returns what a thread is called in the language of this line. */

@@ -43,7 +43,7 @@ final class StuckThreads {
         this.messages = messages;
         this.files = files;
         this.text = new StuckThreadText(files);
-        for (Turn turn : Turn.joined(turns, Turn::cause)) {
+        for (Turn turn : Turn.mergeConsecutive(turns, Turn::cause)) {
             turn.message().ifPresent(id -> turnsByMessage.putIfAbsent(id, turn));
         }
     }
@@ -78,7 +78,7 @@ final class StuckThreads {
 
     /** Returns the place of each wanted thread of a node that is stuck in the user's code. */
     private List<Place> placesOfStuckThreads(String node, List<ThreadState> threads, Predicate<ThreadState> isWanted) {
-        if (!messages.survived(node)) {
+        if (!messages.ranUntilEnd(node)) {
             return List.of();
         }
         Symptoms symptoms = symptomsOf(node);
@@ -108,7 +108,9 @@ final class StuckThreads {
         if (thread.origin() != Cause.UNKNOWN) {
             return symptoms.unansweredTurns.stream().anyMatch(turn -> turn.cause().equals(thread.origin()));
         }
-        return files.userLines(thread.stack()).stream().map(files::frame).anyMatch(symptoms.unansweredLines::contains);
+        return files.userLines(thread.stack()).stream()
+                .map(files::toShownFrame)
+                .anyMatch(symptoms.unansweredLines::contains);
     }
 
     private Symptoms symptomsOf(String node) {

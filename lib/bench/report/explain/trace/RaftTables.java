@@ -41,7 +41,7 @@ public final class RaftTables implements Journal {
         while (collector.hasStepsLeft()) {
             collector.endStep();
         }
-        return collector.checker.requests() == 0 ? trace : trace.withRaftTables(collector.tables);
+        return collector.checker.requestCount() == 0 ? trace : trace.withRaftTables(collector.tables);
     }
 
     @Override

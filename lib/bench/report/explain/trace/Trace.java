@@ -73,14 +73,14 @@ public record Trace(
     }
 
     /** Returns the steps, the most important first. Among equals, later steps come first: they are nearer the end. */
-    public List<Step> byRank() {
+    public List<Step> stepsByRank() {
         return steps.reversed().stream().sorted(Comparator.comparingInt(Step::rank).thenComparing(Step::role)).toList();
     }
 
     /** Returns the ids of the steps' messages, the most important first. The messages of a series come last. */
     public List<Long> messages() {
         Comparator<Step> seriesLast = Comparator.comparing(step -> step.kind == Kind.SERIES);
-        return byRank().stream().sorted(seriesLast).flatMap(step -> step.place.messages.stream()).toList();
+        return stepsByRank().stream().sorted(seriesLast).flatMap(step -> step.place.messages.stream()).toList();
     }
 
     /**

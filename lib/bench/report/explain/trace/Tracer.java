@@ -43,7 +43,7 @@ public final class Tracer {
         this.nodes = run.nodes();
         this.timeline = Timeline.read(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding));
         this.proof = new ProofEvents(timeline, finding, invocations);
-        this.slice = proof.passes() ? Slice.ofPass(timeline) : Slice.ofFailure(timeline, proof);
+        this.slice = proof.isPassingScenario() ? Slice.ofPass(timeline) : Slice.ofFailure(timeline, proof);
         this.route = WriteRoute.find(run, proof, slice);
     }
 
@@ -54,7 +54,7 @@ public final class Tracer {
     public static long staleShortfall(Run run, Finding finding) {
         List<Op> invocations = ProofEvents.invocationsOf(run, finding);
         Timeline timeline = Timeline.read(run, new HashSet<>(invocations), OptionalLong.empty());
-        return invocations.stream().mapToLong(timeline::shortfallOf).sum();
+        return invocations.stream().mapToLong(timeline::staleReadShortfallOf).sum();
     }
 
     /**
@@ -65,15 +65,15 @@ public final class Tracer {
      *
      * @param crash present if the failure that the trace is to explain is a crash
      */
-    public Trace trace(Replay replay, Optional<Crash> crash) {
+    public Trace buildTrace(Replay replay, Optional<Crash> crash) {
         TurnEntries turnEntries = TurnEntries.of(timeline, replay);
         Choice choice = Choice.of(timeline, proof, slice, route, turnEntries);
-        Ranking ranking = Ranking.of(choice, Folding.of(choice));
+        Ranking ranking = Ranking.of(choice, Folding.foldEvents(choice));
         List<Fold> folds = ranking.foldsToStore();
         Extent extent = extentOf(folds);
 
         StepBuilder builder = new StepBuilder(choice, folds, nodes, replay);
-        List<Trace.Step> steps = folds.stream().map(fold -> builder.step(fold, ranking.rankOf(fold))).toList();
+        List<Trace.Step> steps = folds.stream().map(fold -> builder.buildStep(fold, ranking.rankOf(fold))).toList();
         List<Trace.Code> listing = replay.code(steps.stream().flatMap(Trace.Step::allLines).toList());
         OptionalInt crashStep = crash.isPresent() ? crash.get().indexAmong(folds) : OptionalInt.empty();
         Optional<Trace.Trail> trail = choice.trail.map(writeTrail -> describe(writeTrail, folds, extent));
@@ -91,7 +91,7 @@ public final class Tracer {
     }
 
     private Extent extentOf(List<Fold> steps) {
-        if (!slice.isComplete) {
+        if (!slice.coversWholeRun) {
             return Extent.SELECTION;
         }
         return steps.size() <= Trace.MAX_WHOLE_STEPS ? Extent.WHOLE : Extent.LONG;

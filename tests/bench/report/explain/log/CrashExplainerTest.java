@@ -157,6 +157,6 @@ class CrashExplainerTest {
     void aNodeThatSaysNothingIsToldByItsEnd() {
         assertEquals(
                 "n1 exited with status 3",
-                new Explainer(Histories.of(), CrashExplainerTest::play).tell(exit(3), List.of()).brief());
+                new Explainer(Histories.of(), CrashExplainerTest::play).tell(exit(3), List.of()).oneLineSummary());
     }
 }

@@ -38,7 +38,7 @@ thread 7 panic: boom                   | /tmp/node.zig:3:5: 0x1 in f  |
                         .flatMap(List::stream)
                         .map(line -> "0.007 s  " + line.translateEscapes() + "\n")
                         .collect(Collectors.joining());
-        List<String> shown = LastWords.of(log);
+        List<String> shown = LastWords.linesToShow(log);
         assertEquals("0.007 s  " + reason, shown.getFirst());
         assertEquals(12, shown.size());
     }
@@ -61,10 +61,10 @@ thread 7 panic: boom                   | /tmp/node.zig:3:5: 0x1 in f  |
     void theOwnFrameOfADeepStackIsFoundAndQuoted(String reason, String library, String own, String file) {
         String earlier = "Error: harmless\n\tat Node.g(Node.java:3)\n";
         String log = timed(earlier + (reason + "\n" + (library + "\n").repeat(200) + own).translateEscapes());
-        Frame frame = LastWords.stack(log).getFirst();
+        Frame frame = LastWords.stackFrames(log).getFirst();
         assertEquals(file + ":7", Path.of(frame.file()).getFileName() + ":" + frame.line());
         List<String> quoted = timed(own.translateEscapes()).lines().toList();
-        List<String> shown = LastWords.withFrame(log, frame);
+        List<String> shown = LastWords.linesToShowWithFrame(log, frame);
         assertEquals(quoted, shown.subList(shown.size() - quoted.size(), shown.size()));
     }
 
@@ -77,9 +77,9 @@ thread 7 panic: boom                   | /tmp/node.zig:3:5: 0x1 in f  |
                                 + "  File \"/app/node.py\", line 7, in g\n    copy(x)\n"
                                 + "  File \"/usr/lib/python3.12/copy.py\", line 9, in copy\n    copy(y)\n".repeat(200)
                                 + "TypeError: x");
-        Frame frame = LastWords.stack(log).getFirst();
+        Frame frame = LastWords.stackFrames(log).getFirst();
         assertEquals(new Frame("/app/node.py", 7), frame);
-        assertEquals(LastWords.of(log), LastWords.withFrame(log, frame));
+        assertEquals(LastWords.linesToShow(log), LastWords.linesToShowWithFrame(log, frame));
     }
 
     /** Rust's error crates put headings between the reason and the frames. */
@@ -97,7 +97,7 @@ thread 7 panic: boom                   | /tmp/node.zig:3:5: 0x1 in f  |
                         .lines()
                         .map(line -> "0.007 s  " + line + "\n")
                         .collect(Collectors.joining());
-        assertEquals("0.007 s  Error: boom", LastWords.of(log).getFirst());
+        assertEquals("0.007 s  Error: boom", LastWords.linesToShow(log).getFirst());
     }
 
     @ParameterizedTest
@@ -110,7 +110,7 @@ thread 7 panic: boom                   | /tmp/node.zig:3:5: 0x1 in f  |
                     """)
     void withoutATraceTheLastLinesCount(String last, String shown) {
         String log = "0.001 s  handled a request\n".repeat(40) + "0.007 s  " + last + "\n";
-        assertEquals(shown, LastWords.of(log).getLast());
-        assertEquals(12, LastWords.of(log).size());
+        assertEquals(shown, LastWords.linesToShow(log).getLast());
+        assertEquals(12, LastWords.linesToShow(log).size());
     }
 }

@@ -81,7 +81,7 @@ class MissedWriteTest {
     }
 
     private Trace trace() throws IOException {
-        return ExplanationFile.read(folder.resolve("store/latest")).trace();
+        return ExplanationFile.read(folder.resolve("store/latest")).firstTrace();
     }
 
     /** The step that the screen names behind these words. It must be on the screen, too. */

@@ -27,7 +27,9 @@ class ScenarioTraceTest {
         assertEquals(status, run.status(), run::toString);
         printed = run.out();
         Path stored = folder.resolve("store/current");
-        return ExplanationFile.readPass(stored).map(Explanation::trace).orElse(ExplanationFile.read(stored).trace());
+        return ExplanationFile.readPass(stored)
+                .map(Explanation::trace)
+                .orElse(ExplanationFile.read(stored).firstTrace());
     }
 
     private String echoScript(String start, String handler) throws IOException {

@@ -99,7 +99,7 @@ class ShortenedTraceTest {
     @Test
     void theStoredTraceKnowsTheStepOfTheCrash() throws IOException {
         run("serve()");
-        Trace trace = ExplanationFile.read(folder.resolve("store/latest")).trace();
+        Trace trace = ExplanationFile.read(folder.resolve("store/latest")).firstTrace();
         assertEquals(Trace.Kind.LOG, trace.steps().get(trace.crashStep().orElseThrow()).kind());
     }
 }

@@ -98,7 +98,7 @@ class TraceTableTest {
         add(Kind.SETUP, Role.CONTEXT, "init", 1, 2);
         IntStream.range(1, 79).forEach(line -> add(Kind.LOG, Role.CONTEXT, "logs", line));
         add(Kind.MESSAGE, Role.FAILURE, "does not exist ".repeat(40), 99);
-        List<String> rows = ExplanationLayout.whole(explanation(Coverage.WITH_READ_LOOP)).table(80);
+        List<String> rows = ExplanationLayout.unabridged(explanation(Coverage.WITH_READ_LOOP)).table(80);
         assertTrue(rows.stream().allMatch(row -> row.length() <= 80), text(rows));
         assertEquals(80, rows.stream().filter(row -> row.contains(" 0.000 ")).count());
         assertTrue(IntStream.range(1, 79).allMatch(line -> text(rows).contains("v" + line + " = ")), text(rows));
@@ -175,7 +175,7 @@ class TraceTableTest {
                         ExplanationLayout.ofPass(failure))) {
             assertEquals(isLeftOut, layout.isAbridged());
             assertEquals(isLeftOut ? 1 : 102, layout.table(80).size());
-            assertEquals(isLeftOut, layout.details().contains("    > 22 | v22 = f(v1)"));
+            assertEquals(isLeftOut, layout.detailLines().contains("    > 22 | v22 = f(v1)"));
         }
     }
 
@@ -195,6 +195,6 @@ class TraceTableTest {
         Trace.Code code = new Trace.Code("a.py", 1, "pending.values().stream().anyMatch(isLate)");
         assertEquals(
                 List.of("  a.py", "  x  1 | pending.values().stream()", "       |     .anyMatch(isLate)"),
-                new CodeExcerpts(List.of(code), Map.of(line, "x"), 40).rows(List.of(line), 3, ""));
+                new CodeExcerpts(List.of(code), Map.of(line, "x"), 40).render(List.of(line), 3, ""));
     }
 }

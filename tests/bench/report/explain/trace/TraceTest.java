@@ -67,7 +67,7 @@ class TraceTest {
                 assertFits(explanation);
                 assertTrue(replays.get() <= MAX_REPLAYS, replays + " replays");
                 Object stored = Edn.read(Edn.write(ExplanationFile.toMaps(List.of(explanation))));
-                assertEquals(explanation.trace().steps(), ExplanationFile.ofMaps(stored).trace().steps());
+                assertEquals(explanation.trace().steps(), ExplanationFile.ofMaps(stored).firstTrace().steps());
             }
         }
     }

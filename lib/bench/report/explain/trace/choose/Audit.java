@@ -44,7 +44,7 @@ final class Audit {
      */
     static Audit chooseFor(Timeline timeline, List<Object> keys) {
         List<MessageEntry> requests =
-                MessageEntry.among(timeline.entries)
+                MessageEntry.messagesIn(timeline.entries)
                         .filter(message -> isSentDuringAudit(message, timeline) && message.isClientRequest())
                         .toList();
         if (requests.isEmpty()) {
@@ -108,11 +108,11 @@ final class Audit {
     }
 
     /** Whether an event serves an audit request that was not chosen. Always false if no request was chosen. */
-    boolean leavesOut(Entry entry) {
+    boolean servesUnchosenRequest(Entry entry) {
         if (messages.isEmpty()) {
             return false;
         }
-        Optional<MessageEntry> request = timeline.originOf(entry);
+        Optional<MessageEntry> request = timeline.clientRequestOf(entry);
         return request.isPresent() && isSentDuringAudit(request.get(), timeline) && !messages.contains(request.get());
     }
 
@@ -134,7 +134,7 @@ final class Audit {
         }
 
         Optional<MessageEntry> nextRequest =
-                MessageEntry.among(timeline.entries)
+                MessageEntry.messagesIn(timeline.entries)
                         .filter(message -> message.src.equals(last.src) && message.position() > last.position())
                         .findFirst();
         return nextRequest.isPresent() ? nextRequest.get().begin.position() - 1 : last.position();

@@ -40,7 +40,7 @@ public final class CauseFinder {
         this.timeline = timeline;
         this.proof = proof;
         this.slice = slice;
-        this.messages = MessageEntry.among(slice.entries).toList();
+        this.messages = MessageEntry.messagesIn(slice.entries).toList();
     }
 
     /** Adds the causes of a proof to a slice that already has the proof's own events. */
@@ -50,11 +50,11 @@ public final class CauseFinder {
         // Each kind of link starts from what the earlier kinds have added.
         finder.addOperations();
         finder.addMessages();
-        new StoreCauses(timeline, slice, finder.messages).addFor(proof);
+        new StoreCauses(timeline, slice, finder.messages).addToSlice(proof);
     }
 
     /** Returns an event, the message that caused it, the cause of that message, and so on, up to a limit. */
-    public static List<Entry> chainOf(Entry effect) {
+    public static List<Entry> causalChainOf(Entry effect) {
         List<Entry> chain = new ArrayList<>();
         Optional<? extends Entry> next = Optional.of(effect);
         while (next.isPresent() && chain.size() < MAX_CAUSES) {
@@ -84,42 +84,44 @@ public final class CauseFinder {
             // Final reads alone lead to no cause, so the operation with the most irregular events is the sample.
             beforeFinalReads.stream()
                     .filter(op -> op.value() != null)
-                    .max(Comparator.comparingLong(this::countTrouble))
+                    .max(Comparator.comparingLong(this::countIrregularEvents))
                     .ifPresent(this::addOperation);
         }
     }
 
     private void addOperation(Op operation) {
-        new OperationCauses(timeline, proof, slice, operation).addFrom(messages);
+        new OperationCauses(timeline, proof, slice, operation).addToSlice(messages);
     }
 
-    private long countTrouble(Op operation) {
-        return proof.entriesByOperation.get(operation).stream().filter(this::isTrouble).count();
+    private long countIrregularEvents(Op operation) {
+        return proof.entriesByOperation.get(operation).stream().filter(this::isIrregular).count();
     }
 
     /** Whether an event is a disturbance, an error, or a request that overlaps with an open call of its node. */
-    private boolean isTrouble(Entry entry) {
-        return entry.isDisturbance() || entry.isError() || timeline.calls().callInterruptedBy(entry).isPresent();
+    private boolean isIrregular(Entry entry) {
+        return entry.isDisturbance() || entry.isError() || timeline.openCalls().callInterruptedBy(entry).isPresent();
     }
 
     /** Adds the messages that led to the events of the proof, and those that show what the nodes knew there. */
     private void addMessages() {
-        proof.named.forEach(event -> addWithCauses(slice, timeline, event));
+        proof.namedEvents.forEach(event -> addWithCauses(slice, timeline, event));
         if (!proof.namesMessages()) {
             addLastInputs(proof.lastNode(), proof.lastEvent().position());
         }
 
         Optional<MessageEntry> lastLost =
-                MessageEntry.among(proof.named.reversed()).filter(message -> message.loss().isPresent()).findFirst();
+                MessageEntry.messagesIn(proof.namedEvents.reversed())
+                        .filter(message -> message.loss().isPresent())
+                        .findFirst();
         lastLost.ifPresent(this::addInputsAfterLoss);
     }
 
     /** Adds an event with its chain of causes, its reply, and the exchange with the client that it serves. */
     static void addWithCauses(Slice slice, Timeline timeline, Entry event) {
-        chainOf(event).forEach(entry -> slice.add(entry, Role.CAUSE));
+        causalChainOf(event).forEach(entry -> slice.add(entry, Role.CAUSE));
         slice.addIfPresent(event.reply(), Role.CAUSE);
 
-        Optional<MessageEntry> clientRequest = timeline.originOf(event);
+        Optional<MessageEntry> clientRequest = timeline.clientRequestOf(event);
         slice.addIfPresent(clientRequest, Role.CAUSE);
         slice.addIfPresent(clientRequest.flatMap(Entry::reply), Role.CAUSE);
     }
@@ -129,7 +131,7 @@ public final class CauseFinder {
         Map<Shape.Link, MessageEntry> lastInputs = new LinkedHashMap<>();
         for (MessageEntry message : messages.reversed()) {
             if (isFromServerTo(node, message) && message.position() < beforePosition) {
-                lastInputs.putIfAbsent(message.link(), message);
+                lastInputs.putIfAbsent(message.linkKey(), message);
             }
         }
 

@@ -33,7 +33,7 @@ public final class Choice {
     public final Set<Op> failingOperations = new HashSet<>();
 
     /** The entries that show what became of a missed write; empty if there is none. */
-    public final Set<Entry> decisive = new HashSet<>();
+    public final Set<Entry> missedWriteEvents = new HashSet<>();
 
     private final List<Entry> entries;
     private final Map<Entry, Role> roles;
@@ -48,7 +48,8 @@ public final class Choice {
         this.trail = route.map(this::findTrail);
         this.entries = new ArrayList<>(slice.entries);
         this.roles = new HashMap<>(slice.roles);
-        slice.entriesWith(Role.FAILURE).forEach(entry -> entry.owner.operation().ifPresent(failingOperations::add));
+        slice.entriesWithRoleAtLeast(Role.FAILURE)
+                .forEach(entry -> entry.owner.operation().ifPresent(failingOperations::add));
     }
 
     /** Completes a slice with the route of a missed write, if there is one, and with what a replay has recorded. */
@@ -72,28 +73,28 @@ public final class Choice {
 
     private WriteTrail findTrail(WriteRoute writeRoute) {
         List<Entry> fromWriteToFailure =
-                Stream.concat(slice.entries.stream(), turnEntries.active.stream())
-                        .filter(writeRoute::spans)
+                Stream.concat(slice.entries.stream(), turnEntries.activeEntries.stream())
+                        .filter(writeRoute::isBetweenWriteAndFailure)
                         .sorted(Entry.IN_ORDER)
                         .toList();
         return WriteTracker.follow(writeRoute.write, fromWriteToFailure, turnEntries);
     }
 
     private void addMissedWrite(WriteRoute writeRoute) {
-        decisive.addAll(writeRoute.decisive);
-        decisive.addAll(trail.orElseThrow().entries());
+        missedWriteEvents.addAll(writeRoute.decisiveEvents);
+        missedWriteEvents.addAll(trail.orElseThrow().entries());
 
         BinaryOperator<Role> stronger = BinaryOperator.minBy(Role::compareTo);
-        writeRoute.meanwhile.forEach(entry -> roles.putIfAbsent(entry, Role.CONTEXT));
-        decisive.forEach(entry -> roles.merge(entry, Role.CAUSE, stronger));
+        writeRoute.contextEvents.forEach(entry -> roles.putIfAbsent(entry, Role.CONTEXT));
+        missedWriteEvents.forEach(entry -> roles.merge(entry, Role.CAUSE, stronger));
     }
 
     /** Adds the turns, waits and stalls of the replay. Only a small run has room for those that are mere context. */
     private void addReplayedEntries() {
         ReplayRoles replayRoles = new ReplayRoles(timeline, proof, slice, turnEntries, failingOperations);
-        for (Entry.Replayed entry : turnEntries.active) {
-            Role role = decisive.contains(entry) ? Role.CAUSE : replayRoles.roleOf(entry);
-            boolean matters = role != Role.CONTEXT || slice.isComplete;
+        for (Entry.Replayed entry : turnEntries.activeEntries) {
+            Role role = missedWriteEvents.contains(entry) ? Role.CAUSE : replayRoles.roleOf(entry);
+            boolean matters = role != Role.CONTEXT || slice.coversWholeRun;
             if (matters && entry.position() <= slice.endPosition && !proof.isLeftOut(entry)) {
                 roles.put(entry, role);
                 entries.add(entry);
@@ -119,7 +120,7 @@ public final class Choice {
         }
 
         boolean isProof = roles.containsKey(entry) && roles.get(entry).isProof();
-        if (isProof || slice.essential.contains(entry)) {
+        if (isProof || slice.essentialEvents.contains(entry)) {
             return false;
         }
         return route.isPresent() && route.get().comesTooLate(entry);

@@ -28,7 +28,7 @@ record NamedEventFinder(Timeline timeline, Finding finding) {
      * Returns the event that stands for a turn: the message that woke the node, or else the first message that the node
      * sent in the turn, or else the last one that it sent before. The set is empty if there is none of these.
      */
-    Set<Entry> startOf(Violation.NodeTurn turn) {
+    Set<Entry> eventsForTurn(Violation.NodeTurn turn) {
         for (Entry entry : timeline.entries) {
             if (entry.isPartOf(turn)) {
                 return Set.of(entry);
@@ -43,14 +43,16 @@ record NamedEventFinder(Timeline timeline, Finding finding) {
     }
 
     /** Returns the crash of the finding's first node, or what that node did at the time of the finding. */
-    Optional<Entry> incident() {
+    Optional<Entry> findNodeEvent() {
         // Several events can have the same time. Prefer any other event to a message, and then prefer errors.
         Comparator<Entry> messagesLast = Comparator.comparing(MessageEntry.class::isInstance);
         Comparator<Entry> errorsFirst = Comparator.comparing(entry -> !entry.isError());
-        return timeline.entries.stream().filter(this::mayBeIncident).min(messagesLast.thenComparing(errorsFirst));
+        return timeline.entries.stream()
+                .filter(this::matchesNodeAndMoment)
+                .min(messagesLast.thenComparing(errorsFirst));
     }
 
-    private boolean mayBeIncident(Entry entry) {
+    private boolean matchesNodeAndMoment(Entry entry) {
         if (finding.nodes().isEmpty() || !entry.src.equals(finding.nodes().getFirst())) {
             return false;
         }

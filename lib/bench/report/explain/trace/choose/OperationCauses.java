@@ -49,11 +49,11 @@ final class OperationCauses {
     }
 
     /** Adds the events to the slice, given all messages of the slice in order. */
-    void addFrom(List<MessageEntry> messages) {
+    void addToSlice(List<MessageEntry> messages) {
         for (Entry entry : proof.entriesByOperation.get(operation)) {
             slice.add(entry, roleOf(entry));
         }
-        Optional<MessageEntry> interruptedCall = timeline.calls().callInterruptedBy(request);
+        Optional<MessageEntry> interruptedCall = timeline.openCalls().callInterruptedBy(request);
         slice.addIfPresent(interruptedCall.filter(call -> call.reply().isPresent()), Role.CAUSE);
 
         for (MessageEntry message : messages) {
@@ -106,7 +106,7 @@ final class OperationCauses {
     /** Notes that a carrier has used its link, and adds the carrier to the slice if it is worth showing. */
     private void addCarrier(MessageEntry message) {
         boolean isFromOperationsNode = informedBy.get(message.src) == request;
-        boolean isFirstOnLink = usedLinks.add(message.link());
+        boolean isFirstOnLink = usedLinks.add(message.linkKey());
         if (isWorthShowing(message, isFromOperationsNode, isFirstOnLink)) {
             slice.add(message, isFromOperationsNode ? roleOf(message) : Role.CONTEXT);
         }

@@ -18,7 +18,7 @@ final class OperationExchange {
      */
     static List<Entry> eventsOf(Op operation, List<Entry> entries) {
         List<Entry> startAndEnd = entries.stream().filter(Entry.Operation.class::isInstance).toList();
-        List<MessageEntry> requests = MessageEntry.among(entries).filter(Entry::isClientRequest).toList();
+        List<MessageEntry> requests = MessageEntry.messagesIn(entries).filter(Entry::isClientRequest).toList();
         if (requests.isEmpty()) {
             return startAndEnd;
         }

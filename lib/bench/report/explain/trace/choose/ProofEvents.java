@@ -49,7 +49,7 @@ public final class ProofEvents {
     final List<Op> operations;
 
     /** In order: the requests and replies of these operations, and the other events that the finding points to. */
-    final List<Entry> named;
+    final List<Entry> namedEvents;
 
     /** Whether only the state in which the run ends proves the finding. */
     final boolean showsAtEnd;
@@ -74,11 +74,11 @@ public final class ProofEvents {
 
         this.entriesByOperation = groupByOperation(timeline.entries);
         this.operations = invocations.stream().filter(entriesByOperation::containsKey).toList();
-        this.named = findNamed();
+        this.namedEvents = findNamed();
 
         this.audit = showsAtEnd ? Audit.chooseFor(timeline, values) : Audit.none(timeline);
         tryLabels.putAll(audit.tryLabels);
-        QuietRun.firstTry(operations).ifPresent(this::skipTriesAfter);
+        QuietRun.firstTryOfRepeatedRequest(operations).ifPresent(this::skipTriesAfter);
     }
 
     /**
@@ -134,13 +134,13 @@ public final class ProofEvents {
         NamedEventFinder finder = new NamedEventFinder(timeline, finding);
         Set<Entry> events = new HashSet<>();
         if (violatingTurn.isPresent()) {
-            events.addAll(finder.startOf(violatingTurn.get()));
+            events.addAll(finder.eventsForTurn(violatingTurn.get()));
         } else {
             operations.forEach(operation -> events.addAll(exchangeOf(operation)));
             events.addAll(finder.messages());
             if (invocations.isEmpty()) {
                 events.addAll(finder.setupErrors());
-                finder.incident().ifPresent(events::add);
+                finder.findNodeEvent().ifPresent(events::add);
             }
         }
         return timeline.entries.stream().filter(events::contains).toList();
@@ -164,7 +164,7 @@ public final class ProofEvents {
     }
 
     /** Whether there is nothing to prove, because the finding is that a scenario passes. */
-    public boolean passes() {
+    public boolean isPassingScenario() {
         return finding.is(Code.SCENARIO_PASSES);
     }
 
@@ -175,7 +175,7 @@ public final class ProofEvents {
 
     /** Whether an event serves a skipped try of a repeated request, or a request that the {@link Audit} omits. */
     public boolean isLeftOut(Entry entry) {
-        return entry.owner.isOneOf(skippedTries) || audit.leavesOut(entry);
+        return entry.owner.belongsToAnyOf(skippedTries) || audit.servesUnchosenRequest(entry);
     }
 
     /** Returns the request of an operation and its outcome: see {@link OperationExchange}. */
@@ -185,7 +185,7 @@ public final class ProofEvents {
 
     /** Returns the last event of the proof. The proof must have {@link #namedEvents} events. */
     Entry lastEvent() {
-        Entry last = named.getLast();
+        Entry last = namedEvents.getLast();
         boolean isNamedMessage = last instanceof MessageEntry message && finding.messages().contains(message.id());
         if (isNamedMessage || operations.isEmpty()) {
             return last;
@@ -197,7 +197,7 @@ public final class ProofEvents {
      * Returns the events in which the failure shows. Empty for a {@link #violatingTurn}, whose failing event
      * {@link Choice} marks once the replay's turns are known.
      */
-    List<? extends Entry> failures() {
+    List<? extends Entry> failingEvents() {
         if (showsAtEnd) {
             // This selects the audit's replies, which have no reply themselves, and its unanswered requests.
             return audit.messages.stream().filter(message -> message.reply().isEmpty()).toList();
@@ -223,12 +223,12 @@ public final class ProofEvents {
             return audit.endPosition();
         }
 
-        Entry last = named.getLast();
+        Entry last = namedEvents.getLast();
         if (finding.detail() instanceof NodeFailure failure && failure.kind() == NodeFailure.Kind.PROTOCOL) {
             // After a failed init, the node's later events show why it failed.
             return lastEventOf(failure.node(), last).position();
         }
-        Optional<MessageEntry> replyToClient = timeline.originOf(last).flatMap(Entry::reply);
+        Optional<MessageEntry> replyToClient = timeline.clientRequestOf(last).flatMap(Entry::reply);
         if (last instanceof Entry.Log && replyToClient.isPresent()) {
             // After an exception, the trace still shows what the client got.
             return Math.max(last.position(), replyToClient.get().position());

@@ -47,7 +47,7 @@ record ReplayRoles(
             return true;
         }
         return deadlock.hasOnlyLocks()
-                && turnEntries.active.stream().anyMatch(entry -> isFailedRequestWaitingFor(deadlock, entry));
+                && turnEntries.activeEntries.stream().anyMatch(entry -> isFailedRequestWaitingFor(deadlock, entry));
     }
 
     private boolean isFailedRequestWaitingFor(WaitGraph.Chain deadlock, Entry.Replayed entry) {
@@ -66,6 +66,6 @@ record ReplayRoles(
     }
 
     private boolean isNamedByFinding(Owner request) {
-        return request.isOneOf(proof.invocations) || request.isOneOf(failingOperations);
+        return request.belongsToAnyOf(proof.invocations) || request.belongsToAnyOf(failingOperations);
     }
 }

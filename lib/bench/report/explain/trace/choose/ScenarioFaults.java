@@ -18,7 +18,7 @@ final class ScenarioFaults {
     private ScenarioFaults() {}
 
     /** Returns the faults of a shrunk or hand-written scenario, including its message faults. Other runs have none. */
-    static List<Entry> of(Timeline timeline) {
+    static List<Entry> findEssential(Timeline timeline) {
         List<Entry> injected = timeline.entries.stream().filter(Entry::isInjected).toList();
         if (!timeline.isScenario || injected.size() > MAX_NEEDED_FAULTS) {
             return List.of();

@@ -35,10 +35,10 @@ public final class Slice {
     public final long endPosition;
 
     /** Whether the run is small, so that every event up to the end is chosen. */
-    public final boolean isComplete;
+    public final boolean coversWholeRun;
 
     /** The events that even a shortened trace must show: a scenario's faults, and the proof's calls to stores. */
-    public final Set<Entry> essential = new HashSet<>();
+    public final Set<Entry> essentialEvents = new HashSet<>();
 
     /** The chosen events. */
     final Map<Entry, Role> roles = new HashMap<>();
@@ -49,17 +49,17 @@ public final class Slice {
     private Slice(List<Entry> entries, long endPosition) {
         this.entries = entries;
         this.endPosition = endPosition;
-        this.isComplete = !entries.isEmpty() && RunSize.isSmall(entries);
+        this.coversWholeRun = !entries.isEmpty() && RunSize.isSmall(entries);
     }
 
     /** Returns the slice that leads to a failure. It is empty if the timeline has no event of the proof. */
     public static Slice ofFailure(Timeline timeline, ProofEvents proof) {
-        if (proof.named.isEmpty()) {
+        if (proof.namedEvents.isEmpty()) {
             return new Slice(List.of(), -1);
         }
 
         long end = proof.endPosition();
-        List<Entry> scenarioFaults = ScenarioFaults.of(timeline);
+        List<Entry> scenarioFaults = ScenarioFaults.findEssential(timeline);
         Predicate<Entry> mayMatter = entry -> entry.begin.position() <= end && !proof.isLeftOut(entry);
         List<Entry> entries = timeline.entries.stream().filter(mayMatter.or(scenarioFaults::contains)).toList();
 
@@ -79,7 +79,7 @@ public final class Slice {
         List<Entry> entries = timeline.entries.stream().filter(entry -> !isMerelyInFlight(entry)).toList();
         Slice slice = new Slice(entries, Long.MAX_VALUE);
         slice.addRestIfComplete(Slice::roleInPass);
-        slice.essential.addAll(ScenarioFaults.of(timeline));
+        slice.essentialEvents.addAll(ScenarioFaults.findEssential(timeline));
         return slice;
     }
 
@@ -95,12 +95,12 @@ public final class Slice {
     }
 
     private void addProof(ProofEvents proof) {
-        proof.named.forEach(entry -> add(entry, Role.PROOF));
+        proof.namedEvents.forEach(entry -> add(entry, Role.PROOF));
         proof.audit.messages.forEach(entry -> add(entry, Role.PROOF));
-        proof.failures().forEach(entry -> add(entry, Role.FAILURE));
+        proof.failingEvents().forEach(entry -> add(entry, Role.FAILURE));
 
         // A proof that needs the final state of the run is about all nodes.
-        List<Entry> eventsAtProofNodes = proof.showsAtEnd ? entries : proof.named;
+        List<Entry> eventsAtProofNodes = proof.showsAtEnd ? entries : proof.namedEvents;
         eventsAtProofNodes.forEach(entry -> proofNodes.add(entry.dest));
         proofNodes.removeIf(Message::isClient);
     }
@@ -108,7 +108,8 @@ public final class Slice {
     /** Adds the faults that had not ended by the first cause, all restarts with what they lost, and logged errors. */
     private void addFaults(List<Entry> scenarioFaults) {
         scenarioFaults.forEach(this::addEssential);
-        Entry firstCause = entries.stream().filter(entry -> has(entry, Role.CAUSE)).findFirst().orElseThrow();
+        Entry firstCause =
+                entries.stream().filter(entry -> hasRoleAtLeast(entry, Role.CAUSE)).findFirst().orElseThrow();
         long start = firstCause.begin.position();
 
         Set<Entry> loggedErrors = firstLoggedErrors();
@@ -140,7 +141,7 @@ public final class Slice {
 
     /** In a small run, chooses the events that have no role yet. */
     private void addRestIfComplete(Function<Entry, Role> roleOf) {
-        if (!isComplete) {
+        if (!coversWholeRun) {
             return;
         }
         for (Entry entry : entries) {
@@ -163,12 +164,12 @@ public final class Slice {
     }
 
     /** Returns the events with this role or a stronger one, in no particular order. */
-    public Stream<Entry> entriesWith(Role atLeast) {
-        return roles.keySet().stream().filter(entry -> has(entry, atLeast));
+    public Stream<Entry> entriesWithRoleAtLeast(Role atLeast) {
+        return roles.keySet().stream().filter(entry -> hasRoleAtLeast(entry, atLeast));
     }
 
     /** Whether an event is chosen with this role or a stronger one. */
-    public boolean has(Entry entry, Role atLeast) {
+    public boolean hasRoleAtLeast(Entry entry, Role atLeast) {
         return roles.containsKey(entry) && roles.get(entry).compareTo(atLeast) <= 0;
     }
 
@@ -178,7 +179,7 @@ public final class Slice {
      */
     void add(Entry entry, Role role) {
         boolean isShownByMessages = entry instanceof Entry.Operation && !role.isProof();
-        if (!isShownByMessages && !has(entry, role)) {
+        if (!isShownByMessages && !hasRoleAtLeast(entry, role)) {
             roles.put(entry, role);
         }
     }
@@ -188,7 +189,7 @@ public final class Slice {
     }
 
     void addEssential(Entry entry) {
-        essential.add(entry);
+        essentialEvents.add(entry);
         add(entry, Role.CAUSE);
     }
 }

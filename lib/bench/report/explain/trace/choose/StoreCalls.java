@@ -26,7 +26,7 @@ final class StoreCalls {
     }
 
     /** Returns the calls for a client's request among these messages, which are in the order of the run. */
-    static Set<MessageEntry> madeFor(MessageEntry request, List<MessageEntry> messages) {
+    static Set<MessageEntry> findForRequest(MessageEntry request, List<MessageEntry> messages) {
         StoreCalls finder = new StoreCalls(request);
         messages.forEach(finder::consider);
         return finder.calls;

@@ -20,14 +20,14 @@ record StoreCauses(Timeline timeline, Slice slice, List<MessageEntry> messages) 
      * Adds the calls to key-value stores that nodes made for the proof's requests. For all chosen calls, also adds the
      * earlier writes of their keys, and the clients' requests that came in while a write was in flight.
      */
-    void addFor(ProofEvents proof) {
+    void addToSlice(ProofEvents proof) {
         List<MessageEntry> lastRequests =
-                MessageEntry.among(proof.named.reversed())
+                MessageEntry.messagesIn(proof.namedEvents.reversed())
                         .filter(Entry::isClientRequest)
                         .limit(CauseFinder.FEW_OPERATIONS)
                         .toList();
         for (MessageEntry request : lastRequests) {
-            for (MessageEntry call : StoreCalls.madeFor(request, messages)) {
+            for (MessageEntry call : StoreCalls.findForRequest(request, messages)) {
                 slice.addEssential(call);
                 call.reply().ifPresent(slice::addEssential);
             }
@@ -39,7 +39,8 @@ record StoreCauses(Timeline timeline, Slice slice, List<MessageEntry> messages) 
 
     /** For each chosen request to a store, adds the last earlier write of its key, and the key's last conflict. */
     private void addEarlierWrites() {
-        List<MessageEntry> chosen = messages.stream().filter(message -> slice.has(message, Role.CAUSE)).toList();
+        List<MessageEntry> chosen =
+                messages.stream().filter(message -> slice.hasRoleAtLeast(message, Role.CAUSE)).toList();
         Set<Entry> visited = new HashSet<>();
         for (MessageEntry call : chosen) {
             slice.addIfPresent(call.lastWrite(), Role.CAUSE);
@@ -58,7 +59,7 @@ record StoreCauses(Timeline timeline, Slice slice, List<MessageEntry> messages) 
         while (current.lastWrite().isPresent() && !visited.contains(current)) {
             visited.add(current);
             MessageEntry previousWrite = current.lastWrite().get();
-            if (current.destroysUnseenValue() || CauseFinder.chainOf(current).stream().anyMatch(Entry::isError)) {
+            if (current.destroysUnseenValue() || CauseFinder.causalChainOf(current).stream().anyMatch(Entry::isError)) {
                 CauseFinder.addWithCauses(slice, timeline, current);
                 CauseFinder.addWithCauses(slice, timeline, previousWrite);
                 return;
@@ -74,12 +75,12 @@ record StoreCauses(Timeline timeline, Slice slice, List<MessageEntry> messages) 
     }
 
     private boolean interruptsChosenWrite(MessageEntry request) {
-        Optional<MessageEntry> interrupted = timeline.calls().callInterruptedBy(request);
+        Optional<MessageEntry> interrupted = timeline.openCalls().callInterruptedBy(request);
         if (interrupted.isEmpty()) {
             return false;
         }
         MessageEntry call = interrupted.get();
         boolean writesToStore = call.isToService() && !call.type().equals("read");
-        return writesToStore && slice.has(call, Role.CAUSE) && !request.hasNoPayload();
+        return writesToStore && slice.hasRoleAtLeast(call, Role.CAUSE) && !request.hasNoPayload();
     }
 }

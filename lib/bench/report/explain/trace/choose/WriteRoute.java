@@ -23,17 +23,17 @@ public final class WriteRoute {
     final MissedWrite write;
 
     /** The first messages that carry the write to each receiver, and those that led to its reply and to the failure. */
-    final Set<Entry> decisive = new HashSet<>();
+    final Set<Entry> decisiveEvents = new HashSet<>();
 
     /** A sample of all traffic between the write and the failure, such as the votes of an election. */
-    final Set<Entry> meanwhile = new HashSet<>();
+    final Set<Entry> contextEvents = new HashSet<>();
 
     /** The position at which the failure is certain. An operation of the proof may still time out after that. */
     private final long failurePosition;
 
     /** Returns the route if the failure is a missed write that may have been stored and then lost. */
     public static Optional<WriteRoute> find(Run run, ProofEvents proof, Slice slice) {
-        if (proof.showsAtEnd || proof.passes() || !slice.roles.containsValue(Role.FAILURE)) {
+        if (proof.showsAtEnd || proof.isPassingScenario() || !slice.roles.containsValue(Role.FAILURE)) {
             return Optional.empty();
         }
 
@@ -56,7 +56,9 @@ public final class WriteRoute {
     private static WriteRoute follow(MissedWrite write, Slice slice) {
         WriteRoute route = new WriteRoute(write, findFailurePosition(slice));
         List<MessageEntry> sinceWrite =
-                MessageEntry.among(slice.entries).filter(message -> message.nanos() >= route.writeNanos()).toList();
+                MessageEntry.messagesIn(slice.entries)
+                        .filter(message -> message.nanos() >= route.writeNanos())
+                        .toList();
         List<MessageEntry> betweenServers = sinceWrite.stream().filter(message -> !message.involvesClient()).toList();
 
         route.addCausesOfReplies(sinceWrite, slice);
@@ -69,8 +71,11 @@ public final class WriteRoute {
     private void addCausesOfReplies(List<MessageEntry> messages, Slice slice) {
         for (MessageEntry message : messages) {
             boolean isExchangeWithWriter = message.involvesClient() && servesWrite(message);
-            if (slice.has(message, Role.FAILURE) || isExchangeWithWriter) {
-                CauseFinder.chainOf(message).stream().limit(MAX_CAUSES).filter(this::spans).forEach(decisive::add);
+            if (slice.hasRoleAtLeast(message, Role.FAILURE) || isExchangeWithWriter) {
+                CauseFinder.causalChainOf(message).stream()
+                        .limit(MAX_CAUSES)
+                        .filter(this::isBetweenWriteAndFailure)
+                        .forEach(decisiveEvents::add);
             }
         }
     }
@@ -78,8 +83,8 @@ public final class WriteRoute {
     /** Returns the position of the failing event, or of the proof's last successful message if that is later. */
     private static long findFailurePosition(Slice slice) {
         Predicate<Entry> isSuccessfulMessage = entry -> entry instanceof MessageEntry && !entry.isError();
-        return slice.entriesWith(Role.PROOF)
-                .filter(entry -> slice.has(entry, Role.FAILURE) || isSuccessfulMessage.test(entry))
+        return slice.entriesWithRoleAtLeast(Role.PROOF)
+                .filter(entry -> slice.hasRoleAtLeast(entry, Role.FAILURE) || isSuccessfulMessage.test(entry))
                 .mapToLong(Entry::position)
                 .max()
                 .orElseThrow();
@@ -97,10 +102,10 @@ public final class WriteRoute {
 
             if (message.hasArrived()) {
                 reached.add(message.dest);
-                decisive.add(message);
+                decisiveEvents.add(message);
             } else if (!triedInVain.contains(message.dest)) {
                 triedInVain.add(message.dest);
-                decisive.add(message);
+                decisiveEvents.add(message);
             }
         }
     }
@@ -108,20 +113,23 @@ public final class WriteRoute {
     /** Adds the first and the last message of each type and outcome from each sender to each receiver. */
     private void addSampleOf(List<MessageEntry> messages) {
         Collection<List<MessageEntry>> groups =
-                messages.stream().filter(this::spans).collect(Collectors.groupingBy(MessageEntry::link)).values();
+                messages.stream()
+                        .filter(this::isBetweenWriteAndFailure)
+                        .collect(Collectors.groupingBy(MessageEntry::linkKey))
+                        .values();
         for (List<MessageEntry> similar : groups) {
-            meanwhile.add(similar.getFirst());
-            meanwhile.add(similar.getLast());
+            contextEvents.add(similar.getFirst());
+            contextEvents.add(similar.getLast());
         }
     }
 
     /** Returns a list whose only element is the written value, which may be null. */
-    public List<Object> values() {
+    public List<Object> writtenValueAsList() {
         return Collections.singletonList(write.access().value());
     }
 
     /** Whether an event takes effect between the request of the write and the failure. */
-    public boolean spans(Entry entry) {
+    public boolean isBetweenWriteAndFailure(Entry entry) {
         return entry.nanos() >= writeNanos() && entry.position() <= failurePosition;
     }
 
@@ -138,12 +146,12 @@ public final class WriteRoute {
                 entry instanceof MessageEntry message
                         && message.loss().isEmpty()
                         && message.begin.position() <= failurePosition;
-        boolean isAboutWrite = decisive.contains(entry) || servesWrite(entry);
+        boolean isAboutWrite = decisiveEvents.contains(entry) || servesWrite(entry);
         return !(wasInFlight && isAboutWrite);
     }
 
     private boolean servesWrite(Entry entry) {
-        return entry.owner.isOneOf(List.of(write.operation()));
+        return entry.owner.belongsToAnyOf(List.of(write.operation()));
     }
 
     private long writeNanos() {

@@ -59,7 +59,7 @@ final class ClientNames {
     /** Gives a letter to each shown operation that has no name yet. */
     private void assignLetters(List<Op> proof, List<Entry> shown) {
         // If the bench has repeated a request, the proof ends with the last try, which is named like the first try.
-        Optional<Op> firstTry = QuietRun.firstTry(proof);
+        Optional<Op> firstTry = QuietRun.firstTryOfRepeatedRequest(proof);
         for (Op operation : operationsOfClients(shown)) {
             boolean isLastTry = firstTry.isPresent() && operation.equals(proof.getLast());
             if (!isLastTry) {
@@ -111,7 +111,7 @@ final class ClientNames {
      * takes part in the event itself, is not known for certain, or no longer waits.
      */
     String prefixFor(Entry entry) {
-        Optional<MessageEntry> replyToClient = timeline.originOf(entry).flatMap(Entry::reply);
+        Optional<MessageEntry> replyToClient = timeline.clientRequestOf(entry).flatMap(Entry::reply);
         boolean isAnswered = replyToClient.isPresent() && replyToClient.get().begin.position() < entry.begin.position();
         boolean isClientInDoubt = entry instanceof MessageEntry message && message.hasDoubtfulOwner();
         if (entry.involvesClient() || isClientInDoubt || isAnswered) {
@@ -127,7 +127,7 @@ final class ClientNames {
      * @param id the event's {@code src} or {@code dest}
      */
     String nameOf(String id, Entry entry) {
-        Optional<MessageEntry> request = timeline.originOf(entry);
+        Optional<MessageEntry> request = timeline.clientRequestOf(entry);
         boolean servesAnotherClient = request.isPresent() && !request.get().src.equals(id);
         if (!Message.isClient(id) || servesAnotherClient) {
             return Printable.text(id);

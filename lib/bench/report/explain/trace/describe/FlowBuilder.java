@@ -23,7 +23,7 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, ClientNames names, Step
 
     Flow flowOf(Fold step) {
         if (step.form == Fold.Form.SERIES) {
-            return messageFlow("…", step, Fate.DELIVERED, NO_STEP, remarks.onSeries(step));
+            return messageFlow("…", step, Fate.DELIVERED, NO_STEP, remarks.forSeries(step));
         }
         if (step.form == Fold.Form.PERIODIC) {
             return ofPeriodicEvents(step);
@@ -36,7 +36,7 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, ClientNames names, Step
         step.entries().forEach(entry -> parties.add(entry.src));
         List<String> busyNodes = nodes.stream().filter(parties::contains).sorted().toList();
 
-        return flowWithoutMessage(busyNodes, /* isFault= */ false, remarks.onPeriodicEvents(step));
+        return flowWithoutMessage(busyNodes, /* isFault= */ false, remarks.forPeriodicEvents(step));
     }
 
     private Flow ofOtherEvent(Fold step) {
@@ -50,7 +50,7 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, ClientNames names, Step
 
         boolean isException = event instanceof Entry.Log log && LogReader.exceptionIn(log.event).isPresent();
         boolean isFault = event.isFault() || isException;
-        return flowWithoutMessage(places, isFault, remarks.onOtherEvent(step));
+        return flowWithoutMessage(places, isFault, remarks.forOtherEvent(step));
     }
 
     private Flow ofMessage(Fold step, MessageEntry message) {
@@ -62,7 +62,7 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, ClientNames names, Step
                         .filter(above -> above.first().position() > message.begin.position())
                         .toList();
         int crossedStep = firstMisleadingStep(stepsInFlight, message);
-        List<Remark> messageRemarks = remarks.onMessage(step, message, crossedStep);
+        List<Remark> messageRemarks = remarks.forMessage(step, message, crossedStep);
 
         // The arrow of a slow message spans its whole flight. Other arrows slope only where a reader could be misled.
         boolean isSlow = fate == Fate.LATE || fate == Fate.DUPLICATED;

@@ -45,7 +45,7 @@ final class LogText {
                 lines.stream()
                         .skip(firstQuoted)
                         .limit(MAX_QUOTED_LINES)
-                        .map(line -> Printable.brief(HelperLine.withoutCodes(line)))
+                        .map(line -> Printable.brief(HelperLine.stripTags(line)))
                         .collect(Collectors.joining(" ¶ "));
 
         String rest = hiddenCount > 0 ? " ¶ and " + Nouns.count(hiddenCount, "other line") : "";

@@ -43,7 +43,7 @@ final class MessageText {
     }
 
     private static String describeError(JsonNode body) {
-        String code = MessageEntry.brief(body.path("code"));
+        String code = MessageEntry.abbreviate(body.path("code"));
         String text = Printable.brief(body.path("text").asString(""));
         return ("error " + code + " " + text).strip();
     }
@@ -73,7 +73,7 @@ final class MessageText {
     /** Shows the id of a request or a reply only if two open requests share it, which can mix up their replies. */
     private String describeSharedId(MessageEntry message) {
         MessageEntry request = message.request.orElse(message);
-        if (!timeline.calls().hasSharedId(request) || !timeline.answeredTypes.contains(request.type())) {
+        if (!timeline.openCalls().hasSharedId(request) || !timeline.answeredTypes.contains(request.type())) {
             return "";
         }
         String id = Printable.brief(request.linked.header().msgId());
@@ -90,7 +90,7 @@ final class MessageText {
             JsonNode from = firstBody.get(name);
             JsonNode to = lastBody.get(name);
             if (from.isNumber() && to != null && !from.equals(to)) {
-                String range = MessageEntry.brief(from) + "…" + MessageEntry.brief(to);
+                String range = MessageEntry.abbreviate(from) + "…" + MessageEntry.abbreviate(to);
                 text.append(' ').append(Printable.brief(name)).append('=').append(range);
             }
         }

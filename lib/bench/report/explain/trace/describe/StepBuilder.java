@@ -37,7 +37,7 @@ public final class StepBuilder {
     /** @param folds all folds of the trace, in order */
     public StepBuilder(Choice choice, List<Fold> folds, List<String> nodes, Replay replay) {
         List<Entry> shownEvents = folds.stream().filter(fold -> !fold.isSummary()).map(Fold::first).toList();
-        List<Object> valuesOfFinding = choice.route.map(WriteRoute::values).orElse(choice.proof.values);
+        List<Object> valuesOfFinding = choice.route.map(WriteRoute::writtenValueAsList).orElse(choice.proof.values);
         Timeline timeline = choice.timeline;
 
         this.nodeCount = nodes.size();
@@ -54,7 +54,7 @@ public final class StepBuilder {
         return clients.byIndex();
     }
 
-    public Step step(Fold fold, int rank) {
+    public Step buildStep(Fold fold, int rank) {
         Flow flow = flows.flowOf(fold);
         Place place = placeOf(fold);
         Wording wording = wordingOf(fold, flow);
@@ -74,7 +74,7 @@ public final class StepBuilder {
                 fold.form == Fold.Form.SERIES
                         ? fold.entries()
                         : Stream.concat(Stream.of(fold.first()), fold.reply().stream()).toList();
-        return MessageEntry.among(events).map(MessageEntry::id).toList();
+        return MessageEntry.messagesIn(events).map(MessageEntry::id).toList();
     }
 
     private Wording wordingOf(Fold fold, Flow flow) {

@@ -27,16 +27,16 @@ record StepRemarks(Timeline timeline, TurnEntries turnEntries, StepLines lines, 
     /** Stands for a remark that does not apply. Like any remark with an empty text, it is left out. */
     private static final Remark NO_REMARK = new Remark("", false);
 
-    List<Remark> onSeries(Fold step) {
-        return remarks(until(step));
+    List<Remark> forSeries(Fold step) {
+        return remarks(endTimeRemark(step));
     }
 
-    List<Remark> onPeriodicEvents(Fold step) {
-        return remarks(countLosses(step), noteIfNothingChanges(step), until(step));
+    List<Remark> forPeriodicEvents(Fold step) {
+        return remarks(countLosses(step), noteIfNothingChanges(step), endTimeRemark(step));
     }
 
     /** Returns the remarks on a step that is neither a message nor a summary. */
-    List<Remark> onOtherEvent(Fold step) {
+    List<Remark> forOtherEvent(Fold step) {
         Remark deadlock = step.first().kind() == Trace.Kind.DEADLOCK ? fault("a deadlock") : NO_REMARK;
         return remarks(deadlock, countRepetitions(step));
     }
@@ -47,7 +47,7 @@ record StepRemarks(Timeline timeline, TurnEntries turnEntries, StepLines lines, 
      * @param crossedStep the number of a step above this one that happened after the message was sent, and that could
      *                    be mistaken for its cause; or {@link FlowBuilder#NO_STEP}
      */
-    List<Remark> onMessage(Fold step, MessageEntry message, int crossedStep) {
+    List<Remark> forMessage(Fold step, MessageEntry message, int crossedStep) {
         Remark heldBack = message.isLate() && !message.hasArrived() ? fault("held back") : NO_REMARK;
         Remark fate = describeFate(FlowBuilder.fateOf(message), message);
         Remark crossing = noteCrossing(step, message, crossedStep);
@@ -124,7 +124,7 @@ record StepRemarks(Timeline timeline, TurnEntries turnEntries, StepLines lines, 
         return plain(count + " until " + lastTime);
     }
 
-    private static Remark until(Fold step) {
+    private static Remark endTimeRemark(Fold step) {
         return plain("until " + lastTimeOf(step));
     }
 
@@ -133,13 +133,13 @@ record StepRemarks(Timeline timeline, TurnEntries turnEntries, StepLines lines, 
     }
 
     private static Remark countLosses(Fold periodic) {
-        long lost = MessageEntry.among(periodic.entries()).filter(message -> message.loss().isPresent()).count();
+        long lost = MessageEntry.messagesIn(periodic.entries()).filter(message -> message.loss().isPresent()).count();
         return lost > 0 ? fault(lost + " lost") : NO_REMARK;
     }
 
     /** Says that periodic events change nothing, if the replay has confirmed that for each message that arrived. */
     private Remark noteIfNothingChanges(Fold periodic) {
-        Stream<MessageEntry> arrivals = MessageEntry.among(periodic.entries()).filter(MessageEntry::hasArrived);
+        Stream<MessageEntry> arrivals = MessageEntry.messagesIn(periodic.entries()).filter(MessageEntry::hasArrived);
         boolean isConfirmed =
                 arrivals.allMatch(turnEntries::changesNothing)
                         && periodic.entries().stream().anyMatch(turnEntries::changesNothing);

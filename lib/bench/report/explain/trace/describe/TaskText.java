@@ -26,9 +26,9 @@ record TaskText(Timeline timeline, ClientNames clients) {
     String describe(Fold step, Entry.Replayed entry) {
         return switch (entry.activity) {
             case Entry.Runs(Turn turn) when turn.followsStall() && step.entries().size() == 1 ->
-                    whose(entry) + " thread " + describeTurn(turn);
+                    possessiveOrArticle(entry) + " thread " + describeTurn(turn);
             case Entry.Runs(Turn turn) -> commonClientPrefix(step) + describeTurn(turn);
-            case Entry.Waits(WaitGraph.Chain chain) -> clients.prefixFor(entry) + waitText(chain).forStep();
+            case Entry.Waits(WaitGraph.Chain chain) -> clients.prefixFor(entry) + waitText(chain).asStepText();
             case Entry.Stalls(Stall stall) -> describeStall(entry, stall);
         };
     }
@@ -61,7 +61,7 @@ record TaskText(Timeline timeline, ClientNames clients) {
     private String describeStall(Entry entry, Stall stall) {
         String noun = stall.stack().getFirst().file().endsWith(".go") ? "goroutine" : "thread";
         double millis = (stall.endNanos() - stall.beginNanos()) / NANOS_PER_MILLI;
-        return String.format(Locale.ROOT, "%s %s is stalled for %.2f ms", whose(entry), noun, millis);
+        return String.format(Locale.ROOT, "%s %s is stalled for %.2f ms", possessiveOrArticle(entry), noun, millis);
     }
 
     WaitText waitText(WaitGraph.Chain chain) {
@@ -84,7 +84,7 @@ record TaskText(Timeline timeline, ClientNames clients) {
     }
 
     /** Returns {@code A's} for an event that serves the client A, and otherwise the article {@code a}. */
-    private String whose(Entry entry) {
+    private String possessiveOrArticle(Entry entry) {
         return clients.clientServedBy(entry).map(name -> name + "'s").orElse("a");
     }
 

@@ -18,7 +18,7 @@ record WaitText(WaitGraph.Chain chain, Function<Task, String> taskNames) {
     private static final int NANOS_PER_MILLI = 1_000_000;
 
     /** Returns the text for a step of a trace, which names the node and the first line in other columns. */
-    String forStep() {
+    String asStepText() {
         Wait wait = chain.first().waitsFor();
         if (wait.target() instanceof Wait.BlockingSleep(long nanos)) {
             return "%s blocks the whole node for %d ms".formatted(wait.call(), Math.ceilDiv(nanos, NANOS_PER_MILLI));

@@ -71,11 +71,14 @@ record BaseRanker(Choice choice, NavigableSet<Long> proofPositions) {
         if (fold.containsAny(choice.trail.orElseThrow().entries())) {
             return Math.min(rank, Rank.TRAIL);
         }
-        if (fold.containsAny(choice.decisive)) {
+        if (fold.containsAny(choice.missedWriteEvents)) {
             return Math.min(rank, Rank.of(Role.PROOF));
         }
 
-        boolean isRelated = fold.role().isProof() || fold.first().isFault() || choice.route.get().spans(fold.first());
+        boolean isRelated =
+                fold.role().isProof()
+                        || fold.first().isFault()
+                        || choice.route.get().isBetweenWriteAndFailure(fold.first());
         return isRelated ? rank : rank + Rank.PER_ROLE;
     }
 

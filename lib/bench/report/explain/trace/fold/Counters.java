@@ -50,7 +50,7 @@ final class Counters {
     private Map<String, Long> countChanges(List<Entry> entries) {
         Stream<String> changesInNodes = entries.stream().flatMap(this::fieldsChangedBy);
         Stream<String> changesInMessages =
-                MessageEntry.among(entries)
+                MessageEntry.messagesIn(entries)
                         .filter(message -> !message.involvesClient())
                         .flatMap(message -> fieldsOf(message).stream())
                         .distinct()
@@ -74,6 +74,6 @@ final class Counters {
     }
 
     private List<Field> fieldsOf(MessageEntry message) {
-        return fieldsByContent.computeIfAbsent(message.content(), _ -> message.fields());
+        return fieldsByContent.computeIfAbsent(message.repetitionKey(), _ -> message.fields());
     }
 }

@@ -187,15 +187,15 @@ final class FoldBuilder {
     }
 
     private Key keyOf(Entry entry, Optional<MessageEntry> reply) {
-        String content = entry.isInit() ? "" : entry.content(); // each init has another node_id
-        String replyContent = reply.map(Entry::content).orElse("");
+        String content = entry.isInit() ? "" : entry.repetitionKey(); // each init has another node_id
+        String replyContent = reply.map(Entry::repetitionKey).orElse("");
         List<String> changedFields = entry.isSetup() ? List.of() : fieldsChangedBy(entry, reply);
 
         String requestContent = "";
         String storeRemark = "";
         Optional<Op> operation = entry.owner.operation();
         if (entry instanceof MessageEntry message) {
-            requestContent = message.request.map(Entry::content).orElse("");
+            requestContent = message.request.map(Entry::repetitionKey).orElse("");
             storeRemark = message.storeRemark();
             if (message.hasDoubtfulOwner()) {
                 operation = Optional.empty();

@@ -48,20 +48,20 @@ public final class Folding {
     }
 
     /** Returns the folds. Summaries and the folds of idle timers come last, and not in the order of the run. */
-    public static List<Fold> of(Choice choice) {
+    public static List<Fold> foldEvents(Choice choice) {
         return new Folding(choice).fold();
     }
 
     private List<Fold> fold() {
         List<Fold> folds = foldEqualEvents(choice.roles());
-        if (!slice.isComplete) {
+        if (!slice.coversWholeRun) {
             return folds;
         }
 
-        if (proof.passes() || folds.size() > FEW_STEPS) {
+        if (proof.isPassingScenario() || folds.size() > FEW_STEPS) {
             folds = foldWithPeriodicSteps();
         }
-        if (!proof.passes()) {
+        if (!proof.isPassingScenario()) {
             folds.addAll(foldIdleTimers(positionOfLastChange(folds)));
         }
         return RepeatFolder.collapse(folds, operationsWithOwnSteps(), choice.turnEntries);
@@ -79,13 +79,13 @@ public final class Folding {
         periodic.forEach(remainingRoles::remove);
 
         List<Fold> folds = foldEqualEvents(remainingRoles);
-        folds.addAll(PeriodicSummaries.of(periodic, folds, choice.turnEntries));
+        folds.addAll(PeriodicSummaries.summarize(periodic, folds, choice.turnEntries));
         return folds;
     }
 
     private boolean needsOwnStep(Entry entry) {
-        boolean isProof = slice.has(entry, Role.PROOF) || choice.roles().get(entry) == Role.FAILURE;
-        return isProof || choice.decisive.contains(entry) || slice.essential.contains(entry);
+        boolean isProof = slice.hasRoleAtLeast(entry, Role.PROOF) || choice.roles().get(entry) == Role.FAILURE;
+        return isProof || choice.missedWriteEvents.contains(entry) || slice.essentialEvents.contains(entry);
     }
 
     /**
@@ -93,7 +93,7 @@ public final class Folding {
      * The round of messages that follows shows why the cluster does not recover. Otherwise returns -1.
      */
     private long stuckSincePosition() {
-        if (slice.entriesWith(Role.FAILURE).noneMatch(Folding::isErrorOrMissingReply)) {
+        if (slice.entriesWithRoleAtLeast(Role.FAILURE).noneMatch(Folding::isErrorOrMissingReply)) {
             return -1;
         }
 
@@ -114,7 +114,7 @@ public final class Folding {
     /** Returns the operations that keep their own steps, even if they are like earlier ones. */
     private Set<Op> operationsWithOwnSteps() {
         Set<Op> operations = new HashSet<>();
-        if (proof.passes()) {
+        if (proof.isPassingScenario()) {
             operations.addAll(RepeatFolder.operationsWithNewReplies(choice.entries()));
         } else {
             operations.addAll(choice.failingOperations);
@@ -123,8 +123,8 @@ public final class Folding {
             operations.addAll(proof.invocations);
         }
 
-        Stream<Entry> scenarioFaults = slice.essential.stream().filter(Entry::isInjected);
-        Stream.concat(choice.decisive.stream(), scenarioFaults)
+        Stream<Entry> scenarioFaults = slice.essentialEvents.stream().filter(Entry::isInjected);
+        Stream.concat(choice.missedWriteEvents.stream(), scenarioFaults)
                 .forEach(entry -> entry.owner.operation().ifPresent(operations::add));
         return operations;
     }
@@ -156,7 +156,7 @@ public final class Folding {
         Map<TimerOnNode, List<Entry>> firingsByTimer = new LinkedHashMap<>();
         for (Entry firing : choice.turnEntries.idleTimers) {
             if (firing.position() > afterPosition && precedesFailure(firing)) {
-                TimerOnNode timer = new TimerOnNode(firing.dest, firing.content());
+                TimerOnNode timer = new TimerOnNode(firing.dest, firing.repetitionKey());
                 firingsByTimer.computeIfAbsent(timer, _ -> new ArrayList<>()).add(firing);
             }
         }

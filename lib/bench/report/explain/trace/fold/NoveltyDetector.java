@@ -67,7 +67,7 @@ final class NoveltyDetector {
     }
 
     /** Remembers the next event of the run, and returns whether it shows something new. */
-    boolean note(Entry entry) {
+    boolean recordAndCheckNew(Entry entry) {
         if (entry.isFault() || beginsOperation(entry)) { // an equal message may now have another effect
             lastValuesByLink.keySet().removeIf(link -> link.dest().equals(entry.dest));
             recentUndelivered.clear();
@@ -121,7 +121,7 @@ final class NoveltyDetector {
     /** Remembers the content of an event, and returns whether it differs from that of similar recent events. */
     private boolean noteContent(Entry entry) {
         if (!(entry instanceof MessageEntry message)) {
-            String contentWithoutNumbers = entry.content().replaceAll("\\d+", "");
+            String contentWithoutNumbers = entry.repetitionKey().replaceAll("\\d+", "");
             return recentLocalEvents.add(new LocalEvent(entry.src, contentWithoutNumbers));
         }
 
@@ -130,7 +130,7 @@ final class NoveltyDetector {
 
         boolean differs;
         if (message.hasArrived()) {
-            List<Field> previousValues = lastValuesByLink.put(message.link(), values);
+            List<Field> previousValues = lastValuesByLink.put(message.linkKey(), values);
             differs = !values.equals(previousValues);
         } else {
             differs = recentUndelivered.add(new UndeliveredMessage(message.src, message.type(), values));

@@ -31,7 +31,7 @@ final class PeriodicEvents {
             List<Entry> entries, TurnEntries turnEntries, Predicate<Entry> mustBeShown, long freshStartPosition) {
         Set<Entry> periodic = new LinkedHashSet<>(entries);
         for (Entry notable : findNotable(entries, turnEntries, mustBeShown, freshStartPosition)) {
-            for (Entry shown : CauseFinder.chainOf(notable)) {
+            for (Entry shown : CauseFinder.causalChainOf(notable)) {
                 periodic.remove(shown);
                 shown.reply().ifPresent(periodic::remove);
             }
@@ -51,7 +51,7 @@ final class PeriodicEvents {
             }
             previousPosition = entry.position();
 
-            boolean isNew = detector.note(entry);
+            boolean isNew = detector.recordAndCheckNew(entry);
             if (isNew || mustBeShown.test(entry)) {
                 notable.add(entry);
             }

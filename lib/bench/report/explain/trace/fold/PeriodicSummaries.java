@@ -27,7 +27,7 @@ final class PeriodicSummaries {
      * @param periodicEvents in the order of the run
      * @param otherFolds     the folds of all other events
      */
-    static List<Fold> of(Set<Entry> periodicEvents, List<Fold> otherFolds, TurnEntries turnEntries) {
+    static List<Fold> summarize(Set<Entry> periodicEvents, List<Fold> otherFolds, TurnEntries turnEntries) {
         Set<Entry> uncounted = withoutEventsOf(otherFolds, periodicEvents);
 
         List<Fold> summaries = new ArrayList<>();

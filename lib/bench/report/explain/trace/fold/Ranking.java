@@ -44,7 +44,7 @@ public final class Ranking {
     /** Ranks these steps. */
     public static Ranking of(Choice choice, List<Fold> folds) {
         NavigableSet<Long> proofPositions = new TreeSet<>();
-        choice.slice.entriesWith(Role.PROOF).forEach(entry -> proofPositions.add(entry.position()));
+        choice.slice.entriesWithRoleAtLeast(Role.PROOF).forEach(entry -> proofPositions.add(entry.position()));
 
         SequencedMap<Fold, Integer> baseRanks = new BaseRanker(choice, proofPositions).rank(folds);
         Set<Fold> coveringSteps = choice.route.isPresent() ? findCoveringSteps(baseRanks) : Set.of();
@@ -53,7 +53,7 @@ public final class Ranking {
 
     /** Returns the final rank of a step. A step that the trace needs gets {@link Rank#ESSENTIAL} or better. */
     public int rankOf(Fold fold) {
-        boolean isEssential = coveringSteps.contains(fold) || fold.containsAny(choice.slice.essential);
+        boolean isEssential = coveringSteps.contains(fold) || fold.containsAny(choice.slice.essentialEvents);
         return isEssential ? Math.min(baseRanks.get(fold), Rank.ESSENTIAL) : baseRanks.get(fold);
     }
 

@@ -72,8 +72,8 @@ final class RepeatFolder {
         Map<RequestToNode, String> lastReplies = new HashMap<>();
         List<Op> operations = new ArrayList<>();
         for (Entry request : entries.stream().filter(Entry::isClientRequest).toList()) {
-            String reply = request.reply().map(Entry::content).orElse("");
-            String previousReply = lastReplies.put(new RequestToNode(request.dest, request.content()), reply);
+            String reply = request.reply().map(Entry::repetitionKey).orElse("");
+            String previousReply = lastReplies.put(new RequestToNode(request.dest, request.repetitionKey()), reply);
             if (previousReply != null && !previousReply.equals(reply)) {
                 request.owner.operation().ifPresent(operations::add);
             }

@@ -35,7 +35,7 @@ record ReplyFolding(NavigableSet<Entry> chosen, NodeActivity activity, TurnEntri
         if (request.involvesClient()) {
             return request.isSetup || canFoldReplyToClient(request, reply, stepsBetween);
         }
-        return tellsLittle(request, reply, stepsBetween) && isCallerIdleMeanwhile(request, reply);
+        return isUninformative(request, reply, stepsBetween) && isCallerIdleMeanwhile(request, reply);
     }
 
     /** A reply to a client is folded if it comes from the node that was asked, and at once or as the next step. */
@@ -57,7 +57,7 @@ record ReplyFolding(NavigableSet<Entry> chosen, NodeActivity activity, TurnEntri
      * Whether a server's reply says too little to need a step of its own. A node's reply that changes a field always
      * needs a step.
      */
-    private boolean tellsLittle(MessageEntry request, MessageEntry reply, SortedSet<Entry> stepsBetween) {
+    private boolean isUninformative(MessageEntry request, MessageEntry reply, SortedSet<Entry> stepsBetween) {
         if (request.isToService()) {
             return stepsBetween.isEmpty() || hasNoEffects(reply);
         }
@@ -83,9 +83,9 @@ record ReplyFolding(NavigableSet<Entry> chosen, NodeActivity activity, TurnEntri
         if (!(input instanceof MessageEntry other) || other.request.isEmpty() || other.src.equals(reply.src)) {
             return false;
         }
-        return other.content().equals(reply.content())
+        return other.repetitionKey().equals(reply.repetitionKey())
                 && hasNoEffects(other)
-                && other.request.get().content().equals(request.content());
+                && other.request.get().repetitionKey().equals(request.repetitionKey());
     }
 
     private boolean hasNoEffects(MessageEntry message) {

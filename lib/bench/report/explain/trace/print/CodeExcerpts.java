@@ -52,7 +52,7 @@ public final class CodeExcerpts {
      *
      * @param caption follows the path of the first file, in parentheses; may be empty
      */
-    public List<String> rows(Collection<Frame> wanted, int context, String caption) {
+    public List<String> render(Collection<Frame> wanted, int context, String caption) {
         SortedSet<Frame> shown = withSmallGapsFilled(withNeighbours(wanted, context));
         Map<String, List<Frame>> linesByFile =
                 shown.stream().collect(Collectors.groupingBy(Frame::file, TreeMap::new, Collectors.toList()));
@@ -62,7 +62,7 @@ public final class CodeExcerpts {
         linesByFile.forEach((file, lines) -> {
             boolean hasCaption = rows.isEmpty() && !caption.isEmpty();
             String heading = "  " + Printable.text(file) + (hasCaption ? " (" + caption + ")" : "");
-            rows.addAll(RowBreaker.rows(heading, headingColumns));
+            rows.addAll(RowBreaker.wrap(heading, headingColumns));
             rows.addAll(rowsOfFile(lines));
         });
         return rows;
@@ -127,7 +127,7 @@ public final class CodeExcerpts {
             String text = textByLine.get(line);
             int indent = Math.clamp(indentOf(text) - commonIndent, 0, codeColumns / 2);
             String margin = marginFormat.formatted(labelOf(line), line.line());
-            for (String part : RowBreaker.rows(text.strip(), codeColumns - indent)) {
+            for (String part : RowBreaker.wrap(text.strip(), codeColumns - indent)) {
                 rows.add((margin + SEPARATOR + " ".repeat(indent) + part).stripTrailing());
                 margin = emptyMargin; // only the first row of a broken line has the label and the number
             }

@@ -53,7 +53,7 @@ final class CodeListing {
         this.mainLines = findMainLines();
     }
 
-    List<String> rows() {
+    List<String> render() {
         int context = hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : CONTEXT_LINES;
         List<Frame> setupLines = relevantSetupLines();
         List<Frame> lines = new ArrayList<>(excerpts.withNeighbours(mainLines, context));
@@ -61,7 +61,7 @@ final class CodeListing {
         lines.addAll(linesFromGoOutlines(setupLines));
 
         int noFurtherContext = 0;
-        return excerpts.rows(lines, noFurtherContext, caption());
+        return excerpts.render(lines, noFurtherContext, caption());
     }
 
     private String caption() {

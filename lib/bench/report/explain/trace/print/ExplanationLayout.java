@@ -28,7 +28,7 @@ public final class ExplanationLayout {
         this.explanation = explanation;
         this.table = new TraceTable(explanation.trace(), explanation.sourceBesideTrace(), selection);
         this.hasListing =
-                !selection.steps().isEmpty() && table.listing(TraceTable.COUNTED_COLUMNS).size() <= maxListingLines;
+                !selection.steps().isEmpty() && table.listing(TraceTable.REFERENCE_COLUMNS).size() <= maxListingLines;
     }
 
     /** Lays out a failure with its most important steps. If that is too long, keeps only the steps around the proof. */
@@ -52,7 +52,7 @@ public final class ExplanationLayout {
     }
 
     /** Lays out all steps, and their listing however long it is. */
-    public static ExplanationLayout whole(Explanation explanation) {
+    public static ExplanationLayout unabridged(Explanation explanation) {
         return new ExplanationLayout(explanation, StepSelection.all(explanation.trace()), UNLIMITED);
     }
 
@@ -72,11 +72,11 @@ public final class ExplanationLayout {
 
     private int lineCount() {
         int titleAndEmptyLine = 2;
-        return titleAndEmptyLine + details().size() + table(TraceTable.COUNTED_COLUMNS).size();
+        return titleAndEmptyLine + detailLines().size() + table(TraceTable.REFERENCE_COLUMNS).size();
     }
 
     /** Returns the lines below the title: the sentences, the source lines they point to, and the node's log. */
-    public List<String> details() {
+    public List<String> detailLines() {
         List<String> lines = new ArrayList<>(explanation.lines());
 
         // The hint states the rule that was broken. If a trace shows the operations, only the HTML report has the hint.
@@ -96,13 +96,13 @@ public final class ExplanationLayout {
     }
 
     /** Returns only the source code among the {@link #detailLines}. */
-    public List<String> excerpts() {
+    public List<String> excerptLines() {
         return indented(explanation.sourceBesideTrace().stream().flatMap(excerpt -> codeOf(excerpt).stream()).toList());
     }
 
     /** Returns the code around a line that the finding points to. A listing marks the line instead. */
     private List<String> codeOf(SourceExcerpt excerpt) {
-        return hasListing ? List.of() : excerpt.listing().stream().map("  "::concat).toList();
+        return hasListing ? List.of() : excerpt.numberedLines().stream().map("  "::concat).toList();
     }
 
     private static List<String> indented(List<String> lines) {
@@ -111,6 +111,6 @@ public final class ExplanationLayout {
 
     /** Returns the rows of the steps, an empty row, and the rows of the listing. Without a trace, there are no rows. */
     public List<String> table(int columns) {
-        return table.rows(columns, hasListing);
+        return table.render(columns, hasListing);
     }
 }

@@ -26,19 +26,19 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
     private static final Pattern STEP = Pattern.compile("[✗ ] +\\d+ +\\d+\\.\\d+  .*");
 
     /** Whether the failure fills the screen, so that whatever was printed before it scrolls away. */
-    public boolean isLong() {
-        return rowsFromTop().size() > ROWS;
+    public boolean exceedsScreen() {
+        return rowsInNaturalOrder().size() > ROWS;
     }
 
     /** Returns the rows for somebody who reads from the top, as in a pager. */
-    public List<String> rowsFromTop() {
+    public List<String> rowsInNaturalOrder() {
         return Stream.of(head, table, foot).flatMap(List::stream).toList();
     }
 
     /** Returns the rows for somebody who sees the end first, as in a console. */
-    public List<String> rows() {
-        if (!isLong()) {
-            return rowsFromTop();
+    public List<String> rowsForConsole() {
+        if (!exceedsScreen()) {
+            return rowsInNaturalOrder();
         }
 
         List<String> rows = new ArrayList<>();
@@ -87,7 +87,7 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
     /**
      * Returns the rows for a window of this height that can be scrolled, and that opens at its {@link #initialTopRow}.
      */
-    public List<String> rowsInWindow(int height) {
+    public List<String> rowsForScrollableWindow(int height) {
         List<String> rows = new ArrayList<>(head);
         rows.addAll(stepRows());
         if (lastFailingRow(rows) >= height) {
@@ -103,7 +103,7 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
      * failing step is then in sight. Otherwise the window ends with the repeated headline, unless that would push the
      * failing step out at the top.
      */
-    public static int openingRow(List<String> page, int height) {
+    public static int initialTopRow(List<String> page, int height) {
         int failingRow = lastFailingRow(page);
         if (failingRow < height) {
             return 0;

@@ -23,7 +23,7 @@ final class RaftRows {
     private RaftRows() {}
 
     /** Returns the rows, or none if the trace has no Raft tables. If they are too wide, the oldest entries are cut. */
-    static List<String> of(Trace trace, int width) {
+    static List<String> render(Trace trace, int width) {
         if (trace.raft().isEmpty()) {
             return List.of();
         }

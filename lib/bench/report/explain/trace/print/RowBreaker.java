@@ -24,12 +24,12 @@ final class RowBreaker {
     private RowBreaker() {}
 
     /** Breaks a text into rows of at most this many columns. A word is only broken if it is longer than its row. */
-    static List<String> rows(String text, int columns) {
-        return rows(text, columns, columns);
+    static List<String> wrap(String text, int columns) {
+        return wrap(text, columns, columns);
     }
 
     /** Breaks a text into a mutable list of rows, the first of which has a width of its own. */
-    static List<String> rows(String text, int firstRowColumns, int otherRowColumns) {
+    static List<String> wrap(String text, int firstRowColumns, int otherRowColumns) {
         List<String> rows = new ArrayList<>();
         String rest = text;
         int columns = firstRowColumns;

@@ -142,7 +142,7 @@ final class StepRows {
     /** Returns a mutable list of the rows of a wrapped text. The first row has the prefix and the source line. */
     private List<String> layOut(String prefix, String text, Optional<Frame> line) {
         List<String> rows = new ArrayList<>();
-        for (String part : RowBreaker.rows(text, textColumnsBeside(line), textColumnsBeside(Optional.empty()))) {
+        for (String part : RowBreaker.wrap(text, textColumnsBeside(line), textColumnsBeside(Optional.empty()))) {
             rows.add((rows.isEmpty() ? prefix : blankPrefix()) + part);
         }
         if (line.isEmpty()) {

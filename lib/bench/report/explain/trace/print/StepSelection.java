@@ -47,7 +47,7 @@ record StepSelection(Set<Step> steps, boolean marksGaps) {
     /** Selects every step of a small run, and the failing and the most important steps of a large run. */
     static StepSelection byRank(Trace trace) {
         Comparator<Step> failuresFirst = Comparator.comparing(step -> step.role() != Role.FAILURE);
-        Stream<Step> mostImportantFirst = trace.byRank().stream().sorted(failuresFirst);
+        Stream<Step> mostImportantFirst = trace.stepsByRank().stream().sorted(failuresFirst);
         return withoutMarkedGaps(mostImportantFirst.limit(maxSteps(trace)).collect(Collectors.toSet()));
     }
 

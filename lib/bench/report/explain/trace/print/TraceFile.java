@@ -30,10 +30,10 @@ public record TraceFile(Path file) {
 
     /** Writes the file, and updates the list of the files that the bench has written into the run's folder. */
     public void write(Explanation explanation) throws IOException {
-        ExplanationLayout layout = ExplanationLayout.whole(explanation);
+        ExplanationLayout layout = ExplanationLayout.unabridged(explanation);
         List<String> lines = new ArrayList<>();
         lines.add(Printable.lines(explanation.title()));
-        lines.addAll(layout.details());
+        lines.addAll(layout.detailLines());
         lines.add("");
         lines.addAll(layout.table(COLUMNS));
 

@@ -21,25 +21,25 @@ record TraceTable(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelectio
      * The width at which rows are counted in order to decide what is printed. It is that of output to a pipe, and does
      * not depend on the terminal, so that a failure shows the same steps everywhere.
      */
-    static final int COUNTED_COLUMNS = 100;
+    static final int REFERENCE_COLUMNS = 100;
 
     boolean hasAllSteps() {
         return selection.steps().containsAll(trace.steps());
     }
 
     List<String> listing(int columns) {
-        return new CodeListing(trace, selection.steps(), findingExcerpts, columns).rows();
+        return new CodeListing(trace, selection.steps(), findingExcerpts, columns).render();
     }
 
     /**
      * Returns all rows. With {@code --invariants raft}, they include the nodes' Raft state. In a failure, that follows
      * the steps directly, so that it stays with them if the listing is moved. A pass ends with it.
      */
-    List<String> rows(int columns, boolean withListing) {
+    List<String> render(int columns, boolean withListing) {
         if (selection.steps().isEmpty()) {
             return List.of();
         }
-        List<String> raftState = RaftRows.of(trace, columns);
+        List<String> raftState = RaftRows.render(trace, columns);
         List<String> rows = stepRows(columns);
         List<String> listing = withListing ? listing(columns) : List.of();
 
@@ -85,7 +85,7 @@ record TraceTable(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelectio
         addGapRow(rows, fullLayout, stepsInGap);
 
         if (omitsEventsSilently()) {
-            rows.addAll(RowBreaker.rows(noteOnOmittedEvents(), columns));
+            rows.addAll(RowBreaker.wrap(noteOnOmittedEvents(), columns));
         }
         return rows;
     }
@@ -126,7 +126,7 @@ record TraceTable(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelectio
         if (!selection.marksGaps()) {
             return Set.of();
         }
-        StepRows layout = compactLayout(COUNTED_COLUMNS);
+        StepRows layout = compactLayout(REFERENCE_COLUMNS);
         Set<Step> fillers = new HashSet<>();
         for (int i = 0; i < trace.steps().size(); i++) {
             Step step = trace.steps().get(i);

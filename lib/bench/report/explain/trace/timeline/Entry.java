@@ -88,7 +88,7 @@ public abstract sealed class Entry
     }
 
     /** Returns a text that is equal for an event and its exact repetitions, such as a message and its retries. */
-    public final String content() {
+    public final String repetitionKey() {
         return switch (this) {
             case MessageEntry message -> Message.withoutIds(message.bodyText);
             case Log log -> String.join("\n", log.lines);

@@ -137,7 +137,7 @@ public final class MessageEntry extends Entry {
     }
 
     /** Returns the messages among these entries. */
-    public static Stream<MessageEntry> among(List<Entry> entries) {
+    public static Stream<MessageEntry> messagesIn(List<Entry> entries) {
         return entries.stream().filter(MessageEntry.class::isInstance).map(MessageEntry.class::cast);
     }
 
@@ -213,7 +213,7 @@ public final class MessageEntry extends Entry {
     }
 
     /** Returns a value of a message as JSON text, shortened for a remark. */
-    public static String brief(JsonNode value) {
+    public static String abbreviate(JsonNode value) {
         return Printable.shortened(value.toString(), MAX_BRIEF_LENGTH);
     }
 
@@ -279,7 +279,7 @@ public final class MessageEntry extends Entry {
     }
 
     /** Returns a key that is equal for messages with the same sender, receiver and {@link Shape}. */
-    public Shape.Link link() {
+    public Shape.Link linkKey() {
         return new Shape.Link(src, dest, shape());
     }
 }

@@ -85,7 +85,8 @@ public final class OpenCalls {
             return;
         }
 
-        boolean isRetry = earlier.content().equals(call.content()) && !serveDifferentRequests(earlier, call);
+        boolean isRetry =
+                earlier.repetitionKey().equals(call.repetitionKey()) && !serveDifferentRequests(earlier, call);
         if (!isRetry) {
             callsWithSharedId.add(earlier);
             callsWithSharedId.add(call);

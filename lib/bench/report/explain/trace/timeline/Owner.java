@@ -20,7 +20,7 @@ public record Owner(OptionalLong request, Optional<Op> operation) {
     }
 
     /** Whether the request belongs to an operation with one of these invocations. */
-    public boolean isOneOf(Collection<Op> invocations) {
+    public boolean belongsToAnyOf(Collection<Op> invocations) {
         return operation.isPresent() && invocations.contains(operation.get());
     }
 }

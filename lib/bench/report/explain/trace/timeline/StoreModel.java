@@ -57,11 +57,12 @@ final class StoreModel {
     record Remark(String text, boolean destroysUnseenValue) {
 
         static Remark ofStaleRead(JsonNode newest) {
-            return new Remark("stale: the newest is " + MessageEntry.brief(newest), /* destroysUnseenValue= */ false);
+            return new Remark(
+                    "stale: the newest is " + MessageEntry.abbreviate(newest), /* destroysUnseenValue= */ false);
         }
 
         static Remark ofOverwrite(JsonNode unseen, JsonNode written) {
-            return new Remark("overwrites " + MessageEntry.brief(unseen), !unseen.equals(written));
+            return new Remark("overwrites " + MessageEntry.abbreviate(unseen), !unseen.equals(written));
         }
     }
 

@@ -27,7 +27,7 @@ public final class Timeline {
     private final OptionalLong lastMessage;
     private final Map<Long, MessageEntry> messagesById;
     private final StoreModel stores;
-    private final OpenCalls calls;
+    private final OpenCalls openCalls;
 
     /** The time of each event of the journal, by its position. */
     private final long[] eventNanos;
@@ -45,7 +45,7 @@ public final class Timeline {
         this.answeredTypes = journal.answeredTypes();
         this.messagesById = journal.messagesById();
         this.stores = journal.stores();
-        this.calls = journal.calls();
+        this.openCalls = journal.calls();
         this.eventNanos = journal.eventNanos();
         this.endNanos = journal.endNanos();
         this.messageCount = journal.messageCount();
@@ -76,12 +76,12 @@ public final class Timeline {
         return auditPosition;
     }
 
-    public OpenCalls calls() {
-        return calls;
+    public OpenCalls openCalls() {
+        return openCalls;
     }
 
     /** Returns by how much the numbers that an operation read from key-value stores were below the newest ones. */
-    public long shortfallOf(Op invocation) {
+    public long staleReadShortfallOf(Op invocation) {
         return stores.shortfallOf(invocation);
     }
 
@@ -119,13 +119,13 @@ public final class Timeline {
     }
 
     /** Returns the client's request that an event serves. */
-    public Optional<MessageEntry> originOf(Entry entry) {
+    public Optional<MessageEntry> clientRequestOf(Entry entry) {
         return message(entry.owner.request());
     }
 
     /** Returns the owner of the message whose arrival is this cause, or no owner for other causes. */
     public Owner ownerOf(Cause cause) {
-        return graph.find(cause).map(Owner::of).orElse(Owner.NONE);
+        return graph.messageBehind(cause).map(Owner::of).orElse(Owner.NONE);
     }
 
     /** Returns the position of the first event at this time or later. */

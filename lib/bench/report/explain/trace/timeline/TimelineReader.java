@@ -52,8 +52,10 @@ final class TimelineReader {
     private LogEntries logs = new LogEntries();
     private OpenCalls calls = new OpenCalls();
     private long messageCount;
+
     /** The position of the last event before the audit, or {@link Long#MAX_VALUE} while no audit has begun. */
     private long auditPosition = Long.MAX_VALUE;
+
     private long sizeInCharacters;
 
     /** Whether an operation of the proof has been invoked. From then on, no entry is discarded. */
@@ -187,7 +189,7 @@ final class TimelineReader {
     private boolean isKeptOverSizeLimit(MessageEntry message) {
         boolean answersKeptRequest = message.request.isPresent();
         boolean isLastMessage = lastMessage.equals(OptionalLong.of(message.id()));
-        return answersKeptRequest || message.isToService() || message.owner.isOneOf(proof) || isLastMessage;
+        return answersKeptRequest || message.isToService() || message.owner.belongsToAnyOf(proof) || isLastMessage;
     }
 
     /** Returns the message whose arrival is this cause, or its duplicate if that has arrived by now. */
@@ -215,7 +217,7 @@ final class TimelineReader {
 
     private void noteArrival(MessageEntry message) {
         logs.noteReceived(message);
-        if (graph.fates.isOfCopy(now.position())) {
+        if (graph.fates.isDuplicate(now.position())) {
             MessageEntry duplicate = MessageEntry.duplicateOf(message);
             add(duplicate);
             message.duplicate = Optional.of(duplicate);
@@ -226,10 +228,11 @@ final class TimelineReader {
     }
 
     private void noteLoss(MessageEntry message, Event.Loss why) {
-        if (graph.fates.isOfCopy(now.position())) {
+        if (graph.fates.isDuplicate(now.position())) {
             return; // only a duplicate is lost
         }
-        Optional<Event.Loss> fault = graph.fates.isFaultless(now.position()) ? Optional.empty() : Optional.of(why);
+        Optional<Event.Loss> fault =
+                graph.fates.isLossWithoutFault(now.position()) ? Optional.empty() : Optional.of(why);
         message.fate = new MessageEntry.Lost(now, fault);
     }
 
@@ -248,7 +251,7 @@ final class TimelineReader {
     }
 
     private Entry.Log newLogEntry(Event.Log log) {
-        Owner owner = graph.find(log.attribution().owner()).map(Owner::of).orElse(Owner.NONE);
+        Owner owner = graph.messageBehind(log.attribution().owner()).map(Owner::of).orElse(Owner.NONE);
         return new Entry.Log(log, now, owner, lastArrivalOf(log.attribution().cause()));
     }
 

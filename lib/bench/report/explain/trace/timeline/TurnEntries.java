@@ -18,7 +18,7 @@ public final class TurnEntries {
     public final LineUse lineUse;
 
     /** The entries for turns that have changed something or timed out, and for the waits and stalls worth a step. */
-    public final List<Entry.Replayed> active = new ArrayList<>();
+    public final List<Entry.Replayed> activeEntries = new ArrayList<>();
 
     /** The entries for timers that have executed lines, but have neither changed nor sent anything. */
     public final List<Entry.Replayed> idleTimers = new ArrayList<>();
@@ -44,13 +44,13 @@ public final class TurnEntries {
         TurnPlaces places = TurnPlaces.find(timeline, recordedTurns);
 
         // What a node does in a row, at one moment and for one reason, counts as a single turn.
-        List<Turn> turns = Turn.joined(Turn.withoutQueueing(recordedTurns), Turn::attribution);
+        List<Turn> turns = Turn.mergeConsecutive(Turn.withoutQueueing(recordedTurns), Turn::attribution);
         TurnLinks links = TurnLinks.find(turns, places);
         LineUse lineUse = LineUse.of(turns, links.deliveries, replay.hasOwnLoop());
 
         TurnEntries entries = new TurnEntries(timeline, places, links, lineUse);
         links.unattached.forEach(entries::addUnattachedTurn);
-        new WaitsAndStalls(replay, places, lineUse.dispatchLines()).entries().forEach(entries::addWaitOrStall);
+        new WaitsAndStalls(replay, places, lineUse.dispatchLines()).chooseEntries().forEach(entries::addWaitOrStall);
         return entries;
     }
 
@@ -96,7 +96,7 @@ public final class TurnEntries {
      */
     private void addUnattachedTurn(Turn turn) {
         if (!turn.effects().isEmpty() || turn.timeout().isPresent()) {
-            active.add(places.entryOf(turn));
+            activeEntries.add(places.entryOf(turn));
             return;
         }
 
@@ -127,7 +127,7 @@ public final class TurnEntries {
     }
 
     private void addWaitOrStall(Entry.Replayed entry, List<Frame> linesBefore) {
-        active.add(entry);
+        activeEntries.add(entry);
         addFurtherLines(entry, linesBefore);
     }
 

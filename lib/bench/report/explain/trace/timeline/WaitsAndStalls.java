@@ -29,7 +29,7 @@ record WaitsAndStalls(Replay replay, TurnPlaces places, Set<Frame> dispatchLines
      * Returns the chosen entries, each with the source lines that its task has executed up to there. The stall of a
      * message's handler gets no lines, because the step of the message has them.
      */
-    SequencedMap<Entry.Replayed, List<Frame>> entries() {
+    SequencedMap<Entry.Replayed, List<Frame>> chooseEntries() {
         SequencedMap<Entry.Replayed, List<Frame>> entries = new LinkedHashMap<>();
         Map<Turn, Stall> threadStalls = threadStalls();
         WaitGraph waitGraph = new WaitGraph();
