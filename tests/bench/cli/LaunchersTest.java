@@ -113,22 +113,22 @@ class LaunchersTest {
     void theArchiveIsMadeAfterACommandAndAStoppedTrainingLeavesNothing() throws Exception {
         Path maelstrom = BareMachine.useCompiledLauncher(machine.smallBench());
         Files.writeString(maelstrom.resolve("../../bench/Bench.java").normalize(), """
-import bench.launch.*;
-Path path(String name) { return Path.of(System.getProperty("bench." + name)); }
-void main(String... args) throws Exception {
-    AotArchiveBuilder.startAtExit(() -> new BenchJvm(path("home"), Optional.of(path("build")), path("cache"),
-            Optional.empty(), new UserOptions(System.getenv())));
-    if (args.length > 0 && System.getenv("STOP") != null) {
-        Files.createFile(path("build").resolve("stopped"));
-        ProcessHandle.current().parent().orElseThrow().destroy();
-        Thread.sleep(Long.MAX_VALUE);
-    }
-    if (args.length > 0) {
-        Files.createFile(Files.createDirectories(path("cache").resolve("archives")).resolve("nodes"));
-    }
-    IO.println(System.getProperty("bench.archive") != null);
-}
-""");
+                import bench.launch.*;
+                Path path(String name) { return Path.of(System.getProperty("bench." + name)); }
+                void main(String... args) throws Exception {
+                    AotArchiveBuilder.startAtExit(() -> new BenchJvm(path("home"), Optional.of(path("build")),
+                            path("cache"), Optional.empty(), new UserOptions(System.getenv())));
+                    if (args.length > 0 && System.getenv("STOP") != null) {
+                        Files.createFile(path("build").resolve("stopped"));
+                        ProcessHandle.current().parent().orElseThrow().destroy();
+                        Thread.sleep(Long.MAX_VALUE);
+                    }
+                    if (args.length > 0) {
+                        Files.createFile(Files.createDirectories(path("cache").resolve("archives")).resolve("nodes"));
+                    }
+                    IO.println(System.getProperty("bench.archive") != null);
+                }
+                """);
         program("bin/nice", "shift 2; \"$@\"; touch ended");
         Shell user = shell.with("XDG_CACHE_HOME", folder.resolve("cache"));
         String awaitEnd = "cd cache/*/bench-* && until rm ended 2>/dev/null; do sleep 0.1; done; ls";
