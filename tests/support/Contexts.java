@@ -1,7 +1,7 @@
 import module java.base;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
-import bench.cli.print.ActivityPrinter;
+import bench.cli.print.progress.ActivityPrinter;
 import bench.program.Builder;
 import bench.program.Cache;
 

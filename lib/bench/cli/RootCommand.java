@@ -3,7 +3,7 @@ package bench.cli;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
-import bench.cli.print.ActivityPrinter;
+import bench.cli.print.progress.ActivityPrinter;
 import bench.engine.Engines;
 import bench.search.pool.NodeProgram;
 import bench.search.pool.SeedPool;

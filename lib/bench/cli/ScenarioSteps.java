@@ -5,7 +5,7 @@ import bench.base.Context;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.FooterPrinter;
-import bench.cli.print.InvestigationPrinter;
+import bench.cli.print.series.InvestigationPrinter;
 import bench.report.RunReport;
 import bench.report.explain.trace.print.TraceFile;
 import bench.run.TestOptions;

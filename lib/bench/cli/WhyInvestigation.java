@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.Summary;
-import bench.cli.print.WhyPrinter;
+import bench.cli.print.series.WhyPrinter;
 import bench.course.LevelCommand;
 import bench.course.Progress;
 import bench.course.ProgressFiles;

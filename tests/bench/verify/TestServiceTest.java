@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.base.Context;
 import bench.check.Status;
-import bench.cli.print.VerdictSoFar;
+import bench.cli.print.progress.VerdictSoFar;
 import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.engine.RunFlag;

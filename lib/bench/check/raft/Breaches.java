@@ -14,7 +14,7 @@ import bench.history.Op;
  * moment at which a message that it depends on is not understood. And if a field that a rule needs never occurs in the
  * whole run, no breach of that rule counts.
  */
-final class Breaches {
+public final class Breaches {
 
     private final MessageReader reader;
     private final LongSupplier clockNanos;
@@ -81,7 +81,7 @@ final class Breaches {
     }
 
     /** Returns a list of evidence with one more message at its end. */
-    static List<Send> concat(List<Send> earlier, Send last) {
+    public static List<Send> concat(List<Send> earlier, Send last) {
         return Stream.concat(earlier.stream(), Stream.of(last)).toList();
     }
 

@@ -7,6 +7,8 @@ import bench.check.raft.RaftMessage.InstallSnapshot;
 import bench.check.raft.RaftMessage.Reply;
 import bench.check.raft.RaftMessage.Request;
 import bench.check.raft.RaftMessage.RequestVote;
+import bench.check.raft.checklist.ElectionLog;
+import bench.check.raft.checklist.TimedMessage;
 import bench.history.Event;
 import bench.history.Event.Send;
 import bench.history.FaultType.Property;

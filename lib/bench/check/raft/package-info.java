@@ -4,5 +4,6 @@
  * an Understandable Consensus Algorithm".
  *
  * <p>Begin with {@link RaftChecker}. {@code maelstrom help raft} states what the check expects of a node.
+ * The subpackage {@code checklist} grades elections.
  */
 package bench.check.raft;

@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.term.Tty;
-import bench.cli.print.ActivityPrinter;
+import bench.cli.print.progress.ActivityPrinter;
 import bench.search.pool.WorkerMessage;
 import bench.search.pool.WorkerMessage.Output;
 

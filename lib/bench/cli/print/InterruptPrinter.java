@@ -20,7 +20,7 @@ import bench.verify.TestSpec;
  * <p>No node can run after the signal, so there can be no replay. A failure is therefore printed with the checker's
  * proof and the command that repeats it, but without a trace.
  */
-final class InterruptPrinter implements TestListener {
+public final class InterruptPrinter implements TestListener {
 
     /** The most operations in a scenario that is printed. A longer one would push the failure off a small screen. */
     private static final int MAX_SCENARIO_OPERATIONS = 10;
@@ -48,7 +48,7 @@ final class InterruptPrinter implements TestListener {
         }
     }
 
-    InterruptPrinter(Context context) {
+    public InterruptPrinter(Context context) {
         this.context = context;
     }
 
@@ -66,7 +66,7 @@ final class InterruptPrinter implements TestListener {
     }
 
     /** Remembers a run of the simulator, if it has failed. */
-    void onSimulatedRun(RunResult run) {
+    public void onSimulatedRun(RunResult run) {
         boolean isSimulated = true;
         onRun(run, isSimulated);
     }
@@ -79,7 +79,7 @@ final class InterruptPrinter implements TestListener {
     }
 
     /** Prints that the test was interrupted, and the failure that it had found by then, if any. */
-    void print() {
+    public void print() {
         TerminalStream out = context.out();
         if (failure.isEmpty()) {
             out.println("Interrupted. The nodes have been killed; there is no verdict.");

@@ -6,6 +6,7 @@ import bench.base.term.StatusLine;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.check.Status;
+import bench.cli.print.progress.VerdictSoFar;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
 import bench.engine.RunFlag;

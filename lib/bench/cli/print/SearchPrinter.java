@@ -3,6 +3,7 @@ package bench.cli.print;
 import module java.base;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
+import bench.cli.print.progress.VerdictSoFar;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;

@@ -164,12 +164,12 @@ public final class Summary {
         limits.complaints().forEach(complaint -> out.println(out.bad("✗ " + complaint)));
     }
 
-    String verdict(RunResult run) {
+    public String verdict(RunResult run) {
         return run.isRunaway() ? out.bad("✗ The nodes exceeded the work budget") : verdict(run.reason());
     }
 
     /** Such as {@code ✗ Invalid: lost}, in the names of the anomalies. */
-    String verdict(Reason reason) {
+    public String verdict(Reason reason) {
         return switch (reason.ending()) {
             case VALID -> out.good("✓ Valid");
             case UNKNOWN -> out.doubtful("? No verdict");

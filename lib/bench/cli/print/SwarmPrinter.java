@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
+import bench.cli.print.progress.VerdictSoFar;
 import bench.finding.Finding;
 import bench.report.explain.FindingText;
 import bench.run.result.RunResult;

@@ -6,6 +6,7 @@ import bench.base.os.ShutdownHook;
 import bench.base.shell.Arguments;
 import bench.base.term.TerminalStream;
 import bench.check.Status;
+import bench.cli.print.progress.ProgressPrinter;
 import bench.engine.EngineKind;
 import bench.finding.Finding;
 import bench.program.ShellWords;

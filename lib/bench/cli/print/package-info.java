@@ -1,2 +1,6 @@
-/** Prints the progress and results of tests, and writes the files of {@code --json} and {@code --junit}. */
+/**
+ * Prints the events and the result of a test. Begin with {@link TestPrinter}. The subpackages have the progress line
+ * ({@code progress}), the tables of a profile ({@code table}), the results of many runs ({@code series}), and the files
+ * for other programs ({@code file}).
+ */
 package bench.cli.print;

@@ -7,7 +7,7 @@ import module java.base;
 import bench.cli.Subcommand;
 import bench.cli.options.Completions;
 import bench.cli.options.HuntOptions;
-import bench.cli.print.JUnitFile;
+import bench.cli.print.file.JUnitFile;
 import bench.course.discover.ClassroomLayout;
 import bench.course.grade.Classroom;
 import bench.course.grade.GradeListener;

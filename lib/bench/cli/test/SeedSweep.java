@@ -10,7 +10,7 @@ import bench.cli.FailingRun;
 import bench.cli.RootCommand;
 import bench.cli.options.HuntOptions;
 import bench.cli.print.FindingPrinter;
-import bench.cli.print.SweepPrinter;
+import bench.cli.print.series.SweepPrinter;
 import bench.run.TestOptions;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.Seeds;

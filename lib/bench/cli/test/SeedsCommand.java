@@ -8,7 +8,7 @@ import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.cli.Subcommand;
 import bench.cli.print.SoakTable;
-import bench.cli.print.SweepPrinter;
+import bench.cli.print.series.SweepPrinter;
 import bench.run.result.Reason;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally;

@@ -17,7 +17,7 @@ import bench.cli.options.Completions;
 import bench.cli.options.Validation;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.SoakTable;
-import bench.cli.print.SweepPrinter;
+import bench.cli.print.series.SweepPrinter;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.LevelHeader;

@@ -5,7 +5,7 @@ import bench.base.ActivityListener;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.cli.print.FindingPrinter;
-import bench.cli.print.VerdictSoFar;
+import bench.cli.print.progress.VerdictSoFar;
 import bench.report.RunReport;
 import bench.run.result.RunResult;
 import bench.search.pool.WorkerMessage;

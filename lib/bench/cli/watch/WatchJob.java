@@ -5,7 +5,7 @@ import bench.base.Context;
 import bench.base.shell.Arguments;
 import bench.base.term.Tty;
 import bench.cli.PrintedTest;
-import bench.cli.print.ProgressPrinter;
+import bench.cli.print.progress.ProgressPrinter;
 import bench.search.pool.PortableOptions;
 import bench.search.pool.WorkerMessage;
 import bench.verify.TestEvent;

@@ -15,7 +15,7 @@ import bench.engine.sim.StartScript;
 import bench.engine.sim.StartScript.OnlyJava;
 import bench.node.LaunchSpec;
 import bench.node.jvm.ClassFiles;
-import bench.node.threads.RedirectTable;
+import bench.node.threads.classpath.RedirectTable;
 import bench.program.java.JavaCommand;
 import bench.run.TestOption;
 import bench.run.TestOptions;

@@ -2,6 +2,7 @@ package bench.node.threads;
 
 import module java.base;
 import bench.finding.Frame;
+import bench.node.threads.classpath.JdkCopyNames;
 
 /**
  * Inspects the stacks of a simulated program's threads. Above all, it tells the program's own frames from those of the

@@ -4,6 +4,7 @@ import module java.base;
 import bench.finding.Frame;
 import bench.history.Thrown;
 import bench.history.Thrown.Fate;
+import bench.node.threads.classpath.RedirectTable;
 
 /**
  * Watches the exceptions in a node's threads, and logs the bugs among them that would otherwise stay hidden.

@@ -2,6 +2,7 @@ package bench.node.threads;
 
 import module java.base;
 import bench.base.text.Printable;
+import bench.node.threads.classpath.JdkCopyNames;
 import bench.rules.Rule;
 
 /**

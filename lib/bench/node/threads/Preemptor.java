@@ -4,6 +4,7 @@ import module java.base;
 import bench.finding.NodeError;
 import bench.node.NodeFailure;
 import bench.node.threads.Fiber.WaitReason;
+import bench.node.threads.classpath.RedirectTable;
 import bench.rules.Rule;
 
 /**

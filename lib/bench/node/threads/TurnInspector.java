@@ -4,6 +4,7 @@ import module java.base;
 import bench.node.NodeFailure;
 import bench.node.SimulatedNode.Activity;
 import bench.node.jvm.ThreadCpuMeter;
+import bench.node.threads.classpath.RedirectTable;
 
 /**
  * Finds out what the running thread of a node is doing, when the node's turn takes long. Only the simulator's watchdog

@@ -2,6 +2,7 @@ package bench.node.threads;
 
 import module java.base;
 import bench.node.threads.Fiber.WaitReason;
+import bench.node.threads.classpath.JdkCopyNames;
 import bench.rules.Rule;
 
 /**

@@ -3,14 +3,15 @@
  *
  * <p>What belongs here is what runs a node. The subpackages have the rest:
  * <ul>
+ * <li>{@code classpath/} knows the program's classes, and which of their calls are redirected.
  * <li>{@code rewrite/} changes classes as they are loaded.
  * <li>{@code substitute/} has the methods that the changed code calls.
  * <li>{@code stall/} chooses where threads stall.
  * </ul>
  *
  * <p><b>Loading.</b> {@link ThreadedProgram} loads the program once for each node. The running JDK's
- * {@code java.util.concurrent} is loaded a second time, under {@linkplain JdkCopyNames another name}, so executors,
- * futures and locks are the JDK's own code. Both are rewritten as {@code redirects.txt} says: they call the simulator
+ * {@code java.util.concurrent} is loaded a second time, under another name, so executors, futures and
+ * locks are the JDK's own code. Both are rewritten as {@code redirects.txt} says: they call the simulator
  * wherever they would start a thread, wait, take a monitor, or use the process around them.
  *
  * <p><b>Running.</b> A thread of the program is a {@link NodeThread}, which the JVM never starts. A {@link Fiber} runs

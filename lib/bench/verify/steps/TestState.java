@@ -1,7 +1,7 @@
 package bench.verify.steps;
 
 import module java.base;
-import bench.check.raft.ElectionGrader;
+import bench.check.raft.checklist.ElectionGrader;
 import bench.engine.EngineKind;
 import bench.finding.Code;
 import bench.finding.Finding;

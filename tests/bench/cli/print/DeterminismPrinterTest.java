@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
-import bench.cli.print.DeterminismPrinter;
+import bench.cli.print.series.DeterminismPrinter;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.search.seeds.DeterminismCheck;

@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.check.Status;
-import bench.cli.print.JUnitFile;
+import bench.cli.print.file.JUnitFile;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.report.explain.Explanations;

@@ -5,7 +5,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.Paragraph;
 import bench.check.Anomaly;
-import bench.cli.print.ProgressPrinter;
+import bench.cli.print.progress.ProgressPrinter;
 import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import module java.base;
-import bench.cli.print.SweepPrinter;
+import bench.cli.print.series.SweepPrinter;
 import bench.run.result.Reason;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally;

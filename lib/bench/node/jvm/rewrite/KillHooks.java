@@ -5,7 +5,7 @@ import bench.history.KillPoint;
 
 /**
  * The hooks that let the simulator kill an in-process node before or after an operation on a file. Rewritten code
- * calls the public methods: see {@link FileCalls}. For kills inside an operation, see {@link MidCallKillHooks}.
+ * calls the public methods: see {@code FileCalls}. For kills inside an operation, see {@link MidCallKillHooks}.
  *
  * <p>Each hook asks the node's {@link Machine} whether the node dies at this {@link KillPoint}, and if so never
  * returns. As after {@code kill -9}, no {@code finally} block runs, buffered data is lost, and file locks are released.

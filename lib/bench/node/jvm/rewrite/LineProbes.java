@@ -5,7 +5,7 @@ import bench.node.stack.LineListener;
 
 /**
  * The methods through which rewritten code reports the source lines that it executes, for the trace of a failure. Each
- * forwards to the {@link LineListener} of the current {@link Machine}. {@link LineProbeInserter} inserts the calls.
+ * forwards to the {@link LineListener} of the current {@link Machine}. {@code LineProbeInserter} inserts the calls.
  */
 public final class LineProbes {
 

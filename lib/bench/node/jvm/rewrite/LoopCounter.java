@@ -2,7 +2,7 @@ package bench.node.jvm.rewrite;
 
 /**
  * The hook through which rewritten code counts its loop iterations, so that the simulator can stop an endless loop. The
- * {@link Machine} is told only once per batch. {@link LoopCounterInserter} inserts the calls.
+ * {@link Machine} is told only once per batch. {@code LoopCounterInserter} inserts the calls.
  */
 public final class LoopCounter {
 

@@ -5,7 +5,7 @@ import bench.history.KillPoint;
 
 /**
  * The hooks that let the simulator kill an in-process node in the middle of a JDK call that changes a file in two
- * steps. Rewritten code calls them: see {@link FileCalls}.
+ * steps. Rewritten code calls them: see {@code FileCalls}.
  *
  * <p>For example, {@code Files.writeString(state, json)} first truncates the file, and then writes it. A node that is
  * killed in between finds an empty file when it restarts. The JDK's own code has no hooks, so a hook runs before the

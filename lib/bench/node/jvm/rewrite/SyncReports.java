@@ -5,7 +5,7 @@ import bench.history.KillPoint;
 
 /**
  * The hooks through which rewritten code reports which files it opens and syncs, so that synced data survives a
- * simulated power failure. {@link FileCalls} and {@link UnreportedSyncGuard} insert calls of the public hooks, and
+ * simulated power failure. {@code FileCalls} and {@code UnreportedSyncGuard} insert calls of the public hooks, and
  * {@link SyncSubstitutes} calls the others.
  *
  * <p>Each hook forwards to the {@link SyncTracker} of the current thread's node. Without {@code --power-loss} a node

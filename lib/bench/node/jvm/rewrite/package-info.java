@@ -1,6 +1,7 @@
 /**
  * Rewrites the bytecode of an in-process node as its classes are loaded, so that the simulator controls the JDK's
- * clocks, random numbers, sleeps and file syncs. Begin with {@link ClassRewriter}.
+ * clocks, random numbers, sleeps and file syncs. The subpackage {@code bytecode} changes the classes, and this package
+ * has what the changed code calls.
  *
  * <p>For example, {@code System.nanoTime()} becomes a call of {@link TimeSubstitutes#nanoTime}. Such a
  * <i>substitute</i> asks the current thread's {@link Machine}, which belongs to the simulated node. The rewriter also

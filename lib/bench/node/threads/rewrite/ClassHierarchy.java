@@ -1,8 +1,8 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.threads.JdkCopyNames;
-import bench.node.threads.UncachedUrls;
+import bench.node.threads.classpath.JdkCopyNames;
+import bench.node.threads.classpath.UncachedUrls;
 
 /**
  * Finds inherited methods and fields by reading class files. Reflection is not an option, because it would load a class

@@ -1,7 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.threads.JdkCopyNames;
+import bench.node.threads.classpath.JdkCopyNames;
 
 /** Describes classes and methods in the forms that the class-file API and the table of redirects expect. */
 final class Descriptors {

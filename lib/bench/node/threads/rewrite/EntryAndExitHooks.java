@@ -1,7 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.threads.RedirectTable;
+import bench.node.threads.classpath.RedirectTable;
 import java.lang.classfile.attribute.StackMapFrameInfo.ObjectVerificationTypeInfo;
 import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
 

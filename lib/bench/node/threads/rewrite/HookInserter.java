@@ -1,7 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.threads.RedirectTable;
+import bench.node.threads.classpath.RedirectTable;
 import bench.rules.Rule;
 
 /**

@@ -1,7 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.threads.JdkCopyNames;
+import bench.node.threads.classpath.JdkCopyNames;
 import bench.node.threads.substitute.InheritedMethods;
 import java.lang.classfile.Attributes;
 import java.lang.constant.DirectMethodHandleDesc.Kind;

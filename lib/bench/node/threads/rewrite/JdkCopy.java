@@ -1,7 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.threads.JdkCopyNames;
+import bench.node.threads.classpath.JdkCopyNames;
 import bench.rules.Rule;
 
 /**

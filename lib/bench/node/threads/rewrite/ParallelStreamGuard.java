@@ -1,7 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.jvm.rewrite.Operands;
+import bench.node.jvm.rewrite.bytecode.Operands;
 import bench.node.threads.substitute.ParallelStreams;
 
 /**

@@ -1,9 +1,9 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.jvm.rewrite.Operands;
-import bench.node.threads.JdkCopyNames;
-import bench.node.threads.RedirectTable;
+import bench.node.jvm.rewrite.bytecode.Operands;
+import bench.node.threads.classpath.JdkCopyNames;
+import bench.node.threads.classpath.RedirectTable;
 import bench.node.threads.substitute.RelativeFiles;
 
 /**

@@ -4,7 +4,7 @@ import module java.base;
 import bench.node.jvm.RewrittenClasses;
 import bench.node.jvm.Script;
 import bench.node.jvm.StaticStateLoader;
-import bench.node.threads.RedirectTable;
+import bench.node.threads.classpath.RedirectTable;
 
 /**
  * The class loader that loads a program's JSON library (Jackson or Gson) once for all nodes. If each node loaded the

@@ -1,7 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.threads.RedirectTable;
+import bench.node.threads.classpath.RedirectTable;
 
 /**
  * Makes the only two changes to the JSON libraries that all nodes share (see {@link SharedLibraries}).

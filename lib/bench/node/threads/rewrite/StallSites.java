@@ -1,8 +1,8 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.threads.JdkCopyNames;
-import bench.node.threads.RedirectTable;
+import bench.node.threads.classpath.JdkCopyNames;
+import bench.node.threads.classpath.RedirectTable;
 import bench.rules.Rule;
 
 /**

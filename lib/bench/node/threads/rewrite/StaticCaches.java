@@ -1,7 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.threads.RedirectTable;
+import bench.node.threads.classpath.RedirectTable;
 
 /**
  * The caches that a shared JSON library keeps in static fields. They refer to the classes of the nodes that have used

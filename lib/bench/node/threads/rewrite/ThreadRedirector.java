@@ -2,10 +2,10 @@ package bench.node.threads.rewrite;
 
 import module java.base;
 import bench.node.jvm.rewrite.NodeLocalRandom;
-import bench.node.jvm.rewrite.Redirector;
-import bench.node.threads.JdkCopyNames;
+import bench.node.jvm.rewrite.bytecode.Redirector;
 import bench.node.threads.NodeThread;
-import bench.node.threads.RedirectTable;
+import bench.node.threads.classpath.JdkCopyNames;
+import bench.node.threads.classpath.RedirectTable;
 import bench.rules.Rule;
 
 /**

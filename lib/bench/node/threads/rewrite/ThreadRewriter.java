@@ -1,7 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.jvm.rewrite.ClassRewriter;
+import bench.node.jvm.rewrite.bytecode.ClassRewriter;
 import bench.node.threads.ThreadedNode;
 import bench.rules.Rule;
 

@@ -1,8 +1,8 @@
 package bench.node.threads.substitute;
 
 import module java.base;
-import bench.node.threads.RedirectTable;
 import bench.node.threads.ThreadedNode;
+import bench.node.threads.classpath.RedirectTable;
 import bench.node.threads.rewrite.SharedLibraries;
 
 /**

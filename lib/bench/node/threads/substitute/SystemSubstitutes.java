@@ -4,7 +4,7 @@ import module java.base;
 import bench.node.jvm.rewrite.LoggingSubstitutes;
 import bench.node.threads.NodeStreams;
 import bench.node.threads.ThreadedNode;
-import bench.node.threads.UncachedUrls;
+import bench.node.threads.classpath.UncachedUrls;
 import bench.node.threads.rewrite.JdkCopy;
 import java.lang.management.RuntimeMXBean;
 import java.util.logging.Logger;

@@ -1,0 +1,97 @@
+package bench.cli.print.series;
+
+import module java.base;
+import bench.base.Context;
+import bench.base.text.Printable;
+import bench.check.Status;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.report.StoredRun;
+import bench.report.explain.Explanation;
+import bench.report.explain.ExplanationFile;
+import bench.report.explain.FindingText;
+import bench.report.explain.StarvationNote;
+import bench.search.seeds.Tally;
+
+/**
+ * Prints the notes that help to understand the failures among a range of seeds. Most come from the stored runs.
+ *
+ * @param storedRunsBySeed the folders of the first failing runs, by seed
+ */
+record SweepNotePrinter(Context context, Tally tally, Map<Long, Path> storedRunsBySeed) {
+
+    void print() {
+        printFirstCause();
+        for (Tally.Failure failure : tally.failures()) {
+            if (storedRunsBySeed.containsKey(failure.seed())) {
+                warnIfReplayPassed(failure, storedRunsBySeed.get(failure.seed()));
+            }
+        }
+        printStarvation();
+        for (Finding stricterCheck : tally.stricterChecks()) {
+            context.out().println("Note        " + asOneLine(stricterCheck));
+        }
+    }
+
+    /**
+     * Prints the cause of the first run that broke or has no verdict; only such failures have a cause. If the run is
+     * stored, this adds the last log lines of the node that broke it.
+     */
+    private void printFirstCause() {
+        Optional<Tally.Failure> first = tally.failures().stream().filter(run -> !run.cause().isEmpty()).findFirst();
+        if (first.isEmpty()) {
+            return;
+        }
+        long seed = first.get().seed();
+        context.out().println("Reason      " + Printable.brief(first.get().cause()) + seedSuffix(tally, seed));
+
+        if (storedRunsBySeed.containsKey(seed)) {
+            for (Explanation error : readErrors(storedRunsBySeed.get(seed))) {
+                error.log().forEach(line -> context.out().println("    | " + Printable.brief(line)));
+            }
+        }
+    }
+
+    /** Prints a note if the stored files of a failure show a valid run. They come from a replay, which may differ. */
+    private void warnIfReplayPassed(Tally.Failure failure, Path replayFolder) {
+        boolean hasPassed = new StoredRun(replayFolder).ending().equals(Optional.of(Status.VALID));
+        if (hasPassed) {
+            Finding finding =
+                    Finding.of(Code.VALID_REPLAY)
+                            .with("cause", failure.reason())
+                            .with("exception", failure.exception());
+            context.out().println("Note        " + Printable.text(asOneLine(finding)));
+        }
+    }
+
+    /** Prints the note of the first stored run that shows starvation: every request of one kind fell into a fault. */
+    private void printStarvation() {
+        for (long seed : new TreeSet<>(storedRunsBySeed.keySet())) {
+            for (Explanation error : readErrors(storedRunsBySeed.get(seed))) {
+                List<String> note = StarvationNote.linesIn(error);
+                if (!note.isEmpty()) {
+                    context.out().println("Note        " + error.title() + seedSuffix(tally, seed));
+                    note.forEach(line -> context.out().println("            " + line));
+                    return;
+                }
+            }
+        }
+    }
+
+    static String seedSuffix(Tally tally, long seed) {
+        return " (seed " + tally.name(seed) + ")";
+    }
+
+    private static String asOneLine(Finding finding) {
+        return String.join(" ", FindingText.of(finding).text());
+    }
+
+    /** Returns the errors of a stored run, or none if they cannot be read. */
+    private static List<Explanation> readErrors(Path folder) {
+        try {
+            return ExplanationFile.read(folder).errors();
+        } catch (IOException | IllegalArgumentException e) {
+            return List.of(); // a full disk leaves half a file, and the verdict is known without it
+        }
+    }
+}
