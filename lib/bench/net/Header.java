@@ -52,7 +52,8 @@ public record Header(String type, String msgId, String inReplyTo, String code, S
      */
     private static int nextDelimiter(String body, int start) {
         int depth = 0;
-        for (int index = start; true; index++) {
+        int index = start;
+        while (true) {
             switch (body.charAt(index)) {
                 case '"' -> index = closingQuote(body, index);
                 case '{', '[' -> depth++;
@@ -69,6 +70,7 @@ public record Header(String type, String msgId, String inReplyTo, String code, S
                 }
                 default -> {}
             }
+            index++;
         }
     }
 
