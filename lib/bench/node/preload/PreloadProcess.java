@@ -198,8 +198,9 @@ public final class PreloadProcess implements SteppedProcess {
             }
         }
         pendingConnections.add(incoming);
-        if (connection != null) {
-            connection.close(); // wakes listen(), which may be waiting for the reader's parent
+        ShimConnection current = connection; // the simulator's thread may clear the field at any time
+        if (current != null && current != ShimConnection.PROCESS_EXITED) {
+            current.close(); // wakes listen(), which may be waiting for the reader's parent
         }
     }
 
