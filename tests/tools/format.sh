@@ -21,7 +21,7 @@ if [ "${1:-}" = --check ]; then
 fi
 [ $# -gt 0 ] || set -- lib/bench tests
 for path in "$@"; do
-  if [ ! -e "$path" ]; then
+  if [ -z "$(git ls-files --cached --others -- "$path" 2>/dev/null)" ]; then
     echo "format: the repository has no file or folder $path. Usage: tests/tools/format.sh [--check] [PATH ...]" >&2
     exit 2
   fi
@@ -56,9 +56,10 @@ set --
 for package in api code file main parser tree util; do
   set -- "$@" "--add-exports=jdk.compiler/com.sun.tools.javac.$package=ALL-UNNAMED"
 done
-"$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$@" -cp "$jars" com.google.googlejavaformat.java.Main \
+tr '\n' '\0' <"$work/files" | xargs -0 "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$@" \
+  -cp "$jars" com.google.googlejavaformat.java.Main \
   --aosp --max-line-length 120 --skip-sorting-imports --skip-removing-unused-imports --skip-reflowing-long-strings \
-  --skip-javadoc-formatting "$mode" @"$work/files" >"$work/unformatted"
+  --skip-javadoc-formatting "$mode" >"$work/unformatted"
 
 sed 's|$|: not formatted; run tests/tools/format.sh|' "$work/unformatted"
 [ ! -s "$work/unformatted" ]
