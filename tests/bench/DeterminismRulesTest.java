@@ -3,6 +3,7 @@
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.net.EventLoop;
@@ -58,7 +59,8 @@ class DeterminismRulesTest {
                 .flatMap(type -> violationsIn(type).stream())
                 .toList();
         assertFalse(classes.isEmpty(), "the packages were not found");
-        assertEquals(List.of(), violations, "Use the time of the event loop, and a generator from the run's seed");
+        String advice = "Use the time of the event loop, and a generator from the run's seed:\n";
+        assertTrue(violations.isEmpty(), advice + String.join("\n", violations));
     }
 
     @Test
