@@ -82,7 +82,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
      * @param good styles the line of a person who has no failure or warning
      */
     public String forTerminal(UnaryOperator<String> dim, UnaryOperator<String> good) {
-        return new ClassroomTerminalPrinter(this, dim, good).render();
+        return new ClassroomTerminalRenderer(this, dim, good).render();
     }
 
     /** Returns a text such as {@code 3 of 14}. */
@@ -114,7 +114,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
 
     /** Returns a Markdown table of the progress, and another of the costs if there are any. */
     public String markdown() {
-        return new ClassroomMarkdownPrinter(this).render();
+        return new ClassroomMarkdownRenderer(this).render();
     }
 
     /** Returns the table for a spreadsheet. Add new columns at the end, because formulas and scripts count columns. */

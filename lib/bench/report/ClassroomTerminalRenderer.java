@@ -10,7 +10,7 @@ import bench.report.ClassroomTable.Person;
  * @param dim  styles headings and notes
  * @param good styles the line of a person who has no failure or warning
  */
-record ClassroomTerminalPrinter(ClassroomTable table, UnaryOperator<String> dim, UnaryOperator<String> good) {
+record ClassroomTerminalRenderer(ClassroomTable table, UnaryOperator<String> dim, UnaryOperator<String> good) {
 
     /** The width of the terminal that the lines must fit, in characters. */
     private static final int TERMINAL_WIDTH = 100;

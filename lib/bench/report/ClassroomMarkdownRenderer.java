@@ -6,7 +6,7 @@ import bench.check.Status;
 import bench.report.ClassroomTable.Person;
 
 /** Writes a teacher's overview of a class as Markdown. */
-record ClassroomMarkdownPrinter(ClassroomTable table) {
+record ClassroomMarkdownRenderer(ClassroomTable table) {
 
     /** Returns a table of the progress, and another of the costs if there are any. */
     String render() {
@@ -42,7 +42,7 @@ record ClassroomMarkdownPrinter(ClassroomTable table) {
 
     private static String markdownLine(List<String> cells) {
         return cells.stream()
-                .map(ClassroomMarkdownPrinter::escapeMarkdown)
+                .map(ClassroomMarkdownRenderer::escapeMarkdown)
                 .collect(Collectors.joining(" | ", "| ", " |"));
     }
 
