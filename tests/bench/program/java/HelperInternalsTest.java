@@ -49,8 +49,8 @@ class HelperInternalsTest {
                     }
                     out.println("running: waits " + HelperInternals.isWaiting(
                             HelperInternals.framesOfTask(new Throwable().getStackTrace())));
-                    out.println("error of rpc: " + HelperInternals.isErrorOfRpc(timeout) + ", own error: "
-                            + HelperInternals.isErrorOfRpc(new Maelstrom.RpcError(Maelstrom.Code.ABORT, "own")));
+                    out.println("error of rpc: " + HelperInternals.isRpcError(timeout) + ", own error: "
+                            + HelperInternals.isRpcError(new Maelstrom.RpcError(Maelstrom.Code.ABORT, "own")));
                     out.println("handles: " + HelperInternals.isHandle(node.getClass()) + " "
                             + HelperInternals.isHandle(node.linKv().getClass()));
                     out.println("host: " + HelperInternals.hostKey(getClass().getClassLoader()).getType());
