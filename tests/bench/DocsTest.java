@@ -149,7 +149,7 @@ class DocsTest {
     @Test
     void theOptionsInTheGlossaryAreAccepted() throws IOException {
         for (String options : matches("`(--[^`]+)`", Files.readString(MANUAL.resolve("glossary.md")))) {
-            String test = "-w echo --node-count 3 --nemesis partition --sim-version 5 " + options;
+            String test = "-w echo --node-count 3 --nemesis partition --sim-version 6 " + options;
             Scripts.parse(List.of(test.split(" ")), 1).validated();
         }
     }
@@ -241,7 +241,7 @@ class DocsTest {
                         "--require",
                         "liveness,safety",
                         "--seed",
-                        "1v5");
+                        "1v6");
         assertEquals(0, result.status(), result::toString);
     }
 
@@ -326,7 +326,7 @@ void main() {
     }
 
     private static Shell.Result challenge(Path folder, String level) {
-        return MaelstromCommand.run(folder, "challenge", level, "my_broadcast.java", "--seed", "1v5");
+        return MaelstromCommand.run(folder, "challenge", level, "my_broadcast.java", "--seed", "1v6");
     }
 
     private static List<Path> pages() throws IOException {

@@ -187,7 +187,7 @@ class User {
     private static void assertPasses(Path folder, String name) {
         Shell.Result result =
                 MaelstromCommand.run(
-                        folder, "test --bin %s.java %s --seed 1v5".formatted(name, CHALLENGES.get(name)).split(" "));
+                        folder, "test --bin %s.java %s --seed 1v6".formatted(name, CHALLENGES.get(name)).split(" "));
         assertEquals(0, result.status(), result::toString);
     }
 

@@ -14,7 +14,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
 static final Path PICTURE = Path.of("lib/docs/report.png");
 
 /** The command that the README shows above the picture. */
-static final List<String> RUN = List.of("challenge", "3c", "--seed", "4v5");
+static final List<String> RUN = List.of("challenge", "3c", "--seed", "4v6");
 
 void main() throws Exception {
     Path home = Path.of("").toAbsolutePath();

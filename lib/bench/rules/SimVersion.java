@@ -6,7 +6,7 @@ import module java.base;
  * The versions of the simulator, which {@code --sim-version} selects. Each constant lists the rules that its version
  * adds to the version before it.
  *
- * <p>A seed must always give the same run. All of these versions are released, so none of them may change. A change to
+ * <p>A seed must always give the same run. So a version never changes once it is released. A change to
  * the history, the search or the verdict of an existing command needs a new {@link Rule} in a new version. A check that
  * the user must ask for, a warning, and better shrinking change none of these, so they need no new version.
  */
@@ -48,7 +48,8 @@ public enum SimVersion {
             Rule.SOAKS_CHECK_RECOVERY,
             Rule.READS_PROVE_KEYS,
             Rule.CHECK_LISTED_OFFSETS,
-            Rule.NULL_IS_NO_REPLY);
+            Rule.NULL_IS_NO_REPLY),
+    V6;
 
     /** The number of the newest version. A run uses it unless its seed or scenario names another version. */
     public static final int LATEST = values().length;

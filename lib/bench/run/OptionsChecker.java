@@ -75,7 +75,7 @@ final class OptionsChecker {
             require(!options.has(TestOption.WRITES), "--aim cannot be combined with --writes");
             require(
                     options.follows(Rule.AIMED_FAULTS),
-                    "--aim needs version 3 of the simulator or later, as with --seed 1v5");
+                    "--aim needs version 3 of the simulator or later, as with --seed 1v6");
             require(options.canAim(), "--aim needs --nemesis partition or kill");
         }
     }
@@ -84,7 +84,7 @@ final class OptionsChecker {
         if (options.has(TestOption.ALLOW_STARVATION)) {
             require(
                     options.follows(Rule.RECOVERY_PHASE),
-                    "--allow-starvation needs version 5 of the simulator or later, as with --seed 1v5");
+                    "--allow-starvation needs version 5 of the simulator or later, as with --seed 1v6");
         }
     }
 

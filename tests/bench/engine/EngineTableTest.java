@@ -164,9 +164,9 @@ class EngineTableTest {
             case CHALLENGE ->
                     assertScreen(cell, run(cell, "challenge %s %s --engine sim".formatted(cell.level, cell.program())));
             case JSON -> json(cell);
-            case SEEDS -> series(cell, "test --seeds 1..2v5 " + cell.options());
+            case SEEDS -> series(cell, "test --seeds 1..2v6 " + cell.options());
             case SOAK -> series(cell, "soak %s %s --runs 1".formatted(cell.level, cell.program()));
-            case WHY -> assertTrace(cell, run(cell, "why --seed 1v5 " + cell.options()));
+            case WHY -> assertTrace(cell, run(cell, "why --seed 1v6 " + cell.options()));
             case WATCH -> watch(cell);
             case SCORECARD -> scorecard(cell);
             case CLUSTER -> cluster(cell);

@@ -82,8 +82,8 @@ class FallbackTest {
     @ValueSource(
             strings = {
                 "test --bin node.go --once --test-count 2" + BRIEF,
-                "test --bin node.go --seeds 1..2v5" + BRIEF,
-                "why --bin node.go --seed 1v5" + BRIEF,
+                "test --bin node.go --seeds 1..2v6" + BRIEF,
+                "why --bin node.go --seed 1v6" + BRIEF,
                 "soak 3a 3b --bin node.go --runs 1"
             })
     void anUnsupportedGoGetsTheLibraryOnEachCommand(String command) throws IOException {
@@ -117,7 +117,7 @@ class FallbackTest {
         assumeLibrary();
         useOldGo("");
         Shell.Result result =
-                MaelstromCommand.run(shell, ("test --bin node.go --seeds 1..2v5 --shard 1/2" + BRIEF).split(" "));
+                MaelstromCommand.run(shell, ("test --bin node.go --seeds 1..2v6 --shard 1/2" + BRIEF).split(" "));
         assertTrue(result.out().lines().allMatch(line -> line.startsWith("{")), result::out);
         assertOnce(result.err(), OLD_GO, NO_RACES);
     }
@@ -150,7 +150,7 @@ class FallbackTest {
     void realTimeComesWithTheReasonsAgainstBothKindsOfVirtualTime() throws IOException {
         useOldGo("");
         assertOnce(run(withoutLibrary, 0, "test --bin node.go" + BRIEF), "Engine: live", OLD_GO, NO_LIBRARY, NO_SEEDS);
-        assertOnce(run(withoutLibrary, 254, "test --bin node.go --seeds 1..2v5" + BRIEF), OLD_GO, NO_LIBRARY);
+        assertOnce(run(withoutLibrary, 254, "test --bin node.go --seeds 1..2v6" + BRIEF), OLD_GO, NO_LIBRARY);
     }
 
     @Tag("slow")
@@ -225,7 +225,7 @@ class FallbackTest {
     void aScriptThatStaysInTheJvmIsToldWhy() throws IOException {
         writeScript("//JAVA_OPTIONS --add-modules java.sql", "");
         assertOnce(
-                run(withoutLibrary, 0, "test --bin own.java -w echo --node-count 1 --time-limit 2 --seeds 1..1v5"),
+                run(withoutLibrary, 0, "test --bin own.java -w echo --node-count 1 --time-limit 2 --seeds 1..1v6"),
                 CodeText.of(Code.SHARED_JVM),
                 NO_LIBRARY,
                 "--add-modules",

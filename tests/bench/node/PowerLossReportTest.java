@@ -99,7 +99,7 @@ class PowerLossReportTest {
     @ParameterizedTest
     @CsvSource({"lazy, true", "force, false"})
     void aPassNotesUnsyncedDataThatItsSeedHasSpared(String way, boolean hasNote) throws IOException {
-        Shell.Result result = test("--seed 1v5 -- " + way + " " + SPARED);
+        Shell.Result result = test("--seed 1v6 -- " + way + " " + SPARED);
         assertEquals(0, result.status(), result::toString);
         assertEquals(hasNote, result.out().contains("nsynced data existed in " + SPARED), result::toString);
     }
@@ -125,14 +125,14 @@ class PowerLossReportTest {
         String source = sourceOf("lib/examples/write_ahead.java");
         String force = "Option.WRITE); try (var out = FileChannel.open(file)) { out.force(false); }";
         Files.writeString(folder.resolve("node.java"), callsForce ? source.replace("Option.DSYNC);", force) : source);
-        Shell.Result result = run("challenge 8 node.java --power-loss --search-seed 1v5 --other-runs 60");
+        Shell.Result result = run("challenge 8 node.java --power-loss --search-seed 1v6 --other-runs 60");
         assertEquals(0, result.status(), result::toString);
         assertEquals(!callsForce, result.out().matches("(?s).*\\nUnchecked .*torn\\s+writes.*"), result::toString);
     }
 
     @Test
     void theLossesOfOneRestartAreOneStep() throws IOException {
-        Shell.Result result = test("--require safety --seed 1v5 -- scatter v");
+        Shell.Result result = test("--require safety --seed 1v6 -- scatter v");
         assertEquals(1, result.status(), result::toString);
         List<String> times =
                 Pattern.compile("(\\S+) +n0 +power loss: ")
@@ -192,7 +192,7 @@ class PowerLossReportTest {
                         .collect(Collectors.joining());
         Files.writeString(
                 folder.resolve("saves.scenario"),
-                "test -w echo --nodes n0 --power-loss --seed 1v5\n----\n"
+                "test -w echo --nodes n0 --power-loss --seed 1v6\n----\n"
                         + saves
                         + "40 s n0 echo \"link\"\n41 s kill n0\n42 s restart\n43 s n0 echo \"save\"\n");
         Shell.Result result =

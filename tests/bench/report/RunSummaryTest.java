@@ -35,7 +35,7 @@ class RunSummaryTest {
                         "--rate",
                         "10",
                         "--seed",
-                        seed + "v5",
+                        seed + "v6",
                         "--test-count",
                         Integer.toString(runs));
         List<Messages> printed =

@@ -48,16 +48,16 @@ void main(String[] args) {
             delimiter = ';',
             textBlock =
                     """
-                    lags 25;    --sim-version 5 --require safety;                 valid
-                    lags 35;    --sim-version 5 --require safety;                 invalid: lost-commit
-                    lags 35;    --sim-version 5 --require safety --allow-slow;    valid
-                    lags 999;   --sim-version 5 --require safety --allow-slow;    invalid: lost-commit
+                    lags 25;    --sim-version 6 --require safety;                 valid
+                    lags 35;    --sim-version 6 --require safety;                 invalid: lost-commit
+                    lags 35;    --sim-version 6 --require safety --allow-slow;    valid
+                    lags 999;   --sim-version 6 --require safety --allow-slow;    invalid: lost-commit
                     lags 999;   --sim-version 2 --require safety;                 valid
-                    lags 999;   --sim-version 5;                                  valid
-                    refuses 25; --sim-version 5 --require safety;                 valid
-                    crawls;     --sim-version 5 --require safety;                 valid
-                    crawls 999; --sim-version 5 --require safety;                 invalid: lost-commit
-                    forgets;    --sim-version 5 --require safety --stress;        invalid: lost-commit
+                    lags 999;   --sim-version 6;                                  valid
+                    refuses 25; --sim-version 6 --require safety;                 valid
+                    crawls;     --sim-version 6 --require safety;                 valid
+                    crawls 999; --sim-version 6 --require safety;                 invalid: lost-commit
+                    forgets;    --sim-version 6 --require safety --stress;        invalid: lost-commit
                     forgets;    --sim-version 2 --require safety --stress;        valid
                     """)
     void aNodeMayLagButNotLoseACommit(String behaviour, String options, String expected) {

@@ -65,7 +65,7 @@ void main() {
                 Scripts.parse(
                         Scripts.scenario(
                                 """
-                                test -w echo --nodes n0 --sim-version 5
+                                test -w echo --nodes n0 --sim-version 6
                                 ----
                                 2 s  n0 {"type":"plan","before":%d,"after":%d}
                                 3 s  kill n0
@@ -89,7 +89,7 @@ void main() {
                 Scripts.parse(
                         Scripts.scenario(
                                 """
-                                test -w echo --nodes n0 --sim-version 5
+                                test -w echo --nodes n0 --sim-version 6
                                 ----
                                 3 s  kill n0
                                 4 s  restart

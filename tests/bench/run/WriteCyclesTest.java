@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WriteCyclesTest {
 
     private static final String BUGGY = "txn_clock_for_each_key";
-    private static final String CHECKED = "--nodes n0,n1 --require safety --sim-version 5";
+    private static final String CHECKED = "--nodes n0,n1 --require safety --sim-version 6";
 
     /** Each node is ahead on one key, and the last two transactions write both in opposite orders. */
     private static final String CROSSING =
@@ -86,7 +86,7 @@ class WriteCyclesTest {
 
     /** An older version does not check the final values. */
     @ParameterizedTest
-    @CsvSource({"--sim-version 5", "--require safety --sim-version 2"})
+    @CsvSource({"--sim-version 6", "--require safety --sim-version 2"})
     void plainTestsAndReleasedVersionsKeepTheirVerdict(String options) {
         assertEquals("valid", reason(run(scripts, BUGGY, "--nodes n0,n1 " + options, CROSSING)));
     }
@@ -122,7 +122,7 @@ class WriteCyclesTest {
                         }
                         """,
                         folder);
-        String options = "--nodes n0 --require safety --sim-version 5";
+        String options = "--nodes n0 --require safety --sim-version 6";
         String steps = "2.0 s  n0 txn [[:w 7 1] [:w 8 1]]\n2.1 s  n0 txn [[:w 7 2] [:w 8 2]]\n";
         assertEquals("invalid: G0", reason(run(slow, "slow", options, steps)));
         assertEquals("valid", reason(run(slow, "slow", options + " --allow-slow", steps)));

@@ -58,8 +58,8 @@ class CommandReaderTest {
         TestArguments typed = new TestArguments();
         new CommandLine(typed).parseArgs("--nodes a,b --rate 2 --topology grid".split(" "));
         assertEquals(
-                read("-w echo --nodes a,b --rate 2 --latency 5 --seed 1v5"),
-                typed.over(read("-w echo --node-count 5 --rate 9 --latency 5 --topology line --seed 1v5")));
+                read("-w echo --nodes a,b --rate 2 --latency 5 --seed 1v6"),
+                typed.over(read("-w echo --node-count 5 --rate 9 --latency 5 --topology line --seed 1v6")));
     }
 
     @Test
@@ -94,7 +94,7 @@ class CommandReaderTest {
         assertEquals(
                 plain,
                 read("-w echo --nodes n0,n1 --availability 1.0 --concurrency 2 --rate 5.0 "
-                                + "--nemesis-interval 3 --require safety --seed 9v5")
+                                + "--nemesis-interval 3 --require safety --seed 9v6")
                         .identity());
         assertNotEquals(plain, read("-w echo --nodes a,b --availability total").identity());
     }

@@ -44,11 +44,11 @@ class CommandWriterTest {
             --stress
             --stress --stall-at main.go:7 --stall-at ../store/log.go:12
             --stress --chaos
-            --allow-starvation --sim-version 5
+            --allow-starvation --sim-version 6
             --added-clients 2
             --writes 50
             --writes 50 --hot-node n1
-            --nemesis kill --aim --stress --sim-version 5
+            --nemesis kill --aim --stress --sim-version 6
             --service-latency 5
             --allow-slow
             --sim-version 2

@@ -82,11 +82,11 @@ class FailureMemoryTest {
     void aScenarioThatACorrectNodeFailsIsForgotten() throws IOException {
         write("broadcast.java");
         Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
-        Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1v5\n");
+        Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1v6\n");
         Files.writeString(
                 kept.resolve("3b.scenario"),
                 """
-                test -w broadcast --nodes n0,n1 --seed 1v5
+                test -w broadcast --nodes n0,n1 --seed 1v6
                 ----
                 1.1 s  cut n0 | n1
                 1.2 s  n0 broadcast 1
@@ -122,11 +122,11 @@ class FailureMemoryTest {
     void aScenarioWithTooFewNodesForTheFixWarnsOnlyWhileItsBugIsThere() throws IOException {
         write("lib/examples/flooding.java");
         Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
-        Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1v5\n");
+        Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1v6\n");
         Files.writeString(
                 kept.resolve("3b.scenario"),
                 """
-                test -w broadcast --nodes n0,n1 --seed 1v5
+                test -w broadcast --nodes n0,n1 --seed 1v6
                 ----
                 2 s  cut n0 | n1
                 3 s  n0 broadcast 0
@@ -153,7 +153,7 @@ class FailureMemoryTest {
                                 + "    while 'n1' in body.get('node_ids', []): pass\n");
         assertTrue(node.toFile().setExecutable(true));
         Path command = Files.createDirectories(folder.resolve(".maelstrom-failures/node.py")).resolve("1.command");
-        Files.writeString(command, "test -w echo --node-count 2 --time-limit 1 --seed 1v5\n");
+        Files.writeString(command, "test -w echo --node-count 2 --time-limit 1 --seed 1v6\n");
 
         Shell.Result result =
                 MaelstromCommand.runImpatiently(Shell.in(folder), "challenge", "1", "node.py", "--other-runs", "1");
@@ -185,7 +185,7 @@ class FailureMemoryTest {
         assertEquals(first, Files.readString(remembered().get(2)));
 
         Files.delete(remembered().getLast());
-        Files.writeString(remembered().getLast(), "test -w broadcast --node-count 5 --time-limit 2 --seed 1v5\n");
+        Files.writeString(remembered().getLast(), "test -w broadcast --node-count 5 --time-limit 2 --seed 1v6\n");
         assertTrue(run(1, "challenge 3c node.java").contains(STILL_FAILS + ": .maelstrom-failures/node.java/3c.2."));
         assertEquals(List.of("3c.2.command", "3c.2.scenario", "3c.command"), names(), "it has not been replayed");
 
@@ -223,7 +223,7 @@ class FailureMemoryTest {
         Path memory = folder.resolve(".maelstrom-failures/node.java");
         assertEquals(List.of(memory.resolve("3c.command"), memory.resolve("3c.scenario")), remembered());
         String again = run(1, "challenge 3c node.java");
-        assertTrue(again.contains("--seed 7v5") && again.contains(STILL_FAILS), again);
+        assertTrue(again.contains("--seed 7v6") && again.contains(STILL_FAILS), again);
 
         Files.writeString(remembered().getFirst(), "nonsense\n");
         assertTrue(run(254, "challenge 3c node.java").contains("3c.command: expected"));

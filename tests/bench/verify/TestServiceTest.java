@@ -110,7 +110,7 @@ class TestServiceTest {
         int stored = 0;
         for (String command : List.of("test --shrink", "why")) {
             MaelstromCommand.run(
-                    folder, (command + " -w echo --node-count 1 --time-limit 2 --seed 1v5 --bin " + script).split(" "));
+                    folder, (command + " -w echo --node-count 1 --time-limit 2 --seed 1v6 --bin " + script).split(" "));
             assertEquals(++stored, StoredRun.allIn(folder.resolve("store")).size(), "shrinking stores no further run");
             String text = Files.readString(folder.resolve("store/latest/shrunk.scenario"));
             assertTrue(text.contains("IllegalStateException"), text);

@@ -54,7 +54,7 @@ public final class StarvationNote {
             return ADVICE + ". It needs --engine sim or live.";
         }
         if (!suggested.follows(Rule.RECOVERY_PHASE)) {
-            return ADVICE + ". It needs version 5 of the simulator or later, as with --seed 1v5.";
+            return ADVICE + ". It needs version 5 of the simulator or later, as with --seed 1v6.";
         }
         if (!suggested.hasRecoveryPhase()) {
             return ADVICE + ". It needs a scenario that ends all its faults, and has no requests in JSON.";

@@ -66,7 +66,7 @@ class WatchTest {
 
     @Test
     void aTestIsRunAgainWhenAFileIsSavedOrAKeyIsPressed() throws IOException {
-        try (Terminal terminal = watch("--bin my_echo.java --engine sim --seed 7v5")) {
+        try (Terminal terminal = watch("--bin my_echo.java --engine sim --seed 7v6")) {
             terminal.await(READY);
             save("Shout.java", LOUD);
             terminal.await("Shout.java saved");
@@ -76,7 +76,7 @@ class WatchTest {
             save("my_echo.java", RIGHT);
             terminal.await("Changed     nothing");
             terminal.press("n");
-            terminal.await("--seed 8v5 ");
+            terminal.await("--seed 8v6 ");
             terminal.await("n next seed (9)");
             terminal.press("q");
             terminal.await("ended with 1");
@@ -124,7 +124,7 @@ class WatchTest {
     /** Each save interrupts the run of the one before it, wherever that is: in a build, in the run, on the disk. */
     @Test
     void savesInQuickSuccessionAreNoFailures() throws Exception {
-        try (Terminal terminal = watch("--bin my_echo.java --engine sim --seed 7v5")) {
+        try (Terminal terminal = watch("--bin my_echo.java --engine sim --seed 7v6")) {
             terminal.await(READY);
             for (int i = 0; i < 20; i++) {
                 save("Shout.java", QUIET + "// " + i + "\n");

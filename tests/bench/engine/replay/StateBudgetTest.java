@@ -30,7 +30,7 @@ class StateBudgetTest {
         Files.writeString(folder.resolve("node.java"), SCRIPT.formatted(Shell.home().resolve("lib/Maelstrom.java")));
 
         String command =
-                "test -w echo --bin node.java --node-count 1 --rate 200 --time-limit 6 --seed 1v5 --json r.json";
+                "test -w echo --bin node.java --node-count 1 --rate 200 --time-limit 6 --seed 1v6 --json r.json";
         String screen = MaelstromCommand.run(folder, command.split(" ")).toString();
 
         JsonNode findings = JsonMapper.shared().readTree(folder.resolve("r.json")).path("findings");

@@ -394,7 +394,7 @@ class JvmProbeTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"--once, 1", "--other-runs 2 --search-seed 1, 2", "--seeds 1..2v5, 1"})
+    @CsvSource({"--once, 1", "--other-runs 2 --search-seed 1, 2", "--seeds 1..2v6, 1"})
     void aRunThatGetsFurtherThanTheTrialIsMadeAgainOnProcesses(String options, int notes) throws IOException {
         Shell.assumeThereIs("cc");
         build("if (count == 30) " + SOCKET);
@@ -439,7 +439,7 @@ class JvmProbeTest {
                     """)
     void anExceptionInInitLeadsWithItsLine(String statement, String type, String steps) throws IOException {
         build(statement + " if (count > 0) continue;");
-        String printed = test(255, "thin.jar", "--seed 1v5");
+        String printed = test(255, "thin.jar", "--seed 1v6");
         assertTrue(
                 printed.contains(" init: java.lang." + type)
                         && printed.contains("points to Echo.java:7")
@@ -487,7 +487,7 @@ class JvmProbeTest {
                         "--time-limit",
                         "2",
                         "--seed",
-                        "1v5",
+                        "1v6",
                         "--bin",
                         "%s -cp %s Echo".formatted(JAVA, classpath));
         assertEquals(0, run.status(), run::toString);
@@ -499,7 +499,7 @@ class JvmProbeTest {
     void aBugBehindTheFallbackIsFound() throws IOException {
         Shell.assumeThereIs("cc");
         build("if (count == 30) { %s System.exit(7); }".formatted(SOCKET));
-        String printed = test(255, "thin.jar", "--rate 50 --seed 1v5");
+        String printed = test(255, "thin.jar", "--rate 50 --seed 1v6");
         assertTrue(printed.contains("status 7") && printed.contains(CodeText.of(Code.SOME_PROCESSES)), printed);
     }
 
@@ -509,7 +509,7 @@ class JvmProbeTest {
         build("if (count == 30) java.util.stream.LongStream.range(0, Long.MAX_VALUE).boxed().max(Long::compare);");
         Shell.Result run =
                 MaelstromCommand.alone(
-                        Shell.in(folder), "test -w echo --bin thin.jar --node-count 1 --rate 50 --seed 1v5".split(" "));
+                        Shell.in(folder), "test -w echo --bin thin.jar --node-count 1 --rate 50 --seed 1v6".split(" "));
         assertEquals(255, run.status(), run::toString);
         assertTrue(Pattern.compile("\\.java:\\d+: does it loop").matcher(run.out()).find(), run::toString);
     }
@@ -541,11 +541,11 @@ public class JarLauncher {
                 "org.springframework.boot.loader.JarLauncher",
                 "Start-Class: Echo\nClass-Path: thin.jar\n",
                 List.of("org/springframework/boot/loader/JarLauncher.class", "BOOT-INF/classes/Echo.class"));
-        String output = test(0, "boot.jar", "--seed 1v5");
+        String output = test(0, "boot.jar", "--seed 1v6");
         Matcher cure =
                 Pattern.compile("Spring Boot's launcher.*?: (unzip .*?) Then test: --bin \"(.*?)\"").matcher(output);
         assertTrue(output.contains(PROCESSES) && cure.find(), output);
         assertEquals(0, shell().run("", "sh", "-c", cure.group(1)).status());
-        assertFalse(test(0, cure.group(2), "--seed 1v5").contains(PROCESSES));
+        assertFalse(test(0, cure.group(2), "--seed 1v6").contains(PROCESSES));
     }
 }

@@ -50,7 +50,7 @@ class InJvmEligibilityTest {
                 """
                         .formatted(Shell.home().resolve("lib/Maelstrom.java")));
         assertTrue(valid("--once").contains(CodeText.of(Code.PROCESSES)));
-        assertTrue(valid("--seeds", "1..2v5").contains("2 valid"));
+        assertTrue(valid("--seeds", "1..2v6").contains("2 valid"));
     }
 
     @Test

@@ -47,7 +47,7 @@ class PythonHookTest {
                         "--rate",
                         "3",
                         "--seed",
-                        "1v5",
+                        "1v6",
                         "--bin",
                         "python3 node.py")
                 .out();

@@ -34,10 +34,10 @@ class HinderedRequestsTest {
     @CsvSource(
             textBlock =
                     """
-                    write_ahead,                     --sim-version 5 --require safety, valid
-                    write_ahead,                     --sim-version 5,                  invalid: never-succeeded
+                    write_ahead,                     --sim-version 6 --require safety, valid
+                    write_ahead,                     --sim-version 6,                  invalid: never-succeeded
                     write_ahead,                     --sim-version 2 --require safety, invalid: never-succeeded
-                    broadcast_saved_after_its_reply, --sim-version 5 --require safety, invalid: lost
+                    broadcast_saved_after_its_reply, --sim-version 6 --require safety, invalid: lost
                     """)
     void aKillMayHitTheOnlyWrite(String node, String options, String expected) {
         assertEquals(
@@ -64,7 +64,7 @@ class HinderedRequestsTest {
                 verdict(
                         "echo",
                         """
-                        test -w unique-ids --nodes n0,n1 --sim-version 5 --require safety
+                        test -w unique-ids --nodes n0,n1 --sim-version 6 --require safety
                         ----
                         3 s  kill n1
                         4 s  restart

@@ -169,7 +169,7 @@ class RaceSearchTest {
 
     /** A single node with one client has no overlapping handlers. An older version only warns. */
     @ParameterizedTest
-    @CsvSource({"1v5, lossy, 1, lost", "1v3, lossy, 0, data-race", "1v5, clients, 0, data-race"})
+    @CsvSource({"1v6, lossy, 1, lost", "1v3, lossy, 0, data-race", "1v6, clients, 0, data-race"})
     void aRaceThatNeedsAddedClientsFailsALevelByAWrongAnswer(String seed, String race, int status, String code) {
         Shell.Result result =
                 MaelstromCommand.run(

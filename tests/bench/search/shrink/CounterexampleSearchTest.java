@@ -219,7 +219,7 @@ class CounterexampleSearchTest {
                                         "--require",
                                         "safety",
                                         "--sim-version",
-                                        "5"),
+                                        "6"),
                                 1),
                         player);
         assertEquals(List.of("lost-commit"), large.result().cause().anomalies());

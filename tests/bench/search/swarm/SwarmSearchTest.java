@@ -111,7 +111,7 @@ class SwarmSearchTest {
                                             CALM.stream())
                                     .toArray(String[]::new));
             assertEquals(1, result.status(), result.out());
-            assertTrue(result.out().contains("--search-seed 42v5;"), result.out());
+            assertTrue(result.out().contains("--search-seed 42v6;"), result.out());
             assertTrue(Files.readString(own.resolve("result.json")).contains("\"search-seed\" : 42,"));
             outputs.add(result.out().replaceAll("\\d{8}T[\\d.]+|" + Shell.Result.PROGRESS_LINE, ""));
         }
@@ -165,7 +165,7 @@ class SwarmSearchTest {
      */
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"1v5, 2", "1v1, 10"})
+    @CsvSource({"1v6, 2", "1v1, 10"})
     void aNodeThatSendsMuchGetsFewerRunsAndTheSameOnAnyNumberOfCores(String seed, int minRuns, @TempDir Path folder)
             throws Exception {
         Scripts scripts =
@@ -269,7 +269,7 @@ void main() {
 
     @Test
     void whoNamesARunOrWantsOnlyOneGetsOne() {
-        for (List<String> single : List.of(List.of("--once"), List.of("--seed", "1v5"))) {
+        for (List<String> single : List.of(List.of("--once"), List.of("--seed", "1v6"))) {
             JsonResult result = test(LUCKY, single.toArray(String[]::new));
             assertEquals(0, result.status(), result::toString);
             assertFalse(result.json().has("randomized-runs"), result::toString);

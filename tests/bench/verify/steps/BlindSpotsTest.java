@@ -45,10 +45,10 @@ class BlindSpotsTest {
                     """
                     challenge 1 --other-runs 2,                                   plain,   0, ''
                     challenge 1 --once,                                           plain,   0, no-search
-                    challenge 1 --seed 3v5,                                       threads, 0, no-search threads
+                    challenge 1 --seed 3v6,                                       threads, 0, no-search threads
                     challenge 1 --once,                                           tires,   1, failed-requests
-                    test -w echo --time-limit 1 --nodes n0 --seed 1v5,            tires,   0, no-search
-                    test -w echo --time-limit 1 --nodes n0 --seed 1v5 --require liveness, tires, 1, failed-requests
+                    test -w echo --time-limit 1 --nodes n0 --seed 1v6,            tires,   0, no-search
+                    test -w echo --time-limit 1 --nodes n0 --seed 1v6 --require liveness, tires, 1, failed-requests
                     """)
     void theFindingsOfACommand(String command, String habit, int status, String codes) throws IOException {
         Shell.Result run = run(command, habit);
@@ -100,7 +100,7 @@ class BlindSpotsTest {
 
     @Test
     void aSeedThatHasBegunOnTheSimulatorDoesNotRestartInRealTime() throws IOException {
-        Shell.Result run = run("test -w echo --time-limit 3 --nodes n0 --seed 1v5", "loops");
+        Shell.Result run = run("test -w echo --time-limit 3 --nodes n0 --seed 1v6", "loops");
         assertEquals(255, run.status(), run.out());
         assertFalse(run.out().contains("Engine: live"), run.out());
     }

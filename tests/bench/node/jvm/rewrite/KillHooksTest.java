@@ -48,7 +48,7 @@ class KillHooksTest {
         return Scripts.parse(
                 Scripts.scenario(
                         """
-                        test -w echo --nodes n0 --concurrency 2 --sim-version 5
+                        test -w echo --nodes n0 --concurrency 2 --sim-version 6
                         ----
                         2 s  n0 {"type":"save","way":"prepare"}
                         """
