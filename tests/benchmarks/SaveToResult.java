@@ -1,189 +1,282 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
+//SOURCES save/Workshop.java save/UsageMeter.java
 
-// The time from an edit to the level's result, with this checkout and as a ratio to another one: after a save in
-// `maelstrom watch`, and with a new `maelstrom challenge`. Each command waits until all JVMs are idle, as while
-// somebody edits. A selection names rows by any part of their first cell, such as "watch" or "3d broadcast".
+// What it costs to get a level's result after an edit, with this checkout and as a ratio to another one: after a save
+// in `maelstrom watch`, and with a new `maelstrom challenge`. It tests our solutions, and the naive nodes that learners
+// write first. Each checkout uses its own helper and its latest simulator. It needs Linux.
 //
-//     lib/bin/jbang tests/benchmarks/SaveToResult.java OTHER-CHECKOUT [pairs, 5 by default] [selection ...]
+//     lib/bin/jbang tests/benchmarks/SaveToResult.java [--limit SECONDS] OTHER-CHECKOUT [PAIRS [SELECTION ...]]
+//
+// There are 5 pairs by default. A selection names rows by any part of their first cell, such as "watch 3d" or "naive".
+// A test that has no verdict after the limit, 120 s by default, is stopped, and its checkout leaves that row.
 //
 // With --saves, it shows what a long session costs: the worker's heap and threads, store/, and CPU time while idle.
 //
 //     lib/bin/jbang tests/benchmarks/SaveToResult.java --saves 200 3c broadcast.java [a script in its place]
 
+static final int DEFAULT_PAIRS = 5;
 static final int SAMPLES = 5;
 static final Duration IDLE = Duration.ofSeconds(10);
+static final Path NAIVE_NODES = Path.of("tests/benchmarks/nodes");
 
-static final List<String> ROWS = List.of("watch 3c broadcast.java", "watch 5c kafka.java", "challenge 1 echo.java",
-        "challenge 3c broadcast.java", "challenge 3d broadcast.java", "challenge 4 counter.java",
-        "challenge 5c kafka.java", "challenge 6c txn.java", "challenge 3d tests/benchmarks/nodes/whole_set.java");
+static final List<Row> ROWS = List.of(
+        Row.solution("watch", "3c", "broadcast.java"),
+        Row.solution("watch", "5c", "kafka.java"),
+        Row.solution("challenge", "1", "echo.java"),
+        Row.solution("challenge", "2", "unique_ids.java"),
+        Row.solution("challenge", "3c", "broadcast.java"),
+        Row.solution("challenge", "3d", "broadcast.java"),
+        Row.solution("challenge", "4", "counter.java"),
+        Row.solution("challenge", "5c", "kafka.java"),
+        Row.solution("challenge", "6c", "txn.java"),
+        Row.naive("challenge", "3d", "broadcast.java", "whole_set.java").every(400),
+        Row.naive("watch", "3d", "broadcast.java", "forward_with_retries.java"),
+        Row.naive("watch", "3d", "broadcast.java", "whole_set.java").every(100),
+        Row.naive("watch", "3d", "broadcast.java", "whole_set.java").every(400),
+        Row.naive("watch", "3d", "broadcast.py", "whole_set.py"),
+        Row.naive("watch", "4", "counter.java", "one_key_counter.java"),
+        Row.naive("watch", "5b", "kafka.java", "key_per_message.java"),
+        Row.naive("watch", "5b", "kafka.java", "key_per_log.java"),
+        Row.naive("watch", "6b", "txn.java", "whole_store.java"));
+
+static final List<Metric> METRICS = List.of(
+        new Metric("time (s)", "%.1f", result -> result.usage().seconds()),
+        new Metric("CPU time (s)", "%.1f", result -> result.usage().cpuSeconds()),
+        new Metric("peak memory (MB)", "%.0f", result -> result.usage().peakMegabytes()),
+        new Metric("disk (MB)", "%.1f", Workshop.Result::diskMegabytes));
 
 final Path home = Path.of("").toAbsolutePath();
 Path scratch;
+Duration timeLimit = Duration.ofSeconds(120);
 
-/** A participant's script, in a folder with the helper of the checkout that tests it. */
-record Workshop(Path checkout, Path file, String source) {
+/**
+ * One row of the table.
+ *
+ * @param fileName the name under which the level expects the node
+ * @param adapt changes the node's source, because {@code watch} passes no arguments to a node
+ */
+record Row(String title, String command, String level, String fileName, Path node, UnaryOperator<String> adapt) {
 
-    /** Changes the compiled code, so that no cache has seen this version. */
-    void edit() throws IOException {
-        Files.writeString(file, source + "static final long EDIT = " + System.nanoTime() + "L;\n");
+    static Row solution(String command, String level, String script) {
+        String title = "%s %s %s".formatted(command, level, script);
+        return new Row(title, command, level, script, Path.of(script), UnaryOperator.identity());
     }
 
-    Process start(String... arguments) throws IOException {
-        List<String> command = Stream.concat(Stream.of(checkout + "/lib/bin/maelstrom"), Stream.of(arguments)).toList();
-        return new ProcessBuilder(command).directory(file.getParent().toFile()).redirectErrorStream(true).start();
+    static Row naive(String command, String level, String fileName, String node) {
+        String title = "%s %s naive %s".formatted(command, level, node);
+        return new Row(title, command, level, fileName, NAIVE_NODES.resolve(node), UnaryOperator.identity());
+    }
+
+    /** Returns this row with another interval of gossip. */
+    Row every(int millis) {
+        UnaryOperator<String> setInterval =
+                source -> source.replaceFirst("INTERVAL_MILLIS = \\d+", "INTERVAL_MILLIS = " + millis);
+        return new Row(title + " every " + millis + " ms", command, level, fileName, node, setInterval);
+    }
+}
+
+record Metric(String header, String format, ToDoubleFunction<Workshop.Result> value) {}
+
+/** The measurements of one row with one checkout. They end with the first test that has no verdict. */
+class Series implements AutoCloseable {
+
+    final Row row;
+    final Workshop workshop;
+    final List<Workshop.Result> results = new ArrayList<>();
+    boolean hasTimedOut;
+
+    Series(Path checkout, Row row) throws IOException, InterruptedException {
+        this.row = row;
+        this.workshop = createWorkshop(checkout, row);
+        if (row.command().equals("watch")) {
+            hasTimedOut = workshop.startWatch(row.level()).verdict() == Workshop.Verdict.NONE;
+        }
+    }
+
+    void measure() throws IOException, InterruptedException {
+        if (hasTimedOut) {
+            return;
+        }
+        Workshop.Result result = row.command().equals("watch") ? workshop.save() : workshop.challenge(row.level());
+        hasTimedOut = result.verdict() == Workshop.Verdict.NONE;
+        results.add(result);
+    }
+
+    String verdict() {
+        if (hasTimedOut) {
+            return "none in " + timeLimit.toSeconds() + " s";
+        }
+        return results.stream().map(result -> result.verdict().name().toLowerCase(Locale.ROOT)).distinct().sorted()
+                .collect(Collectors.joining(" or "));
+    }
+
+    double[] values(Metric metric) {
+        return results.stream().mapToDouble(metric.value()).toArray();
+    }
+
+    @Override
+    public void close() {
+        workshop.close();
     }
 }
 
 void main(String... args) throws Exception {
+    List<String> arguments = new ArrayList<>(List.of(args));
+    if (arguments.indexOf("--limit") == 0) {
+        arguments.removeFirst();
+        timeLimit = Duration.ofSeconds(Long.parseLong(arguments.removeFirst()));
+    }
+    if (arguments.isEmpty() || !Files.isDirectory(Path.of("/proc/self"))) {
+        System.err.println("Usage, on Linux: SaveToResult.java [--limit SECONDS] OTHER-CHECKOUT [PAIRS [ROW ...]]");
+        System.exit(2);
+    }
+
     scratch = Files.createTempDirectory("save-to-result");
     try {
-        if (args[0].equals("--saves")) {
-            longSession(workshop(home, Path.of(args[args.length - 1]), args[3]), args[2], Integer.parseInt(args[1]));
+        if (arguments.getFirst().equals("--saves")) {
+            Path node = Path.of(arguments.getLast());
+            Row row = new Row("", "watch", arguments.get(2), arguments.get(3), node, UnaryOperator.identity());
+            printLongSession(row, Integer.parseInt(arguments.get(1)));
         } else {
-            compare(Path.of(args[0]).toAbsolutePath(), args.length > 1 ? Integer.parseInt(args[1]) : 5,
-                    Stream.of(args).skip(2).toList());
+            Path other = Path.of(arguments.removeFirst()).toRealPath();
+            int pairs = arguments.isEmpty() ? DEFAULT_PAIRS : Integer.parseInt(arguments.removeFirst());
+            printComparison(other, pairs, selectRows(arguments));
         }
     } finally {
-        endSessions();
         output("rm", "-rf", scratch.toString());
     }
 }
 
-void compare(Path other, int pairs, List<String> selection) throws Exception {
-    for (Path checkout : List.of(other, home)) { // builds it
-        rerun(checkout, "challenge 1 echo.java").call();
+List<Row> selectRows(List<String> selection) {
+    for (String part : selection) {
+        if (ROWS.stream().noneMatch(row -> row.title().contains(part))) {
+            String titles = ROWS.stream().map(Row::title).collect(Collectors.joining("\n"));
+            throw new IllegalArgumentException("No row contains '" + part + "'. The rows are:\n" + titles);
+        }
     }
-    IO.println("| command | median (s) | other checkout (s) | median ratio |");
-    IO.println("| --- | ---: | ---: | ---: |");
-    for (String row : ROWS) {
-        if (selection.isEmpty() || selection.stream().anyMatch(row::contains)) {
-            printRow(row, rerun(home, row), rerun(other, row), pairs);
-            endSessions();
+    return ROWS.stream().filter(row -> selection.isEmpty() || selection.stream().anyMatch(row.title()::contains))
+            .toList();
+}
+
+void printComparison(Path other, int pairs, List<Row> rows) throws Exception {
+    buildAndFillCaches(other);
+    buildAndFillCaches(home);
+
+    String headers = METRICS.stream().map(metric -> metric.header() + " | ratio").collect(Collectors.joining(" | "));
+    IO.println("| command | verdict | other checkout's verdict | " + headers + " |");
+    IO.println("| --- | --- | --- |" + " ---: | ---: |".repeat(METRICS.size()));
+    for (Row row : rows) {
+        awaitIdle(other);
+        try (Series theirs = new Series(other, row); Series ours = new Series(home, row)) {
+            for (int pair = 0; pair < pairs; pair++) {
+                for (Series series : List.of(theirs, ours)) { // they take turns, so that both see the same machine
+                    awaitIdle(other);
+                    series.measure();
+                }
+            }
+            printRow(row, ours, theirs);
         }
     }
 }
 
-/** The two take turns, so that both see the same machine. */
-void printRow(String row, Callable<Double> ours, Callable<Double> theirs, int count) throws Exception {
-    record Pair(double theirs, double ours) {}
-    List<Pair> pairs = new ArrayList<>();
-    while (pairs.size() < count) {
-        pairs.add(new Pair(whenIdle(theirs), whenIdle(ours)));
+void buildAndFillCaches(Path checkout) throws IOException, InterruptedException {
+    output(checkout.resolve("lib/bin/maelstrom").toString(), "--version"); // a build has no time limit
+    try (Workshop workshop = createWorkshop(checkout, Row.solution("challenge", "1", "echo.java"))) {
+        requirePass(workshop.challenge("1"));
     }
-    IO.println("| %s | %.1f | %.1f | %.2f |".formatted(row, median(pairs, Pair::ours), median(pairs, Pair::theirs),
-            median(pairs, pair -> pair.ours / pair.theirs)));
 }
 
-<T> double median(List<T> all, ToDoubleFunction<T> metric) {
-    return all.stream().mapToDouble(metric).sorted().toArray()[all.size() / 2];
-}
-
-/** Returns what edits the script of a row, and gives the seconds until its result. */
-Callable<Double> rerun(Path checkout, String row) throws IOException {
-    String[] words = row.split(" ");
-    String name = Path.of(words[2]).getFileName().toString();
-    Workshop workshop = workshop(checkout, Path.of(words[2]), name);
-    if (words[0].equals("watch")) {
-        Process watch = workshop.start("watch", words[1]);
-        await(watch, "Keys:");
-        return () -> save(watch, workshop);
+/** Prints the median of each metric, and the median of its ratios. Without a verdict, there is nothing to compare. */
+void printRow(Row row, Series ours, Series theirs) {
+    List<String> cells = new ArrayList<>(List.of(row.title(), ours.verdict(), theirs.verdict()));
+    for (Metric metric : METRICS) {
+        double[] ourValues = ours.values(metric);
+        double[] theirValues = theirs.values(metric);
+        boolean isComparable = !ours.hasTimedOut && !theirs.hasTimedOut;
+        cells.add(ours.hasTimedOut ? "" : metric.format().formatted(median(ourValues)));
+        cells.add(isComparable ? "%.2f".formatted(medianRatio(ourValues, theirValues)) : "");
     }
-    return () -> {
-        workshop.edit();
-        long begin = System.nanoTime();
-        Process challenge = workshop.start("challenge", words[1], name, "--engine", "sim");
-        await(challenge, " is passed");
-        challenge.waitFor();
-        return (System.nanoTime() - begin) / 1e9;
-    };
+    IO.println("| " + String.join(" | ", cells) + " |");
 }
 
-/** A first command leaves a JVM behind that makes the start-up archives, and a session warms up. */
-double whenIdle(Callable<Double> measurement) throws Exception {
+double medianRatio(double[] ours, double[] theirs) {
+    return median(IntStream.range(0, ours.length).mapToDouble(pair -> ours[pair] / theirs[pair]).toArray());
+}
+
+double median(double[] values) {
+    return DoubleStream.of(values).sorted().toArray()[values.length / 2];
+}
+
+/**
+ * Waits until the JVMs of both checkouts are idle, as they are while somebody edits. A first command leaves a JVM
+ * behind that makes the start-up archives, and a session warms up after a test.
+ */
+void awaitIdle(Path other) throws InterruptedException {
     long before;
     do {
-        before = javaCpuMillis();
+        before = jvmCpuMillis(other);
         Thread.sleep(700);
-    } while (Math.abs(javaCpuMillis() - before) > 100);
-    return measurement.call();
+    } while (Math.abs(jvmCpuMillis(other) - before) > 100);
 }
 
-long javaCpuMillis() {
-    return ProcessHandle.allProcesses().map(ProcessHandle::info)
-            .filter(info -> info.commandLine().orElse("").contains("/bin/java"))
-            .flatMap(info -> info.totalCpuDuration().stream()).mapToLong(Duration::toMillis).sum();
-}
-
-void endSessions() {
-    for (ProcessHandle child : ProcessHandle.current().children().toList()) {
-        child.destroy();
-        child.onExit().join();
-    }
-}
-
-void longSession(Workshop workshop, String level, int saves) throws Exception {
-    Process watch = workshop.start("watch", level);
-    await(watch, "Keys:");
-    ProcessHandle worker = watch.children().findFirst().orElseThrow();
-    IO.println("| saves | heap after a full GC (MB) | resident (MB) | threads | store/ (MB) |");
-    IO.println("| ---: | ---: | ---: | ---: | ---: |");
-    for (int i = 1; i <= saves; i++) {
-        save(watch, workshop);
-        if (i % Math.ceilDiv(saves, SAMPLES) == 0 || i == saves) {
-            String total = jcmd(worker, "GC.class_histogram").getLast(); // collects the garbage first
-            long threads = jcmd(worker, "Thread.print").stream().filter(line -> line.startsWith("\"")).count();
-            Path store = workshop.file.resolveSibling("store");
-            String kibibytes = output("du", "-sk", store.toString()).getFirst().split("\t")[0];
-            String resident = output("ps", "-o", "rss=", "-p", Long.toString(worker.pid())).getFirst().strip();
-            IO.println("| %d | %.1f | %.0f | %d | %.1f |".formatted(i, Long.parseLong(total.split(" +")[2]) / 1e6,
-                    Long.parseLong(resident) * 1024 / 1e6, threads, Long.parseLong(kibibytes) * 1024 / 1e6));
+long jvmCpuMillis(Path other) {
+    long millis = 0;
+    for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
+        ProcessHandle.Info info = process.info();
+        String commandLine = info.commandLine().orElse("");
+        boolean namesCheckout = commandLine.contains(home + " ") || commandLine.contains(other + " ");
+        if (commandLine.contains("/bin/java") && namesCheckout) {
+            millis += info.totalCpuDuration().orElse(Duration.ZERO).toMillis();
         }
     }
-    Thread.sleep(IDLE); // the JIT compiler finishes its queue
-    Duration before = cpuTime(watch.toHandle()).plus(cpuTime(worker));
-    Thread.sleep(IDLE);
-    Duration used = cpuTime(watch.toHandle()).plus(cpuTime(worker)).minus(before);
-    IO.println("%nIdle: %.1f %% of one core".formatted(100.0 * used.toMillis() / IDLE.toMillis()));
+    return millis;
+}
+
+Workshop createWorkshop(Path checkout, Row row) throws IOException {
+    Path node = home.resolve(row.node());
+    Path copy = Files.createTempDirectory(scratch, "workshop").resolve(row.fileName());
+    return new Workshop(checkout, copy, row.adapt().apply(Files.readString(node)), node.getParent(), timeLimit);
+}
+
+void printLongSession(Row row, int saves) throws Exception {
+    try (Workshop workshop = createWorkshop(home, row)) {
+        requirePass(workshop.startWatch(row.level()));
+        ProcessHandle watch = workshop.process();
+        ProcessHandle worker = watch.children().findFirst().orElseThrow();
+        IO.println("| saves | heap after a full GC (MB) | resident (MB) | threads | store/ (MB) |");
+        IO.println("| ---: | ---: | ---: | ---: | ---: |");
+        for (int save = 1; save <= saves; save++) {
+            requirePass(workshop.save());
+            if (save % Math.ceilDiv(saves, SAMPLES) == 0 || save == saves) {
+                printSessionRow(save, worker, workshop);
+            }
+        }
+
+        Thread.sleep(IDLE); // the JIT compiler finishes its queue
+        Duration before = cpuTime(watch).plus(cpuTime(worker));
+        Thread.sleep(IDLE);
+        Duration used = cpuTime(watch).plus(cpuTime(worker)).minus(before);
+        IO.println("%nIdle: %.1f %% of one core".formatted(100.0 * used.toMillis() / IDLE.toMillis()));
+    }
+}
+
+void requirePass(Workshop.Result result) {
+    if (result.verdict() != Workshop.Verdict.PASSES) {
+        throw new IllegalStateException("The node has not passed: " + result);
+    }
+}
+
+void printSessionRow(int saves, ProcessHandle worker, Workshop workshop) throws IOException {
+    String total = jcmd(worker, "GC.class_histogram").getLast(); // collects the garbage first
+    long heapBytes = Long.parseLong(total.split(" +")[2]);
+    long threads = jcmd(worker, "Thread.print").stream().filter(line -> line.startsWith("\"")).count();
+    IO.println("| %d | %.1f | %.0f | %d | %.1f |".formatted(saves, heapBytes / 1e6,
+            UsageMeter.residentBytes(worker) / 1e6, threads, workshop.storedMegabytesSince(Instant.EPOCH)));
 }
 
 Duration cpuTime(ProcessHandle process) {
     return process.info().totalCpuDuration().orElseThrow();
-}
-
-/** Makes a folder with a copy of a script under this name, and with the files that it includes. */
-Workshop workshop(Path checkout, Path script, String name) throws IOException {
-    Path folder = Files.createTempDirectory(scratch, "workshop");
-    String source = Files.readString(home.resolve(script));
-    for (String line : source.lines().filter(each -> each.startsWith("//SOURCES ")).toList()) {
-        Path included = checkout.resolve(script).resolveSibling(line.substring("//SOURCES ".length())).normalize();
-        Files.copy(included, Files.createDirectories(folder.resolve("lib")).resolve(included.getFileName()));
-        source = source.replace(line, "//SOURCES lib/" + included.getFileName());
-    }
-    Workshop workshop = new Workshop(checkout, folder.resolve(name), source);
-    workshop.edit();
-    return workshop;
-}
-
-double save(Process watch, Workshop workshop) throws IOException {
-    workshop.edit();
-    long begin = System.nanoTime();
-    await(watch, " is passed");
-    double seconds = (System.nanoTime() - begin) / 1e9;
-    await(watch, "Keys:");
-    return seconds;
-}
-
-/** Reads up to a line with this text. Fails if the test ends without one. */
-void await(Process command, String text) throws IOException {
-    BufferedReader lines = command.inputReader(StandardCharsets.UTF_8);
-    StringBuilder seen = new StringBuilder();
-    for (String line = ""; !line.contains(text); line = Objects.requireNonNull(lines.readLine(), seen::toString)) {
-        seen.append(line).append('\n');
-        if (line.startsWith("Keys:")) {
-            throw new IllegalStateException("'" + text + "' is missing from:" + seen);
-        }
-    }
 }
 
 List<String> jcmd(ProcessHandle jvm, String command) throws IOException {

@@ -14,10 +14,12 @@ record Read() {}
 record ReadOk(Set<Long> messages) {}
 record State(Set<Long> values) {}
 
+static final long DEFAULT_INTERVAL_MILLIS = 500;
+
 final Set<Long> values = new HashSet<>();
 
 void main(String... args) {
-    long intervalMillis = args.length > 0 ? Long.parseLong(args[0]) : 500;
+    long intervalMillis = args.length > 0 ? Long.parseLong(args[0]) : DEFAULT_INTERVAL_MILLIS;
     Maelstrom.serve(node -> {
         node.on(Topology.class, _ -> new TopologyOk());
         node.on(Read.class, _ -> new ReadOk(values));
