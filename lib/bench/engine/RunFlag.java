@@ -1,6 +1,6 @@
 package bench.engine;
 
-/** Switches that affect how a run is printed, ended or stored, but never its history. All are off by default. */
+/** Switches that affect how a run is printed, ended or stored, but not what happens in it. All are off by default. */
 public enum RunFlag {
     /** Prints what the nodes write to stderr. */
     LOG_STDERR,
@@ -13,5 +13,7 @@ public enum RunFlag {
     /** Marks the stored run as one that {@code maelstrom watch} may delete later. */
     DISPOSABLE,
     /** Makes the result describe the whole run, for a program that reads it, even if people are shown a shrunk run. */
-    JSON_RESULT
+    JSON_RESULT,
+    /** Stops a simulated run as soon as it can no longer meet its limit on messages. Other engines ignore this. */
+    STOP_AT_MESSAGE_LIMIT
 }

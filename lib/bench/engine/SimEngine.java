@@ -161,7 +161,13 @@ public record SimEngine(
     }
 
     private RunResult runAndStore(Player player, Request request, Path folder, Observer observer) throws IOException {
-        EmbeddedRun.Runner simulation = (disks, journal) -> player.run(request.options(), disks, journal, observer);
+        EmbeddedRun.Runner simulation =
+                (disks, journal) -> {
+                    if (request.has(RunFlag.STOP_AT_MESSAGE_LIMIT)) {
+                        return player.runUntilMessageLimit(request.options(), disks, journal, observer);
+                    }
+                    return player.run(request.options(), disks, journal, observer);
+                };
         return new EmbeddedRun(context(), this, request).run(folder, observer, simulation);
     }
 

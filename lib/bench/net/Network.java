@@ -455,6 +455,11 @@ public final class Network {
             return Keyword.map("all", clients.plus(servers).toMap(operations), "clients", clients.toMap(0),
                     "servers", servers.toMap(operations));
         }
+
+        /** The result map with only the counts, for a run that was stopped early. */
+        public Map<Keyword, Object> toMapWithoutRates() {
+            return toMap(0);
+        }
     }
 
     private record Count(long sent, long received, long characters) {

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.Lazy;
 import bench.base.os.BackgroundTask;
+import bench.check.KeyAccess;
 import bench.check.Stats;
 import bench.check.Status;
 import bench.check.Violation;
@@ -92,7 +93,11 @@ public record RunReport(
     private static RunExplainer readJournalAndLogs(RunResult run) throws IOException {
         TestOptions options = run.test();
         Consumer<Journal> journal = hasJournal(run) ? run.store().orElseThrow().recording()::replay : NO_JOURNAL;
-        Run recorded = new Run(run.history(), options.newWorkload()::accesses, journal, options.hasPlan());
+        KeyAccess.Reader accesses = options.newWorkload()::accesses;
+        Run recorded =
+                run.limitStop().isPresent()
+                        ? Run.stoppedAtLimit(run.history(), accesses, journal)
+                        : new Run(run.history(), accesses, journal, options.hasPlan());
         List<String> raftNodes = RaftCheck.couldReadMessages(run) ? options.settings().nodes() : List.of();
 
         // The journal of upstream Maelstrom lacks the nodes' logs, so they are read from their files.

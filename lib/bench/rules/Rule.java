@@ -157,6 +157,12 @@ public enum Rule {
 
     // ---- searching and shrinking ----
 
+    /**
+     * The official run of a level may be stopped as soon as it can no longer meet its limit on messages, and no
+     * randomized runs follow it then. A wasteful node would otherwise take minutes for a verdict that is already known.
+     */
+    STOP_AT_MESSAGE_LIMIT,
+
     /** A kind of randomized run can have a cap: the maximum number of its runs in one search. */
     CAP_RUNS,
 

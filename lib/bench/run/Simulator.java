@@ -79,6 +79,12 @@ public final class Simulator {
         return run(options, launcher, journal, observer, TestRun::run);
     }
 
+    /** Runs a test, but stops it as soon as it can no longer meet its limit on messages. */
+    public static RunResult runUntilMessageLimit(TestOptions options, SimulatedLauncher launcher, Journal journal,
+                                                 TestRun.Observer observer) {
+        return run(options, launcher, journal, observer, TestRun::runUntilMessageLimit);
+    }
+
     /** Makes a quiet run whose requests this client chooses. */
     public static RunResult runQuietly(TestOptions options, SimulatedLauncher launcher, Journal journal,
                                        Consumer<QuietRun.Transport> client) {

@@ -33,7 +33,9 @@ import bench.run.client.Interpreter;
 import bench.run.client.RpcClient;
 import bench.run.closing.ClosingChecks;
 import bench.run.closing.RecoveryPhase;
+import bench.run.monitor.MessageLimitMonitor;
 import bench.run.result.Judge;
+import bench.run.result.LimitStop;
 import bench.run.result.RaftCheck;
 import bench.run.result.RequirementChecker;
 import bench.run.result.RunResult;
@@ -108,6 +110,7 @@ public final class Testbed {
     private final SafetyChecker safety;
     private final ServiceUseChecker serviceUse = new ServiceUseChecker();
     private final StartupRequests startupRequests = new StartupRequests();
+    private Journal messageLimit = Journal.NOBODY;
 
     /** A finding for each "deaf" node: the bench ignores its output, because it has printed something invalid. */
     private final List<Finding> deafNodes = new ArrayList<>();
@@ -124,6 +127,8 @@ public final class Testbed {
     private boolean isTestOver;
 
     private boolean isInRecoveryPhase;
+
+    private boolean isStoppedAtMessageLimit;
 
     /** How a node has broken the run; null if none has. */
     private NodeFailure failure;
@@ -207,6 +212,17 @@ public final class Testbed {
         return this;
     }
 
+    /** Makes the run stop as soon as it can no longer meet its limit on messages; see {@link LimitStop}. */
+    void stopAtMessageLimit() {
+        messageLimit =
+                new MessageLimitMonitor(
+                        options,
+                        _ -> {
+                            isStoppedAtMessageLimit = true;
+                            loop.stop();
+                        });
+    }
+
     // ---- connecting the parts ----
 
     private DeliveryCost newDeliveryCost() {
@@ -287,6 +303,7 @@ public final class Testbed {
         }
         serviceUse.record(nanos, event);
         startupRequests.record(nanos, event);
+        messageLimit.record(nanos, event);
         closingChecks.journal().record(nanos, event);
     }
 
@@ -518,6 +535,9 @@ public final class Testbed {
 
     /** Returns the result of the run so far. */
     public RunResult result() {
+        if (isStoppedAtMessageLimit && failure == null) {
+            return LimitStop.resultOf(options, loop.now(), recorder.history(), network.stats(), findings());
+        }
         RunResult result = resultWithoutFailure();
         if (failure == null) {
             return raft.complete(result);

@@ -5,6 +5,7 @@ import bench.base.UsageException;
 import bench.engine.EngineKind;
 import bench.engine.ProcessDifference;
 import bench.engine.RunFlag;
+import bench.rules.Rule;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.pool.NodeProgram;
@@ -30,6 +31,8 @@ import bench.search.pool.NodeProgram;
  * @param isGraded       whether endless traffic or a failure in the search fails the test, even if upstream Maelstrom
  *                       would accept the program
  * @param avoidsUpstream whether upstream Maelstrom is not the default engine, even if it is installed
+ * @param mayStopEarly   whether the command needs no whole run from a node that sends too many messages; see {@link
+ *                       #stopsAtMessageLimit}
  * @param difference     present if the program behaves differently in-process, so that its nodes must be processes
  */
 public record TestSpec(
@@ -47,6 +50,7 @@ public record TestSpec(
         Policy policy,
         boolean isGraded,
         boolean avoidsUpstream,
+        boolean mayStopEarly,
         Optional<ProcessDifference> difference) {
 
     /** How long {@code --shrink} and {@code why} shrink without a {@link #shrinkTime}. The user is waiting. */
@@ -103,6 +107,7 @@ public record TestSpec(
                 Policy.QUICK,
                 /* isGraded= */ false,
                 /* avoidsUpstream= */ false,
+                /* mayStopEarly= */ false,
                 /* difference= */ Optional.empty());
     }
 
@@ -125,6 +130,16 @@ public record TestSpec(
                 .flatMap(verdict -> verdict.violations().stream())
                 .flatMap(violation -> violation.operations().stream())
                 .anyMatch(op -> op.error() != null && op.error().isNotSupported());
+    }
+
+    /**
+     * Whether the simulator stops the official run as soon as that run can no longer meet its limit on messages. The
+     * figures in JSON describe a whole run, and {@code --shrink} and a debugger also need one.
+     */
+    public boolean stopsAtMessageLimit() {
+        boolean hasLimit = options.limits().maxMsgsPerOp() != null;
+        boolean needsWholeRun = flags.contains(RunFlag.JSON_RESULT) || asksForShrink || policy == Policy.DEBUG;
+        return mayStopEarly && hasLimit && !needsWholeRun && options.follows(Rule.STOP_AT_MESSAGE_LIMIT);
     }
 
     public TestSpec withOptions(TestOptions newOptions) {
@@ -191,6 +206,10 @@ public record TestSpec(
         return copyWith(draft -> draft.avoidsUpstream = true);
     }
 
+    public TestSpec allowingEarlyStop() {
+        return copyWith(draft -> draft.mayStopEarly = true);
+    }
+
     public TestSpec withDifference(Optional<ProcessDifference> newDifference) {
         return copyWith(draft -> draft.difference = newDifference);
     }
@@ -213,6 +232,7 @@ public record TestSpec(
                 draft.policy,
                 draft.isGraded,
                 draft.avoidsUpstream,
+                draft.mayStopEarly,
                 draft.difference);
     }
 
@@ -231,6 +251,7 @@ public record TestSpec(
         Policy policy = policy();
         boolean isGraded = isGraded();
         boolean avoidsUpstream = avoidsUpstream();
+        boolean mayStopEarly = mayStopEarly();
         Optional<ProcessDifference> difference = difference();
     }
 }

@@ -184,10 +184,17 @@ public final class FailurePrinter {
 
     /**
      * Returns the line with the command that repeats the failure. The command needs no stored file, so it also works
-     * when it is copied from the log of a CI pipeline.
+     * when it is copied from the log of a CI pipeline. If the run was stopped at its limit, a second line has the
+     * command that makes the whole run.
      */
-    public String repeatLine() throws IOException {
+    public String commandLines() throws IOException {
         List<String> arguments = new FailureCommand(context, spec, result).repeatArguments();
-        return "Repeat      maelstrom " + ShellWords.join(arguments);
+        String repeatLine = "Repeat      maelstrom " + ShellWords.join(arguments);
+
+        RunResult run = origin.originalRun();
+        if (run.limitStop().isEmpty()) {
+            return repeatLine;
+        }
+        return repeatLine + "\n" + "Whole run   " + RepeatLine.command(spec, run.test());
     }
 }

@@ -145,7 +145,8 @@ final class RunPrinter {
      * a node that sends many messages.
      */
     private void announceExceededLimit(RunResult run) {
-        if (runsShareVerdict() && plan.hasStep(Step.Kind.SEARCH)) {
+        boolean searchFollows = plan.hasStep(Step.Kind.SEARCH) && run.limitStop().isEmpty();
+        if (runsShareVerdict() && searchFollows) {
             run.describeExceededLimit()
                     .ifPresent(limit -> context.err().println(limit + " The search for wrong answers goes on."));
         }

@@ -19,6 +19,7 @@ import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
+import bench.run.result.LimitStop;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
 
@@ -56,7 +57,9 @@ public final class Summary {
         }
         out.println("\n" + verdict(run));
         findings(report);
-        if (run.failure().isEmpty() && !run.test().isQuietRun()) {
+        if (run.limitStop().isPresent()) {
+            messagesAndLatency(report);
+        } else if (run.failure().isEmpty() && !run.test().isQuietRun()) {
             figures(run, run.verdicts(), report, commandBegan);
             cost(report, commandBegan);
         }
@@ -195,6 +198,9 @@ public final class Summary {
         RunResult run = report.run();
         if (run.upstream().isPresent()) {
             Optional.ofNullable(Figures.of(report.results()).msgsPerOp()).ifPresent(figure -> messages(figure, ""));
+        } else if (run.limitStop().orElse(null) instanceof LimitStop stop) {
+            String limit = limit(run.verdicts().get(Judge.LIMITS), Judge.MSGS_PER_OP, "");
+            figure("Messages", List.of(stop.describeRate() + limit));
         } else if (run.failure().isEmpty() && run.operations() > 0) {
             messages(run.stats().serverMessagesPerOp(run.operations()),
                     limit(run.verdicts().get(Judge.LIMITS), Judge.MSGS_PER_OP, ""));

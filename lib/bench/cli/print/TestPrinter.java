@@ -142,17 +142,17 @@ public final class TestPrinter implements TestListener {
 
         FailurePrinter failure = failurePrinter(result);
         if (isWatched) { // the session's keys come last, so the command goes above the explanation
-            console.println(failure.repeatLine());
+            console.println(failure.commandLines());
             FindingPrinter.Printed explanation = failure.printExplanation(new FindingPrinter(console));
             failure.footerPrinter().printAfter(explanation, Optional.empty());
         } else {
             FindingPrinter.Printed explanation = failure.printExplanation(new FindingPrinter(console));
-            failure.footerPrinter().printWithCommand(explanation, failure.repeatLine());
+            failure.footerPrinter().printWithCommand(explanation, failure.commandLines());
         }
     }
 
     /** Prints a command that repeats or explains a failure, unless the run was shrunk or the search found the bug. */
-    private void printCommandForFailure(TestResult result, Arguments whyCommand) {
+    private void printCommandForFailure(TestResult result, Arguments whyCommand) throws IOException {
         if (result.ending() != Status.INVALID || runPrinter.endsWithCounterexample()) {
             return;
         }
@@ -169,6 +169,11 @@ public final class TestPrinter implements TestListener {
             String repeatLine = RepeatLine.of(plan().spec(), repeated);
             pendingErrors.setRepeatLine(repeatLine);
             out.println(repeatLine);
+            return;
+        }
+
+        if (run.limitStop().isPresent()) {
+            out.println(failurePrinter(result).commandLines());
             return;
         }
 

@@ -18,6 +18,7 @@ import bench.engine.RunFlag;
 import bench.history.format.Json;
 import bench.report.ClassroomTable;
 import bench.verify.TestResult;
+import bench.verify.TestSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -63,11 +64,16 @@ public final class ScorecardCommand extends Subcommand {
         require(!csv || !people.isEmpty(), "--csv needs one person's folder, or a folder with one for each person");
         Optional<EngineKind> kind = Optional.ofNullable(engine).map(EngineKind::named);
         Set<RunFlag> flags = json && people.isEmpty() ? Set.of(RunFlag.JSON_RESULT) : Set.of();
-        Grader grader = new Grader(context(), cli.launcher, test -> new HuntOptions()
-                .configure(kind.map(test::withEngine).orElse(test).withFlags(flags), Optional.empty(), context()));
+        Grader grader = new Grader(context(), cli.launcher, test -> configure(test, kind, flags));
         List<TestResult> results = people.isEmpty() ? ofRepository(grader) : ofClass(grader, people);
         report.ifPresent(file -> file.write(results, context().err()));
         return results.stream().mapToInt(result -> result.ending().status()).max().orElseThrow();
+    }
+
+    /** Applies the command's options to the test of one level. */
+    private TestSpec configure(TestSpec level, Optional<EngineKind> kind, Set<RunFlag> flags) {
+        TestSpec test = kind.map(level::withEngine).orElse(level).withFlags(flags);
+        return new HuntOptions().configure(json ? test : test.allowingEarlyStop(), Optional.empty(), context());
     }
 
     private List<TestResult> ofRepository(Grader grader) throws IOException, InterruptedException {

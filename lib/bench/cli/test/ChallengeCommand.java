@@ -101,7 +101,7 @@ public final class ChallengeCommand extends Subcommand {
 
     /** Returns a test that is graded as strictly as a level, even if it cannot pass one. */
     private TestSpec withGrading(TestSpec test) {
-        return levelToPass.isPresent() ? test.withLevel(levelToPass.get()) : test.graded();
+        return levelToPass.isPresent() ? test.withLevel(levelToPass.get()).allowingEarlyStop() : test.graded();
     }
 
     /**

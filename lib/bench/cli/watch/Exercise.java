@@ -136,7 +136,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
     TestSpec buildSpec(long seed, Set<RunFlag> flags) throws IOException {
         String ifMissing = fileName + " is missing. Restore it in your editor, or press c to create a starter.";
         UsageException.require(Files.exists(file()), ifMissing);
-        return challenge.benchSpec(context, fileName, seed).withFlags(flags);
+        return challenge.benchSpec(context, fileName, seed).withFlags(flags).allowingEarlyStop();
     }
 
     /** Returns the {@code maelstrom why} command that explains a run of this test, without the run's seed. */

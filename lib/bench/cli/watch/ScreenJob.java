@@ -93,7 +93,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         out.println();
         failure.printVerdict();
         failure.footerPrinter().storeTraceIfAbridged(explanation).ifPresent(out::println);
-        out.println(failure.repeatLine());
+        out.println(failure.commandLines());
         result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
     }
 

@@ -132,7 +132,8 @@ final class StudentFolder {
                         new TreeSet<>(spec.flags()), // sorted, because the order of a set differs between JVMs
                         spec.policy(),
                         spec.isGraded(),
-                        spec.avoidsUpstream());
+                        spec.avoidsUpstream(),
+                        spec.stopsAtMessageLimit());
         return Cache.key(settings);
     }
 }

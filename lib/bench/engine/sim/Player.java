@@ -70,7 +70,16 @@ public record Player(NodeFactory nodes, Duration patience, List<Supplier<Invaria
 
     public RunResult run(TestOptions options, Function<String, Path> disks, Journal journal,
                          TestRun.Observer observer) {
-        return Simulator.run(options, new SimulatedLauncher(options, nodes, disks, journal, patience, invariants)
-                .sharing(longTurns), journal, observer);
+        return Simulator.run(options, launcher(options, disks, journal), journal, observer);
+    }
+
+    /** Makes a run that stops as soon as it can no longer meet its limit on messages. */
+    public RunResult runUntilMessageLimit(TestOptions options, Function<String, Path> disks, Journal journal,
+                                          TestRun.Observer observer) {
+        return Simulator.runUntilMessageLimit(options, launcher(options, disks, journal), journal, observer);
+    }
+
+    private SimulatedLauncher launcher(TestOptions options, Function<String, Path> disks, Journal journal) {
+        return new SimulatedLauncher(options, nodes, disks, journal, patience, invariants).sharing(longTurns);
     }
 }

@@ -37,13 +37,20 @@ public final class ValuePropagation {
         }
     }
 
-    /** @param events replays a run any number of times, with at most one arrival or loss for each message */
-    public ValuePropagation(Consumer<Journal> events) {
+    /**
+     * Follows all values of a run.
+     *
+     * @param events replays a run any number of times, with at most one arrival or loss for each message
+     * @param isStopped whether the run was stopped early. A value that some node lacks is then still in flight, and is
+     *     neither lost nor slow
+     */
+    public ValuePropagation(Consumer<Journal> events, boolean isStopped) {
         this.follower = followValues(events);
         this.ranking =
                 follower.values.values().stream()
                         .map(value -> new RankedValue(value, routeToLastNode(value)))
                         .filter(ranked -> ranked.delayNanos() > 0)
+                        .filter(ranked -> !isStopped || ranked.route.hasReachedAllNodes())
                         .sorted(Comparator.comparingLong(RankedValue::delayNanos).reversed())
                         .toList();
     }

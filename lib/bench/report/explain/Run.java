@@ -69,14 +69,28 @@ public final class Run {
 
     /** @param events replays all events of the run to a journal, any number of times */
     public Run(History history, KeyAccess.Reader accesses, Consumer<Journal> events, boolean isScenario) {
+        this(history, accesses, events, isScenario, false);
+    }
+
+    /** For a run that was stopped at its limit on messages. All its messages count, and values are still in flight. */
+    public static Run stoppedAtLimit(History history, KeyAccess.Reader accesses, Consumer<Journal> events) {
+        return new Run(history, accesses, events, false, true);
+    }
+
+    private Run(History history, KeyAccess.Reader accesses, Consumer<Journal> events, boolean isScenario,
+                boolean isStopped) {
         this.isScenario = isScenario;
         this.history = history;
         this.accesses = accesses;
         this.events = events;
         this.graph = new MessageGraph(reader -> events.accept(Journal.all(List.of(this::note, reader))));
-        this.spread = new Lazy<>(() -> new ValuePropagation(listener -> replay(graph.fates.filter(listener))));
+        this.spread = new Lazy<>(() ->
+                new ValuePropagation(listener -> replay(graph.fates.filter(listener)), isStopped));
         this.profiler = new Lazy<>(() -> new Profiler(this::replayCounted, graph, spread()));
         faults.close(endNanos);
+        if (isStopped) {
+            countUntilHere();
+        }
     }
 
     private void note(long nanos, Event event) {

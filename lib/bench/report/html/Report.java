@@ -5,6 +5,7 @@ import bench.base.Version;
 import bench.base.io.AtomicFile;
 import bench.base.io.FastGzip;
 import bench.base.io.Resource;
+import bench.check.KeyAccess;
 import bench.check.Status;
 import bench.history.History;
 import bench.history.Journal;
@@ -22,6 +23,7 @@ import bench.report.explain.Explanations;
 import bench.report.explain.Run;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
+import bench.run.result.LimitStop;
 import bench.run.storage.Store.StoredCommand;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -49,9 +51,17 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
         return results.isEmpty() ? Status.BROKEN : Status.of(results);
     }
 
-    /** A scenario, such as a shrunk run, has too few operations for rates and latencies to describe the node. */
+    /** Present if the run was ended early, because it could no longer meet its limit on messages. */
+    Optional<LimitStop> limitStop() {
+        return LimitStop.inResults(results);
+    }
+
+    /**
+     * A scenario, such as a shrunk run, has too few operations for rates and latencies to describe the node. A stopped
+     * run has only its beginning.
+     */
     private boolean hasRates() {
-        return command.map(test -> test.command().indexOf("--scenario") != 1).orElse(true);
+        return limitStop().isEmpty() && command.map(test -> test.command().indexOf("--scenario") != 1).orElse(true);
     }
 
     /** The figures, in reading order. */
@@ -74,8 +84,8 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
         for (String name : limits.names()) {
             EdnMap limit = limits.child(name);
             if (!limit.isEmpty()) {
-                facts.add(new Fact("limit of " + name, Figures.digits(limit, "limit") + ", reached "
-                        + Figures.digits(limit, "reached")));
+                String reached = limitStop().map(LimitStop::describeRate).orElse(Figures.digits(limit, "reached"));
+                facts.add(new Fact("limit of " + name, Figures.digits(limit, "limit") + ", reached " + reached));
             }
         }
         findings.otherNotes().forEach(note -> facts.add(new Fact("note", note.title())));
@@ -108,7 +118,10 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
             }
             whole = Optional.of(compressed.toByteArray());
         }
-        return write(build, folder, new Run(new History(List.of()), events), whole, maxBytes);
+        History history = new History(List.of());
+        Run run = limitStop().isPresent() ? Run.stoppedAtLimit(history, KeyAccess.Reader.NONE, events)
+                : new Run(history, events);
+        return write(build, folder, run, whole, maxBytes);
     }
 
     /**

@@ -65,10 +65,17 @@ final class SuggestedCommands {
             steps.add(step("Find the step that caused it", "maelstrom why " + arguments));
         }
 
-        // Only the simulator can repeat a run exactly.
-        String repetition = isSimulated ? "The same run again" : "The same test again";
-        steps.add(step(repetition, "maelstrom test --engine " + stored.engine() + " " + arguments));
+        steps.add(
+                step(describeRepetition(isSimulated), "maelstrom test --engine " + stored.engine() + " " + arguments));
         return steps;
+    }
+
+    /** Says what the stored command does. Only the simulator can repeat a run, and {@code test} never stops one. */
+    private String describeRepetition(boolean isSimulated) {
+        if (report.limitStop().isPresent()) {
+            return "The whole run, without the stop";
+        }
+        return isSimulated ? "The same run again" : "The same test again";
     }
 
     private static Map<Keyword, Object> step(String description, String command) {

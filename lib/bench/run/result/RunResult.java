@@ -283,6 +283,11 @@ public record RunResult(
         return Optional.of(first.proof().lines(Violation.Clients.BY_PROCESS).getFirst());
     }
 
+    /** Returns the stop of a run that was ended early at its limit on messages; empty for any other run. */
+    public Optional<LimitStop> limitStop() {
+        return LimitStop.inVerdicts(verdicts());
+    }
+
     private static Stream<Violation> violationsIn(Map<String, Verdict> verdicts) {
         return verdicts.values().stream().flatMap(verdict -> verdict.violations().stream());
     }

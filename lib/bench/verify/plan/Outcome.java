@@ -1,6 +1,7 @@
 package bench.verify.plan;
 
 import bench.check.Status;
+import bench.run.result.RunResult;
 import bench.verify.TestResult;
 
 /** How a step of a test has ended. {@link Transitions} chooses the next steps from it. */
@@ -11,6 +12,8 @@ public enum Outcome {
     FOUND,
     /** The step has shown the user a run without a wrong answer, but with too many messages or too much latency. */
     OVER_LIMITS,
+    /** The step has shown the user an official run that was ended early, as it could no longer meet its limit. */
+    STOPPED_AT_LIMIT,
     /** The step has shown the user a run of an unfinished Raft, which does not serve clients yet. */
     UNFINISHED,
     /** The step has shown the user any other reason why the test is not valid. */
@@ -36,6 +39,9 @@ public enum Outcome {
         if (wasStopped) {
             return STOPPED;
         }
-        return result.exceedsOnlyLimits() ? OVER_LIMITS : FAILED;
+        if (!result.exceedsOnlyLimits()) {
+            return FAILED;
+        }
+        return result.run().flatMap(RunResult::limitStop).isPresent() ? STOPPED_AT_LIMIT : OVER_LIMITS;
     }
 }

@@ -4,7 +4,9 @@ import static bench.verify.plan.Step.Kind.COUNTEREXAMPLE;
 import static bench.verify.plan.Step.Kind.EARLY_QUIET_RUN;
 import static bench.verify.plan.Step.Kind.ELECTION_CHECK;
 import static bench.verify.plan.Step.Kind.OFFICIAL_RUN;
+import static bench.verify.plan.Step.Kind.QUIET_RUN;
 import static bench.verify.plan.Step.Kind.REAL_TIME_RUN;
+import static bench.verify.plan.Step.Kind.REMEMBERED_RUNS;
 import static bench.verify.plan.Step.Kind.SEARCH;
 import static bench.verify.plan.Step.Kind.SUMMARY;
 import static bench.verify.plan.Step.Kind.TRAFFIC_CHECK;
@@ -31,6 +33,7 @@ public record Transitions(TestPlan plan, Engine live) {
             case PASSED -> rest;
             case FOUND -> concat(summary(step, rest), counterexample(step), rest);
             case OVER_LIMITS -> afterExceededLimit(step, rest);
+            case STOPPED_AT_LIMIT -> afterStopAtLimit(rest);
             case UNFINISHED ->
                     concat(summary(step, rest), List.of(step.withKind(ELECTION_CHECK)), afterFailure(step, rest));
             case FAILED -> concat(summary(step, rest), afterFailure(step, rest));
@@ -73,6 +76,16 @@ public record Transitions(TestPlan plan, Engine live) {
             }
         }
         return List.copyOf(remaining);
+    }
+
+    /**
+     * Returns the steps after an official run that was stopped at its limit on messages. Randomized runs of such a
+     * node would take long, and no other engine need confirm the count. A wrong answer that is cheap to find still
+     * replaces the verdict.
+     */
+    private static List<Step> afterStopAtLimit(List<Step> rest) {
+        Set<Step.Kind> remainingKinds = EnumSet.of(REMEMBERED_RUNS, SUMMARY, QUIET_RUN);
+        return rest.stream().filter(later -> remainingKinds.contains(later.kind())).toList();
     }
 
     /** Returns no steps if the failure decides the test. If it is only a warning, upstream Maelstrom still runs. */

@@ -53,6 +53,9 @@ final class BlindSpots {
         if (result.isValid()) {
             return spots.ofPass();
         }
+        if (result.run().flatMap(RunResult::limitStop).isPresent()) {
+            return List.of(Finding.of(Code.STOPPED_AT_LIMIT));
+        }
         if (result.exceedsOnlyLimits()) {
             // Such a test says that its search found no wrong answer, so it must also say what the search left out.
             return spots.runsLeftOut().stream().toList();

@@ -66,6 +66,11 @@ record FixCheck(TestRuns runs, RememberedRuns remembered) {
         return Optional.of(RememberedRuns.isFaultOfNode(run) ? stillFails(entry) : undecided(entry));
     }
 
+    /** Replays the scenario to which a failure was shrunk, and returns whether it fails. False if there is none. */
+    boolean scenarioStillFails(Entry entry) {
+        return replayScenario(entry) == Result.FAILS;
+    }
+
     /** Returns the finding about a failure whose original run no longer fails. Forgets the failure if it is fixed. */
     private Finding reportAndForgetIfFixed(Entry entry, Result ofOriginal, Result ofScenario) {
         if (ofScenario == Result.FAILS) {

@@ -4,6 +4,7 @@ import module java.base;
 import bench.check.Status;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
+import bench.engine.RunFlag;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.node.NodeFailure;
@@ -142,8 +143,9 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         boolean isConfirmation = step.isUpstream() && runs.plan.isConfirmedUpstream();
         boolean mustBeConclusive = hasRequirements && !isConfirmation;
 
+        Request official = officialRequest();
         for (int attempt = 1; true; attempt++) {
-            Request request = runs.plan.request().withSeed(firstSeed + attempt - 1);
+            Request request = official.withSeed(firstSeed + attempt - 1);
             Optional<TestResult> admitted = runs.runAndShow(step.engine(), request, onVerdict);
             if (admitted.isEmpty() || !mustBeConclusive || isConclusive(admitted.get())) {
                 return admitted;
@@ -155,6 +157,20 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
             }
             runs.listener.on(TestEvent.Restart.INCONCLUSIVE);
         }
+    }
+
+    /** Returns the request for the official run, which is the only run of a test that may be stopped at its limit. */
+    private Request officialRequest() {
+        Request request = runs.plan.request();
+        if (!runs.plan.spec().stopsAtMessageLimit()) {
+            return request;
+        }
+        // If the run replays a wrong answer that is probably not fixed, a stop would hide that answer behind the limit.
+        Optional<FailureMemory.Entry> savedFailure = runs.plan.rememberedOfficialRun();
+        if (savedFailure.isPresent() && new FixCheck(runs, remembered).scenarioStillFails(savedFailure.get())) {
+            return request;
+        }
+        return request.with(Set.of(RunFlag.STOP_AT_MESSAGE_LIMIT));
     }
 
     private static boolean isConclusive(TestResult result) {

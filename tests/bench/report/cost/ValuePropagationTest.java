@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.history.Event;
+import bench.history.Journal;
 import bench.history.Op;
 import bench.report.cost.Route;
 import bench.report.cost.ValuePropagation;
@@ -40,7 +41,8 @@ class ValuePropagationTest {
 
     private ValuePropagation propagation() {
         events.sort(Comparator.comparingLong(Specimen.Timed::nanos));
-        return new ValuePropagation(journal -> events.forEach(each -> journal.record(each.nanos(), each.event())));
+        Consumer<Journal> replay = journal -> events.forEach(each -> journal.record(each.nanos(), each.event()));
+        return new ValuePropagation(replay, /* isStopped= */ false);
     }
 
     private static List<String> hops(Route route) {

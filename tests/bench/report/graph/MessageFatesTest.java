@@ -31,7 +31,7 @@ class MessageFatesTest {
     }
 
     private static long lostInProfile(Event... events) {
-        return new Profiler(replay(events), new MessageGraph(replay(events)), new ValuePropagation(replay()))
+        return new Profiler(replay(events), new MessageGraph(replay(events)), new ValuePropagation(replay(), false))
                 .profile(Sample.NONE)
                 .messages()
                 .getFirst()

@@ -1,9 +1,11 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.run.TestOptions;
+import bench.run.TestRun;
 import bench.run.monitor.MessageLimitAlert;
 import bench.run.result.RunResult;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,25 @@ class MessageLimitAlertTest {
 
         assertEquals(List.of(), alerts(player, withLimit(reached * 1.001)));
         assertEquals(List.of("over the message limit, most often ping"), alerts(player, withLimit(reached / 3)));
+    }
+
+    @Test
+    void onlyARunThatCannotMeetItsLimitIsStopped(@TempDir Path folder) throws IOException {
+        Player player = Scripts.compile("script", SCRIPT, folder).player("script");
+        RunResult whole = player.play(withLimit(1), Journal.NOBODY);
+        double reached = whole.stats().serverMessagesPerOp(whole.operations());
+
+        RunResult barelyWithin = runUntilLimit(player, reached * 1.001, folder);
+        assertEquals(Optional.empty(), barelyWithin.limitStop());
+        assertEquals(whole.history().ops(), barelyWithin.history().ops());
+
+        RunResult stopped = runUntilLimit(player, reached / 3, folder);
+        assertTrue(stopped.limitStop().isPresent());
+        assertEquals("invalid: limits", stopped.reason().toString());
+    }
+
+    private static RunResult runUntilLimit(Player player, double limit, Path disks) {
+        return player.runUntilMessageLimit(withLimit(limit), disks::resolve, Journal.NOBODY, TestRun.Observer.NOBODY);
     }
 
     private static TestOptions withLimit(double limit) {

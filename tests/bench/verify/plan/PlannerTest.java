@@ -112,6 +112,10 @@ challenge --search-seed | | no  | remembered FOUND, counterexample OVER_LIMITS |
 challenge --seed |        | no  | official OVER_LIMITS                      | quiet
 test             |        | no  | official OVER_LIMITS                      | search summary
 
+challenge        |        | yes | official STOPPED_AT_LIMIT                 | summary quiet
+challenge --search-seed | | yes | official STOPPED_AT_LIMIT                 | remembered summary quiet
+challenge --seed |        | yes | official STOPPED_AT_LIMIT                 | quiet
+
 challenge        |        | no  | official STOPPED                          | summary traffic
 challenge        |        | no  | official STOPPED, traffic FAILED          |
 challenge        |        | no  | official STOPPED, traffic STOPPED         | restart@live

@@ -1,8 +1,12 @@
 package bench.cli.print.series;
 
 import module java.base;
+import bench.base.term.TerminalStream;
 import bench.base.text.Times;
+import bench.cli.print.ProfilePrinter;
 import bench.program.ShellWords;
+import bench.report.cost.Profile;
+import bench.report.explain.Explanations;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.scenario.SeedText;
@@ -29,6 +33,8 @@ public final class WhyPrinter {
     /** After a valid seed, the output suggests a search of the seeds from 1 to this one. */
     private static final int LAST_SUGGESTED_SEED = 1000;
 
+    private static final String NO_DECISIVE_STEP = "No single step decides whether a run stays within its limits.";
+
     private WhyPrinter() {}
 
     /** Prints the verdict of the run that is to be explained. */
@@ -43,8 +49,14 @@ public final class WhyPrinter {
         String subject = options.hasPlan() ? "The scenario" : "Seed " + SeedText.of(options);
         out.println(subject + " is " + cause);
         if (cause.isOnlyLimits()) {
-            out.println("No single step decides whether a run stays within its limits.");
+            out.println(NO_DECISIVE_STEP);
         }
+    }
+
+    /** Prints the stored explanation of a run that was stopped at its limit on messages. */
+    public static void printStoppedRun(TerminalStream out, Explanations findings, Profile profile) {
+        out.println(NO_DECISIVE_STEP);
+        new ProfilePrinter(out, profile).printFailure(findings);
     }
 
     /**
