@@ -1,11 +1,11 @@
 package bench.history;
 
 import module java.base;
-import bench.history.format.JournalFile;
 
 /**
  * Keeps a run's events so that they can be replayed any number of times. All of them go to the file
- * {@code journal.jsonl}. They also stay in memory up to a limit; beyond it, a replay reads the file.
+ * {@code journal.jsonl}. They also stay in memory up to a limit; beyond it, a replay reads their text from the file,
+ * as {@link SpilledEvents} describes.
  */
 public final class Recording implements Journal, AutoCloseable {
 
@@ -14,8 +14,14 @@ public final class Recording implements Journal, AutoCloseable {
 
     /** An event takes about 100 bytes, so these take a twelfth of the heap, and at least 200 MB. */
     private static final int MAX_EVENTS = Math.clamp(Runtime.getRuntime().maxMemory() / 1_200, 2_000_000, 20_000_000);
-    /** A report reads all events three times, which is several times faster from memory than from the file. */
+    /** The report of a large run makes about eight passes over all events, which is fastest from memory. */
     private static final long MAX_CHARACTERS = Math.max(100_000_000, Runtime.getRuntime().maxMemory() / 10);
+
+    /**
+     * This many times the events that fit in memory keep their outlines there. The report of a still longer run
+     * hardly fits in the heap, so further outlines would only take memory from the run.
+     */
+    private static final int OUTLINES_FACTOR = 3;
 
     /** A run has some megabytes. Nodes that send large messages as fast as they can write a gigabyte in seconds. */
     private static final long MAX_FILE_CHARACTERS = 2_000_000_000;
@@ -26,11 +32,11 @@ public final class Recording implements Journal, AutoCloseable {
     /** How many events go to the writer at a time. */
     private static final int BATCH = 4_096;
 
-    private final Path file;
     private final BackgroundWriter writer;
     private final int maxEvents;
     private final long maxFileCharacters;
     private final List<Event> events = new ArrayList<>();
+    private final SpilledEvents spilledEvents;
 
     /** The time of each event. An object for each pair would keep the garbage collector busy. */
     private long[] times = new long[BATCH];
@@ -44,6 +50,7 @@ public final class Recording implements Journal, AutoCloseable {
     private boolean spilled;
     private boolean isClosed;
     private IOException failure;
+    private int replayCount;
 
     /** @param file the file for events that do not fit in memory, and in the end for all */
     public Recording(Path file) {
@@ -52,10 +59,10 @@ public final class Recording implements Journal, AutoCloseable {
 
     /** Events beyond the first limit go to the file, and those beyond the second, about so many, are left out. */
     public Recording(Path file, int maxEvents, long maxFileCharacters) {
-        this.file = file;
         this.writer = new BackgroundWriter(file);
         this.maxEvents = maxEvents;
         this.maxFileCharacters = maxFileCharacters;
+        this.spilledEvents = new SpilledEvents(file, OUTLINES_FACTOR * maxEvents);
     }
 
     @Override
@@ -94,6 +101,7 @@ public final class Recording implements Journal, AutoCloseable {
         write();
         awaitWriter();
         fileCharacters += characters + (long) EVENT_CHARACTERS * events.size();
+        spilledEvents.add(events, times);
         events.clear();
         written = 0;
         characters = 0;
@@ -131,6 +139,7 @@ public final class Recording implements Journal, AutoCloseable {
 
     /** Replays all events, from the first on; none if only some of them could be kept, which would mislead. */
     public synchronized void replay(Journal journal) {
+        replayCount++;
         if (!spilled) {
             pass(events, times, journal);
             return;
@@ -139,8 +148,13 @@ public final class Recording implements Journal, AutoCloseable {
             spill();
         }
         if (failure == null) {
-            JournalFile.readOwn(file, journal);
+            spilledEvents.replay(journal);
         }
+    }
+
+    /** How many passes over the events have begun. Each adds seconds to the report of a very large run. */
+    public synchronized int replayCount() {
+        return replayCount;
     }
 
     /** Writes the remaining events to the file. If all are in memory, they stay there. */

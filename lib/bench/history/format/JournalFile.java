@@ -71,7 +71,7 @@ public final class JournalFile {
                             .ifAny("as", send.claimedSrc().equals(send.src()) ? null : send.claimedSrc());
                     attribution(send.attribution());
                     send.request().ifPresent(answered -> out.writeNumberProperty("request", answered));
-                    out.writeName("body").writeRawValue(send.body()); // already JSON
+                    out.writeName("body").writeRawValue(send.body()); // already JSON; SpilledEvents needs it last
                 }
                 case Event.Recv(long id, String src, String dest) -> message("recv", id, src, dest);
                 case Event.Lost(long id, String src, String dest, Event.Loss why) ->
@@ -139,26 +139,12 @@ public final class JournalFile {
 
     /** Replays all events of a file, in order. A last line that a full disk has cut off does not count. */
     public static void read(Path file, Journal journal) {
-        read(file, PlainJsonReader::readEnvelope, journal);
-    }
-
-    /** Replays a complete file that this process has written. Its bodies are known to be JSON, and are not parsed. */
-    public static void readOwn(Path file, Journal journal) {
-        read(file, line -> {
-            Matcher send = SEND.matcher(line);
-            return !send.lookingAt() ? PlainJsonReader.readEnvelope(line) : PlainJsonReader.read(send.group(1) + "}")
-                    .map(fields -> new Envelope(fields, line.substring(send.end(), line.length() - 1)));
-        }, journal);
-    }
-
-    /** @param splitter separates the body of a line from its other fields; empty if the line must be parsed whole */
-    private static void read(Path file, Function<String, Optional<Envelope>> splitter, Journal journal) {
         try (var in = new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
-                Optional<Envelope> plain = splitter.apply(line);
+                Optional<Envelope> plain = PlainJsonReader.readEnvelope(line);
                 JsonNode json;
                 try {
-                    json = plain.isPresent() ? plain.get().fields() : JsonMapper.shared().readTree(line);
+                    json = fields(line, plain);
                 } catch (StreamReadException e) {
                     if (in.readLine() == null) {
                         return;
@@ -170,6 +156,20 @@ public final class JournalFile {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Replays a complete line that this process has written. A body is known to be JSON, and is not parsed. */
+    public static void readOwnLine(String line, Journal journal) {
+        Matcher send = SEND.matcher(line);
+        Optional<Envelope> plain = !send.lookingAt() ? PlainJsonReader.readEnvelope(line)
+                : PlainJsonReader.read(send.group(1) + "}")
+                        .map(fields -> new Envelope(fields, line.substring(send.end(), line.length() - 1)));
+        JsonNode json = fields(line, plain);
+        journal.record(json.path("t").asLong(), event(json, plain.map(Envelope::body)));
+    }
+
+    private static JsonNode fields(String line, Optional<Envelope> plain) {
+        return plain.isPresent() ? plain.get().fields() : JsonMapper.shared().readTree(line);
     }
 
     private static Event event(JsonNode json, Optional<String> plainBody) {
