@@ -39,6 +39,7 @@ final class Workshop implements AutoCloseable {
         this.source = copyIncludes(source, origin);
         this.timeLimit = timeLimit;
         edit();
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x")); // a node in Python needs it
     }
 
     /** Copies the included files into the folder {@code lib}, and returns the source with their new paths. */
