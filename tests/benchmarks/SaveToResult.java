@@ -8,7 +8,7 @@
 //
 //     lib/bin/jbang tests/benchmarks/SaveToResult.java [--limit SECONDS] OTHER-CHECKOUT [PAIRS [SELECTION ...]]
 //
-// There are 5 pairs by default. A selection names rows by any part of their first cell, such as "watch 3d" or "naive".
+// There are 5 pairs by default. A selection names rows by any part of their first cell, such as "naive" or "solution".
 // A test that has no verdict after the limit, 120 s by default, is stopped, and its checkout leaves that row.
 //
 // With --saves, it shows what a long session costs: the worker's heap and threads, store/, and CPU time while idle.
@@ -59,7 +59,7 @@ Duration timeLimit = Duration.ofSeconds(120);
 record Row(String title, String command, String level, String fileName, Path node, UnaryOperator<String> adapt) {
 
     static Row solution(String command, String level, String script) {
-        String title = "%s %s %s".formatted(command, level, script);
+        String title = "%s %s solution %s".formatted(command, level, script);
         return new Row(title, command, level, script, Path.of(script), UnaryOperator.identity());
     }
 
