@@ -80,7 +80,7 @@ class MessageLimitStopTest {
     @Test
     void oneCommandRepeatsTheStopAndAnotherMakesTheWholeRun() throws IOException {
         writeNode(KEEPS_ALL, WASTEFUL_COPIES);
-        String out = runFailing("challenge 3e node.java");
+        String out = runFailing("challenge 3e node.java -- an-argument");
         List<String> stopped = lastHistory();
 
         runFailing(commandAfter("Repeat", out));
@@ -109,6 +109,7 @@ class MessageLimitStopTest {
         assertEquals(0, MaelstromCommand.run(folder, "report").status());
         String html = Files.readString(page);
         assertTrue(html.contains("until the run was stopped") && html.contains("\"hasRates\":false"));
+        assertTrue(html.contains("begun before the run was stopped"));
     }
 
     /** An older version is one reason for a whole run. */

@@ -36,7 +36,9 @@ record FailureCommand(Context context, TestSpec spec, TestResult result) {
      * @param runSelection the options that select the failing run among the runs of the test
      */
     private List<String> commandArguments(TestOptions options, List<String> runSelection) throws IOException {
-        boolean needsLevel = origin().runBeforeElectionCheck().isPresent(); // only a level tests the elections alone
+        // Only a level tests the elections alone, and only a level stops a run at its limit on messages.
+        boolean needsLevel =
+                origin().runBeforeElectionCheck().isPresent() || origin().originalRun().limitStop().isPresent();
         if (needsLevel || isUnchangedLevel(options)) {
             Catalogue.Challenge level = Catalogue.require(spec.level().orElseThrow());
             return new LevelCommand(context, level).arguments(spec, runSelection);

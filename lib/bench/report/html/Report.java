@@ -67,7 +67,9 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
     /** The figures, in reading order. */
     public List<Fact> facts() {
         List<Fact> facts = new ArrayList<>();
-        if (!results.child("stats").isEmpty()) {
+        if (limitStop().isPresent()) {
+            facts.add(new Fact("operations", limitStop().get().operations() + " begun before the run was stopped"));
+        } else if (!results.child("stats").isEmpty()) {
             facts.add(new Fact("operations", Figures.OperationCounts.of(results.child("stats")).describe()));
         }
         results.get(RunReport.WARNING, String.class).ifPresent(warning -> facts.add(new Fact("warning", warning)));
@@ -178,7 +180,7 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
                 "steps", SuggestedCommands.after(folder, this),
                 "leftOut", omission.words(), "omitted", omitted, "spread", known.spread().toMap(),
                 "profile", profile, "hasRates", hasRates(), "faults", known.faults.shown(known.nodes()),
-                "terms", TermLanes.of(known, findings).orElse(null)))
+                "isStopped", limitStop().isPresent(), "terms", TermLanes.of(known, findings).orElse(null)))
                 .replace("<", "\\u003c");
     }
 

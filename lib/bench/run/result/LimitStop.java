@@ -21,12 +21,14 @@ import bench.run.TestOptions;
  * take a partial rate for a result. The stop is recorded under {@code :limits :msgs-per-op :stopped} instead.
  *
  * @param nanos when the run was stopped
+ * @param operations how many operations the clients had begun by then
  * @param messagesPerOperation the server messages per operation up to then
  */
-public record LimitStop(long nanos, double messagesPerOperation) {
+public record LimitStop(long nanos, long operations, double messagesPerOperation) {
 
     private static final String STOPPED = "stopped";
     private static final String TIME = "time";
+    private static final String OPERATIONS = "operations";
     private static final String RATE = "msgs-per-op-so-far";
 
     /** Returns the stop of the run that has this {@code results.edn}, or empty if the run was not stopped. */
@@ -43,17 +45,20 @@ public record LimitStop(long nanos, double messagesPerOperation) {
     private static Optional<LimitStop> inLimits(EdnMap limits) {
         EdnMap stop = limits.child(Judge.MSGS_PER_OP).child(STOPPED);
         Optional<Number> time = stop.get(TIME, Number.class);
+        Optional<Number> operations = stop.get(OPERATIONS, Number.class);
         Optional<Number> rate = stop.get(RATE, Number.class);
-        if (time.isEmpty() || rate.isEmpty()) {
+        if (time.isEmpty() || operations.isEmpty() || rate.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new LimitStop(time.get().longValue(), rate.get().doubleValue()));
+        return Optional.of(
+                new LimitStop(time.get().longValue(), operations.get().longValue(), rate.get().doubleValue()));
     }
 
     /** Returns the result of a run that was stopped at this time, with this history and these messages so far. */
     public static RunResult resultOf(
             TestOptions options, long nanos, History history, Network.Stats traffic, List<Finding> findings) {
-        LimitStop stop = new LimitStop(nanos, traffic.serverMessagesPerOp(history.invocations().count()));
+        long operations = history.invocations().count();
+        LimitStop stop = new LimitStop(nanos, operations, traffic.serverMessagesPerOp(operations));
 
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
         verdicts.put(Judge.STATS, Verdict.of(new Stats(Set.of()).check(history).details(), List.of()));
@@ -66,7 +71,7 @@ public record LimitStop(long nanos, double messagesPerOperation) {
     }
 
     private Verdict verdictOnLimit(double limit) {
-        Map<Keyword, Object> stop = Keyword.map(TIME, nanos, RATE, messagesPerOperation);
+        Map<Keyword, Object> stop = Keyword.map(TIME, nanos, OPERATIONS, operations, RATE, messagesPerOperation);
         Map<Keyword, Object> details = Keyword.map(Judge.MSGS_PER_OP, Keyword.map("limit", limit, STOPPED, stop));
 
         String sentence =

@@ -17,6 +17,7 @@ class Page {
     const trace = traced?.trace;
     this.run = new Run(text, trace?.clients);
     this.run.faults.forEach((fault, i) => Object.assign(fault, head.faults[i]));
+    this.run.isStopped = head.isStopped;
     this.run.terms = head.terms === null ? null : new Terms(head.terms);
     document.body.classList.toggle("with-terms", head.terms !== null);
     this.stepper = trace === undefined ? null : new Stepper(this.run, traced);
@@ -55,7 +56,7 @@ class Page {
     showLegend(this.run);
     showSlowest(this.run, this.knowledge, head.stories, of => this.goToMark(of));
     this.views.show(this.run.end, this.filter);
-    byId("now-title").textContent = "At the end";
+    byId("now-title").textContent = head.isStopped ? "When the run was stopped" : "At the end";
     this.listen();
     this.openAtFailure();
   }

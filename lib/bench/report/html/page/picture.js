@@ -222,7 +222,7 @@ function showLegend(run) {
       ...types,
       sample(lostSample, "lost"),
       sample(barSample(Style.ok, []), "operation, answered"),
-      sample(barSample(Style.info, [3, 2]), "operation, failed or unknown"),
+      sample(barSample(Style.info, [3, 2]), `operation, failed${run.isStopped ? ", pending" : ""} or unknown`),
       ...(run.faults.length > 0 ? [sample(faultSample, "hit by a fault")] : []),
       ...(run.terms === null ? [] : ROLES.map(role => sample(pen => drawRole(pen, role, 2, 2, 40, 12), role))),
       ...(run.logs.length > 0 ? [sample(logSample, "a line that the node logged")] : []));

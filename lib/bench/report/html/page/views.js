@@ -34,6 +34,9 @@ class Views {
   /** Which values each node has been told by then. A filled part of the strip is a value that it has. */
   sets(time) {
     const begun = this.knowledge.values.filter(value => this.knowledge.additions.get(value).begun <= time);
+    // In a run that was stopped at its limit on messages, a missing value may still be in flight.
+    const verb = this.run.isStopped ? "has yet to get" : "lacks";
+    const gapColour = this.run.isStopped ? Style.muted : Style.lost;
     const rows = [];
     this.run.rows.forEach((row, i) => {
       const state = this.run.stateOf(row.name, time);
@@ -44,8 +47,8 @@ class Views {
         const lacks = begun.filter((value, j) => !has[j]);
         const named = lacks.slice(0, MOST_NAMED).join(", ") + (lacks.length > MOST_NAMED ? ", …" : "");
         const rest = begun.length === 0 ? "–" : lacks.length === 0 ? "all"
-            : `lacks ${lacks.length === 1 ? "value" : "values"} ${shorten(named, 60)}`;
-        rows.push([row.name, `${begun.length - lacks.length} of ${begun.length}`, strip(has), rest]);
+            : `${verb} ${lacks.length === 1 ? "value" : "values"} ${shorten(named, 60)}`;
+        rows.push([row.name, `${begun.length - lacks.length} of ${begun.length}`, strip(has, gapColour), rest]);
       }
     });
     return table("Values that each node had received by then", ["node", "has", "oldest … newest", ""], rows, [1]);
@@ -66,7 +69,7 @@ class Views {
 }
 
 /** A row of cells, filled for true; many share a cell, which is then filled in part. */
-function strip(has) {
+function strip(has, gapColour) {
   const canvas = element("canvas", {class: "strip"});
   const ratio = window.devicePixelRatio || 1;
   canvas.width = STRIP_WIDTH * ratio;
@@ -81,7 +84,7 @@ function strip(has) {
     pen.fillStyle = Style.accent;
     pen.fillRect(cell * width, STRIP_HEIGHT * (1 - share), width - (width > 4 ? 1 : 0), STRIP_HEIGHT * share);
     if (share < 1) {
-      pen.fillStyle = Style.lost;
+      pen.fillStyle = gapColour;
       pen.fillRect(cell * width, STRIP_HEIGHT / 2 - 1, width - (width > 4 ? 1 : 0), 2);
     }
   }
