@@ -70,9 +70,16 @@ record Row(String title, String command, String level, String fileName, Path nod
 
     /** Returns this row with another interval of gossip. */
     Row every(int millis) {
-        UnaryOperator<String> setInterval =
-                source -> source.replaceFirst("INTERVAL_MILLIS = \\d+", "INTERVAL_MILLIS = " + millis);
+        UnaryOperator<String> setInterval = source -> withInterval(source, millis);
         return new Row(title + " every " + millis + " ms", command, level, fileName, node, setInterval);
+    }
+
+    private String withInterval(String source, int millis) {
+        Matcher interval = Pattern.compile("INTERVAL_MILLIS = \\d+").matcher(source);
+        if (!interval.find()) {
+            throw new IllegalStateException(node + " has no INTERVAL_MILLIS");
+        }
+        return interval.replaceFirst("INTERVAL_MILLIS = " + millis);
     }
 }
 
