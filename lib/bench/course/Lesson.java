@@ -102,4 +102,14 @@ public record Lesson(String name, String title, String asks, List<String> hints)
     public String statement() {
         return new LevelStatement(Catalogue.require(level())).text();
     }
+
+    /** Returns the question to think about after a pass, as one line. */
+    public String closingQuestion() {
+        return LevelProse.of(level()).closingQuestion();
+    }
+
+    /** Returns what to say after a pass, as one line, if the solution of the previous level may pass unchanged. */
+    public Optional<String> remarkOnPass() {
+        return LevelProse.of(level()).remarkOnPass();
+    }
 }

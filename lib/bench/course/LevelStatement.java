@@ -1,7 +1,6 @@
 package bench.course;
 
 import module java.base;
-import bench.base.io.Resource;
 import bench.base.text.LineWrapper;
 import bench.course.Catalogue.Challenge;
 import bench.finding.Finding;
@@ -27,24 +26,10 @@ record LevelStatement(Challenge challenge) {
 
     /** Returns the whole statement. */
     String text() {
-        String prose = prose();
-        int questionStart = prose.indexOf("Afterwards:");
-        String task = prose.substring(0, questionStart);
-        String question = prose.substring(questionStart);
-
-        return task + stricterSection() + rulesSection() + protocolSection() + question + references();
-    }
-
-    /** Returns the level's section of {@code statements.txt}, which follows a heading such as {@code == 3a}. */
-    private String prose() {
-        String[] sections = Resource.text("bench/course/statements.txt").split("\\R== ");
-        String[] headingAndBody =
-                Stream.of(sections)
-                        .map(section -> section.split("\\R", 2))
-                        .filter(parts -> parts[0].equals(challenge.level()))
-                        .findFirst()
-                        .orElseThrow();
-        return headingAndBody[1].strip();
+        LevelProse prose = LevelProse.of(challenge.level());
+        String question =
+                LineWrapper.wrap(LevelProse.QUESTION_LABEL + " " + prose.closingQuestion(), LABEL_COLUMNS, COLUMNS);
+        return prose.task() + "\n" + stricterSection() + rulesSection() + protocolSection() + question + references();
     }
 
     /** Returns the lines that say what the bench checks beyond fly.io's own test, or "" if there is nothing to say. */

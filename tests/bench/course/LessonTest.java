@@ -62,6 +62,21 @@ class LessonTest {
     }
 
     @Test
+    void theClosingQuestionIsOneLineWithoutTheRemarkOnAPass() {
+        assertEquals(
+                "What have you given up for the savings? Think of a node that fails permanently.",
+                Lesson.of("5c").closingQuestion());
+    }
+
+    @Test
+    void onlyTheLevelsThatPassWithoutAnEditHaveARemarkOnAPass() {
+        List<String> levels = CourseTest.levels().filter(level -> Lesson.of(level).remarkOnPass().isPresent()).toList();
+        assertEquals(List.of("5c", "6c"), levels);
+        assertTrue(Lesson.of("5c").remarkOnPass().orElseThrow().contains("beat your own 5b"));
+        assertFalse(Lesson.of("5c").statement().contains("On a pass"));
+    }
+
+    @Test
     void theAdviceForAnAnomalyNamesNoFile() {
         assertEquals(List.of(), matches(FILE, Resource.text("bench/check/anomalies.txt")));
     }
