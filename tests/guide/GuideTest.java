@@ -43,7 +43,7 @@ class GuideTest {
     void theChapterOfEachLevelHasItsClosingQuestion() throws IOException {
         for (Catalogue.Challenge level : Catalogue.levels()) {
             Lesson lesson = Lesson.of(level.level());
-            String question = lesson.statement().replaceFirst("(?s).*Afterwards:(.*)See also:.*", "$1");
+            String question = lesson.closingQuestion();
             String chapter = Files.readString(Shell.home().resolve(lesson.chapterPath())).replace("`", "");
             assertEquals(Optional.empty(), firstMissing(List.of(question, "<details>"), chapter), level.level());
         }

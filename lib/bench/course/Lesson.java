@@ -2,6 +2,7 @@ package bench.course;
 
 import module java.base;
 import bench.base.io.Paragraph;
+import bench.base.text.LineWrapper;
 
 /**
  * The teaching material for one level, from {@code levels.txt}: its title, its task and its hints.
@@ -100,7 +101,13 @@ public record Lesson(String name, String title, String asks, List<String> hints)
 
     /** Returns the full description of the level's task, in lines of at most 80 columns. */
     public String statement() {
-        return new LevelStatement(Catalogue.require(level())).text();
+        return new LevelStatement(Catalogue.require(level())).fullText();
+    }
+
+    /** Returns the heading and only what is needed to solve the level, laid out for a window of this width. */
+    public String shortStatement(int columns) {
+        String body = new LevelStatement(Catalogue.require(level())).shortText(columns);
+        return LineWrapper.wrap(heading(), 0, columns) + "\n\n" + body;
     }
 
     /** Returns the question to think about after a pass, as one line. */

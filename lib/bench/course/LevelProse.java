@@ -4,13 +4,14 @@ import module java.base;
 import bench.base.io.Resource;
 
 /**
- * The hand-written texts of a level, from its section of {@code statements.txt}.
+ * The prose of a level, from its section of {@code statements.txt}.
  *
- * @param task            the task, the Java that it needs, its services and its faults, in the lines of the file
+ * @param task            the opening paragraph, in the lines of the file
+ * @param labelledNotes   the notes on Java, services and faults, in the lines of the file
  * @param closingQuestion a question to think about after a pass, as one line
  * @param remarkOnPass    what a learner should know if the level passes without an edit, as one line
  */
-record LevelProse(String task, String closingQuestion, Optional<String> remarkOnPass) {
+record LevelProse(String task, String labelledNotes, String closingQuestion, Optional<String> remarkOnPass) {
 
     static final String QUESTION_LABEL = "Afterwards:";
 
@@ -18,12 +19,13 @@ record LevelProse(String task, String closingQuestion, Optional<String> remarkOn
 
     /** Returns the texts of a level such as {@code 3a}. */
     static LevelProse of(String level) {
-        String[] taskAndRest = section(level).split(QUESTION_LABEL, 2);
-        String[] questionAndRemark = taskAndRest[1].split(REMARK_LABEL, 2);
+        String[] taskAndRest = section(level).split("\\r?\\n\\r?\\n", 2);
+        String[] notesAndRest = taskAndRest[1].split(QUESTION_LABEL, 2);
+        String[] questionAndRemark = notesAndRest[1].split(REMARK_LABEL, 2);
 
         boolean hasRemark = questionAndRemark.length == 2;
         Optional<String> remark = hasRemark ? Optional.of(asOneLine(questionAndRemark[1])) : Optional.empty();
-        return new LevelProse(taskAndRest[0].strip(), asOneLine(questionAndRemark[0]), remark);
+        return new LevelProse(taskAndRest[0], notesAndRest[0].strip(), asOneLine(questionAndRemark[0]), remark);
     }
 
     /** Returns the text that follows a heading such as {@code == 3a}. */

@@ -6,18 +6,25 @@ import bench.check.Requirement;
 import bench.course.Catalogue.Challenge;
 import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.workload.larger.Ranges;
 
 /** Describes what the official test of a level checks, in sentences such as "The median latency is below 400 ms." */
 record LevelRules(Challenge challenge) {
 
-    /** Returns the rules that are new in this level, then those of earlier levels, and then the sizes of its runs. */
+    /** The requirements that all challenges share, and that therefore say nothing about one level. */
+    private static final Set<Requirement> GENERAL = Set.of(Requirement.LIVENESS, Requirement.SAFETY);
+
+    /** Returns the rules that are new in this level, and then those of earlier levels. */
     List<String> sentences() {
         Set<String> familiar = rulesOfEarlierLevels();
         List<String> rules = rulesOf(challenge.test());
         rules.sort(Comparator.comparing(familiar::contains)); // moves the familiar rules to the end
-        describeLargestRuns(challenge.test().ranges()).ifPresent(rules::add);
         return rules;
+    }
+
+    /** Returns the {@link #sentences} without the general rules. */
+    List<String> ownSentences() {
+        List<String> generalRules = GENERAL.stream().map(Requirement::rule).toList();
+        return sentences().stream().filter(rule -> !generalRules.contains(rule)).toList();
     }
 
     private Set<String> rulesOfEarlierLevels() {
@@ -64,14 +71,5 @@ record LevelRules(Challenge challenge) {
                 .filter(entry -> headings.contains(entry.headings().getFirst()))
                 .map(entry -> entry.body().getFirst())
                 .toList();
-    }
-
-    /** Returns a sentence about the largest randomized runs, or empty if the search varies no size. */
-    private static Optional<String> describeLargestRuns(Ranges ranges) {
-        String largestSizes = ranges.describeRuns(ranges.maxSizes());
-        if (largestSizes.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of("Some runs have up to " + largestSizes + ". There, a node may be slow, but not wrong.");
     }
 }

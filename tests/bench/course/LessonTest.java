@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.io.Resource;
+import bench.base.term.Screen;
 import bench.base.text.LineWrapper;
 import bench.cli.course.NewCommand.Starter;
 import bench.course.Catalogue;
@@ -12,6 +13,7 @@ import bench.course.WorkloadPage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,8 +39,7 @@ class LessonTest {
     void theFirstPageHasAllThatIsNewAndTheProtocolFollows(String level) {
         Lesson lesson = Lesson.of(level);
         String text = LineWrapper.wrap(lesson.heading() + "\n\n" + lesson.statement(), 0, COLUMNS);
-        List<String> rows = text.split("Some runs have up to|Requests \\(>\\)")[0].lines().toList();
-        assertEquals(List.of(), matches("Checked: +Some runs", text));
+        List<String> rows = text.split("Requests \\(>\\)")[0].lines().toList();
         for (String label : List.of("In Java:", "Services:", "Faults:", "Checked:")) {
             assertTrue(rows.stream().limit(ROWS).anyMatch(row -> row.startsWith(label)), text);
         }
@@ -59,6 +60,48 @@ class LessonTest {
         for (String topic : matches("(?<=maelstrom help )[\\w-]+", hints + Lesson.of(level).statement())) {
             assertEquals(0, MaelstromCommand.run(folder, "help", topic).status(), topic);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2", "3a", "3b", "3c", "3d", "3e", "4"})
+    void theShortStatementFitsAWindowOf100By35(String level) {
+        String text = Lesson.of(level).shortStatement(100);
+        assertTrue(text.lines().count() + Screen.STATUS_BAR_ROWS <= 35, text);
+    }
+
+    @ParameterizedTest
+    @MethodSource("CourseTest#levels")
+    void theShortStatementHasOnlyWhatTheLevelNeeds(String level) {
+        Lesson lesson = Lesson.of(level);
+        String text = lesson.shortStatement(100);
+        for (String part : List.of("Level " + level, "In Java:", "Faults:", "Checked:", "  > {", "  < {")) {
+            assertTrue(text.contains(part), text);
+        }
+        String onlyInHelp = "Stricter:|Afterwards:|See also:|https:|Without faults, and|Acknowledged writes become";
+        assertEquals(List.of(), matches(onlyInHelp, text));
+        assertTrue(lesson.statement().replaceAll("\\s+", " ").contains(lesson.closingQuestion()));
+        assertFalse(lesson.statement().contains("Some runs have up to"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("CourseTest#levels")
+    void theShortStatementIsNoWiderThanItsWindow(String level) {
+        for (int columns : List.of(70, 80, 100)) {
+            Stream<String> rows = Lesson.of(level).shortStatement(columns).lines();
+            assertEquals(List.of(), rows.filter(row -> row.length() > columns).toList());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3d,fewer than 30 messages",
+        "4,seq-kv is sequentially consistent",
+        "6b,Declare Map<Integer",
+        "7c,a majority of the nodes"
+    })
+    void theShortStatementKeepsWhatIsSpecialToTheLevel(String level, String part) {
+        String text = Lesson.of(level).shortStatement(100).replaceAll("\\s+", " ");
+        assertTrue(text.contains(part), text);
     }
 
     @Test

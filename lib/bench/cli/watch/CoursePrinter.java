@@ -18,8 +18,7 @@ record CoursePrinter(TerminalStream out) {
 
     /** Prints the description of a level's task. */
     void printStatement(Exercise exercise) {
-        Lesson lesson = Lesson.of(exercise.level());
-        out.println(out.reflowed(lesson.heading() + "\n\n" + lesson.statement()));
+        out.println(Lesson.of(exercise.level()).shortStatement(out.columns()));
     }
 
     void printTestingNotice(String fileName) {
