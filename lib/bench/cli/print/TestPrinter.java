@@ -7,6 +7,7 @@ import bench.base.shell.Arguments;
 import bench.base.term.TerminalStream;
 import bench.check.Status;
 import bench.cli.print.progress.ProgressPrinter;
+import bench.course.MissedLimits;
 import bench.engine.EngineKind;
 import bench.finding.Finding;
 import bench.program.ShellWords;
@@ -112,6 +113,10 @@ public final class TestPrinter implements TestListener {
             }
         }
 
+        if (result.isValid()) {
+            printMissedLimits(MissedLimits.of(plan().spec().options(), result.figures()));
+        }
+
         boolean ranOnUpstream = result.run().flatMap(RunResult::upstream).isPresent();
         String gap = showsOnlyFailure ? "" : "\n";
         runPrinter.closingLine(result.ending(), ranOnUpstream).ifPresent(line -> out.println(gap + line));
@@ -125,6 +130,21 @@ public final class TestPrinter implements TestListener {
         if (result.isValid()) {
             new Summary(context).warning(result.findings());
         }
+    }
+
+    /** Prints a note if a run has passed fly.io's command, but would not pass any of the levels that use it. */
+    private void printMissedLimits(List<MissedLimits> missed) {
+        if (missed.isEmpty()) {
+            return;
+        }
+        String levels = missed.stream().map(MissedLimits::level).collect(Collectors.joining(" or "));
+        List<String> lines = new ArrayList<>();
+        lines.add("This command checks no limits, and the run does not meet those of level " + levels + ".");
+        for (MissedLimits atLevel : missed) {
+            atLevel.sentences().forEach(sentence -> lines.add(atLevel.level() + ": " + sentence));
+        }
+        lines.add("To test with the limits: maelstrom challenge " + missed.getFirst().level() + " FILE");
+        new Summary(context).figure("Note", lines);
     }
 
     /**

@@ -121,6 +121,7 @@ class ClassroomTest {
                 JsonMapper.shared().readTree(new ClassroomTable(List.of(), List.of(ada)).json()).at("/0/costs");
         assertEquals(1.7, costs.at("/3d/msgs-per-op").asDouble(), 0.3, costs::toString);
         assertTrue(costs.at("/3d/max-ms").asDouble() > 200, "the hub's two hops take 200 ms: " + costs);
+        assertTrue(costs.at("/3d/bytes-per-op").asDouble() > costs.at("/3d/msgs-per-op").asDouble(), costs::toString);
         assertTrue(costs.at("/3e/msgs-per-op").isNull(), costs::toString);
         assertEquals(ada, grade(0));
     }

@@ -64,6 +64,22 @@ class JepsenEngineTest {
         assertEquals(1, runs.get("2").get().status(), runs.get("2").get().out());
     }
 
+    @Test
+    void flyIosCommandKeepsUpstreamsVerdictAndNamesTheMissedLimits() throws IOException {
+        maelstrom("""
+                mkdir -p store/broadcast/20260101
+                echo '{:valid? true, :net {:servers {:send-count 1, :msgs-per-op 25}},
+                  :workload {:stable-latencies {0.5 450, 1 500}}}' >store/broadcast/20260101/results.edn
+                ln -s 20260101 store/broadcast/latest
+                """);
+        Shell.Result result = MaelstromCommand.run(shell, "test", "--engine", "jepsen", "--once", "--bin",
+                node.toString(), "--latency=100", "--rate", "100", "--node-count", "25", "--time-limit", "20",
+                "--workload", "broadcast");
+        assertEquals(0, result.status(), result::toString);
+        assertTrue(result.out().contains("3d: The median stable latency is 450 ms"), result::toString);
+        assertTrue(result.out().contains("3e: There were 25 server messages"), result::toString);
+    }
+
     /** Its command takes the Java of the PATH; Homebrew, for example, puts none there. */
     @Tag("slow")
     @Test
