@@ -19,18 +19,19 @@ function latency(millis) {
 }
 
 /**
- * Shows the tests that have figures: the levels, and whatever else was run more than once. The last one is on top. In a
- * class, each person has trends of their own, and only where there are several runs.
+ * Shows the tests that have figures of several runs: first the levels in their order, and then the other tests, with
+ * the latest on top. In a class, each person has trends of their own.
  */
 function showTrends({levels, runs, table}) {
-  const groups = d3.groups(runs.filter(run => run.test !== null), run => personOf(run, table),
-      run => run.level ?? run.test);
-  const shown = groups.flatMap(([person, tests]) => tests.map(([name, own]) => {
-    const level = levels.find(each => each.name === name);
-    if (own.length === 1 && (level === undefined || person !== undefined)) {
-      return null;
-    }
-    const {name: heading, ...rest} = level
+  const testOf = run => run.level ?? run.test;
+  const position = ([name]) => {
+    const index = levels.findIndex(level => level.name === name);
+    return index < 0 ? levels.length : index;
+  };
+  const groups = d3.groups(runs.filter(run => run.test !== null), testOf, run => personOf(run, table));
+  const tests = d3.sort(groups, position);
+  const shown = tests.flatMap(([name, people]) => d3.sort(people, ([person]) => person ?? "").map(([person, own]) => {
+    const {name: heading, ...rest} = levels.find(level => level.name === name)
         ?? {name: own[0].workload, title: name.replace(/^-w \S+ /, ""), limits: {}};
     return trends({name: person === undefined ? heading : `${heading}, ${shorten(person, 40)}`, ...rest}, own);
   })).filter(each => each !== null);
@@ -38,20 +39,25 @@ function showTrends({levels, runs, table}) {
   byId("levels").replaceChildren(...shown);
 }
 
-/** @param runs of this level, the newest first */
+/**
+ * Returns the charts of one level, or null if it has none. A single point shows no trend, and gets no chart.
+ *
+ * @param runs of this level, the newest first
+ */
 function trends(level, runs) {
-  const isMeasured = ({name}) => runs.some(run => run.verdict === "valid" && run[name] > 0);
+  const pointsOf = ({name}) => runs.filter(run => run[name] !== null).slice(0, MOST_POINTS).reverse();
+  const hasChart = measure => pointsOf(measure).length > 1
+      && runs.some(run => run.verdict === "valid" && run[measure.name] > 0);
   const charts = MEASURES.map(measure => {
-    if (!isMeasured(measure)) {
+    if (!hasChart(measure)) {
       return element("figure", {class: "trend"}); // keeps the place, so that columns stay columns
     }
-    const measured = runs.filter(run => run[measure.name] !== null).slice(0, MOST_POINTS).reverse();
-    return trend(measure, measured, scriptsOf(runs), [
+    return trend(measure, pointsOf(measure), scriptsOf(runs), [
       {words: "limit", value: level.limits[measure.name] ?? 0},
       {words: "best published", value: measure.name === "messages" ? level.best ?? 0 : 0, note: level.note},
     ].filter(({value}) => value > 0));
   });
-  return !MEASURES.some(isMeasured) ? null : element("section", {class: "level"},
+  return !MEASURES.some(hasChart) ? null : element("section", {class: "level"},
       element("div", {}, element("h3", {}, level.name), element("p", {}, shorten(level.title, 120)), scriptKeys(runs)),
       ...charts);
 }
