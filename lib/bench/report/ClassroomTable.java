@@ -28,7 +28,11 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     /** The file in {@code store/} that the web page reads. */
     private static final String FILE = "class.json";
 
-    static final String COST_TITLE = "Cost of passed levels: server messages per operation, and stable latency";
+    static final String COST_TITLE =
+            "Cost of passed levels: server messages and bytes per operation, and stable latency";
+
+    /** What was measured in the official run of a level. */
+    public record Metrics(Figures figures, double bytesPerOperation) {}
 
     /**
      * What one person has reached.
@@ -44,7 +48,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     public record Person(
             String name,
             Map<String, Status> verdictsByLevel,
-            Map<String, Figures> metricsByLevel,
+            Map<String, Metrics> metricsByLevel,
             String firstFailedLevel,
             String explanation,
             Optional<Path> failingRunFolder,
@@ -129,7 +133,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         List<Object> headings = new ArrayList<>(List.of("name", "passed"));
         levels.forEach(level -> headings.add("level " + level));
         headings.addAll(List.of("fails", "why"));
-        CostColumn.ALL.forEach(column -> headings.add(column.level() + " " + column.metric().field()));
+        CostColumn.FOR_SCRIPTS.forEach(column -> headings.add(column.level() + " " + column.metric().field()));
         return headings;
     }
 
@@ -137,7 +141,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         List<Object> cells = new ArrayList<>(List.of(person.name, person.passedLevelCount()));
         levels.forEach(level -> cells.add(Objects.toString(person.verdictsByLevel.get(level), "")));
         cells.addAll(List.of(person.firstFailedLevel, person.explanationWithCopies()));
-        CostColumn.ALL.forEach(column -> cells.add(column.valueFor(person)));
+        CostColumn.FOR_SCRIPTS.forEach(column -> cells.add(column.valueFor(person)));
         return cells;
     }
 
@@ -164,7 +168,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     /** Returns a person's costs by level and metric. A missing value is null. */
     private static Map<String, Map<String, Double>> costsByLevel(Person person) {
         Map<String, Map<String, Double>> costs = new LinkedHashMap<>();
-        for (CostColumn column : CostColumn.ALL) {
+        for (CostColumn column : CostColumn.FOR_SCRIPTS) {
             Map<String, Double> byMetric = costs.computeIfAbsent(column.level(), _ -> new LinkedHashMap<>());
             byMetric.put(column.metric().field(), column.valueFor(person));
         }

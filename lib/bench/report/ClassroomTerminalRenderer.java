@@ -17,8 +17,8 @@ record ClassroomTerminalRenderer(ClassroomTable table, UnaryOperator<String> dim
 
     private static final int NAME_WIDTH = 24;
 
-    /** The number of spaces by which a column of costs is wider than its heading. */
-    private static final int COST_PADDING = 2;
+    /** The number of spaces before each column of costs. */
+    private static final int COST_GAP = 2;
 
     /** The format of a person's line in the terminal: name, passed levels, failing level, and reason. */
     private static final String PROGRESS_FORMAT = "%-" + NAME_WIDTH + "s %-8s %-5s %s";
@@ -39,9 +39,7 @@ record ClassroomTerminalRenderer(ClassroomTable table, UnaryOperator<String> dim
         if (!costs.isEmpty()) {
             lines.add("");
             lines.add(ClassroomTable.COST_TITLE);
-            lines.add(dim.apply(costLine(ClassroomTable.costRow("", CostColumn::level))));
-            lines.add(dim.apply(costLine(ClassroomTable.costRow("name", column -> column.metric().heading()))));
-            costs.forEach(row -> lines.add(costLine(row)));
+            lines.addAll(costLines(costs));
         }
         return String.join("\n", lines);
     }
@@ -53,15 +51,36 @@ record ClassroomTerminalRenderer(ClassroomTable table, UnaryOperator<String> dim
         return truncate(line.stripTrailing(), TERMINAL_WIDTH);
     }
 
-    /** Lays out a row of costs for the terminal: the name is aligned to the left, and the values to the right. */
-    private static String costLine(List<String> row) {
+    /** Returns the table of costs. A heading takes three rows, so that all columns fit the terminal. */
+    private List<String> costLines(List<List<String>> costs) {
+        List<List<String>> headings =
+                List.of(
+                        ClassroomTable.costRow("", CostColumn::level),
+                        ClassroomTable.costRow("", column -> column.metric().quantity()),
+                        ClassroomTable.costRow("name", column -> column.metric().unit().strip()));
+        String format = costFormat(Stream.concat(headings.stream(), costs.stream()).toList());
+
+        List<String> lines = new ArrayList<>();
+        headings.forEach(row -> lines.add(dim.apply(costLine(format, row))));
+        costs.forEach(row -> lines.add(costLine(format, row)));
+        return lines;
+    }
+
+    /** Returns the format for these rows: the name is aligned to the left, and the values to the right. */
+    private static String costFormat(List<List<String>> rows) {
         StringBuilder format = new StringBuilder("%-" + NAME_WIDTH + "s");
-        for (CostColumn column : CostColumn.ALL) {
-            int width = column.metric().heading().length() + COST_PADDING;
-            format.append(" %").append(width).append("s");
+        for (int column = 1; column < rows.getFirst().size(); column++) {
+            int width = 0;
+            for (List<String> row : rows) {
+                width = Math.max(width, row.get(column).length());
+            }
+            format.append("%").append(COST_GAP + width).append("s");
         }
-        Object[] cells = row.stream().map(cell -> truncate(Printable.text(cell), NAME_WIDTH)).toArray();
-        return format.toString().formatted(cells);
+        return format.toString();
+    }
+
+    private static String costLine(String format, List<String> row) {
+        return format.formatted(row.stream().map(cell -> truncate(Printable.text(cell), NAME_WIDTH)).toArray());
     }
 
     private static String truncate(String text, int maxLength) {

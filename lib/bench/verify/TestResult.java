@@ -32,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param store    the folder of the deciding run, which is the run that the verdict is based on
  * @param results  the content of that run's {@code results.edn}; empty if there is no such file
  * @param figures  the metrics of the official run, such as messages per operation
+ * @param bytesPerOperation the size of the official run's server messages, per operation; 0 if there is no such run
  * @param search   present if the test's plan has randomized runs
  * @param cases    how often each anomaly occurred, if the engine can tell
  * @param runs     the runs themselves, as far as they are still in memory
@@ -47,6 +48,7 @@ public record TestResult(
         Optional<Path> store,
         @JsonIgnore EdnMap results,
         Figures figures,
+        double bytesPerOperation,
         Optional<Search> search,
         Map<String, Integer> cases,
         @JsonIgnore RetainedRuns runs,
@@ -67,6 +69,7 @@ public record TestResult(
                 Optional.empty(),
                 EdnMap.NONE,
                 Figures.NONE,
+                /* bytesPerOperation= */ 0,
                 Optional.empty(),
                 Map.of(),
                 RetainedRuns.NONE,
@@ -86,6 +89,7 @@ public record TestResult(
             draft.store = run.store().map(Store::folder);
             draft.results = results;
             draft.figures = Figures.of(results);
+            draft.bytesPerOperation = report.explainer().run.bytesPerOperation();
             draft.cases = run.anomalyCounts();
             draft.runs = RetainedRuns.of(Optional.of(report), Optional.empty());
         });
@@ -140,6 +144,7 @@ public record TestResult(
     public TestResult withMetricsOf(TestResult official) {
         return copyWith(draft -> {
             draft.figures = official.figures;
+            draft.bytesPerOperation = official.bytesPerOperation;
             draft.cases = official.cases.isEmpty() ? cases : official.cases;
         });
     }
@@ -314,6 +319,7 @@ public record TestResult(
                 draft.store,
                 draft.results,
                 draft.figures,
+                draft.bytesPerOperation,
                 draft.search,
                 draft.cases,
                 draft.runs,
@@ -330,6 +336,7 @@ public record TestResult(
         Optional<Path> store = store();
         EdnMap results = results();
         Figures figures = figures();
+        double bytesPerOperation = bytesPerOperation();
         Optional<Search> search = search();
         Map<String, Integer> cases = cases();
         RetainedRuns runs = runs();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.check.Status;
 import bench.report.ClassroomTable;
+import bench.report.ClassroomTable.Metrics;
 import bench.report.ClassroomTable.Person;
 import bench.run.result.Figures;
 import org.junit.jupiter.api.Test;
@@ -14,14 +15,14 @@ import tools.jackson.databind.json.JsonMapper;
 /** Each form of the table shows the costs of passes, and keeps the names and stories of participants as text. */
 class ClassroomTableTest {
 
-    private static final Map<String, Figures> FIGURES =
+    private static final Map<String, Metrics> METRICS =
             Map.of(
                     "3d",
-                    new Figures(23.456, 82.0, 99.0, 1.0),
+                    new Metrics(new Figures(23.456, 82.0, 99.0, 1.0), 53795.25),
                     "3e",
-                    new Figures(0.75, 950.0, 1790.0, 1.0),
+                    new Metrics(new Figures(0.75, 950.0, 1790.0, 1.0), 961),
                     "5c",
-                    new Figures(1.25, null, null, 1.0));
+                    new Metrics(new Figures(1.25, null, null, 1.0), 80.5));
 
     private static Person person(String name, String story) {
         return new Person(
@@ -30,7 +31,7 @@ class ClassroomTableTest {
 
     /** Somebody whose runs have metrics, however they have ended. */
     private static Person measured(String name, Map<String, Status> endings) {
-        return new Person(name, endings, FIGURES, "", "", Optional.empty(), Set.of(), List.of());
+        return new Person(name, endings, METRICS, "", "", Optional.empty(), Set.of(), List.of());
     }
 
     private static ClassroomTable designs() {
@@ -74,13 +75,13 @@ class ClassroomTableTest {
         assertTrue(
                 table(person("=HYPERLINK(\"a\",\"b\")", ""))
                         .csv()
-                        .contains("\n\"'=HYPERLINK(\"\"a\"\",\"\"b\"\")\",0,invalid,,1,,,,,,,,\n"));
+                        .contains("\n\"'=HYPERLINK(\"\"a\"\",\"\"b\"\")\",0,invalid,,1,,,,,,,,,,,\n"));
     }
 
     @Test
     void aCellHoldsCommasQuotesAndLineEnds() {
         assertEquals(
-                List.of("bob,0,invalid,,1,\"a, \"\"b\"\"\\u000ac\",,,,,,,"),
+                List.of("bob,0,invalid,,1,\"a, \"\"b\"\"\\u000ac\",,,,,,,,,,"),
                 table(person("bob", "a, \"b\"\nc")).csv().lines().skip(1).toList());
     }
 
@@ -89,10 +90,11 @@ class ClassroomTableTest {
         assertEquals(
                 """
                 name,passed,level 1,level 2,fails,why,\
-                3d msgs-per-op,3d median-ms,3d max-ms,3e msgs-per-op,3e median-ms,3e max-ms,5c msgs-per-op
-                cyd,0,,,,,,,,,,,
-                '=b|b,1,,,,,23.456,82.0,99.0,,,,
-                ada,3,,,,,23.456,82.0,99.0,0.75,950.0,1790.0,1.25
+                3d msgs-per-op,3d median-ms,3d max-ms,3e msgs-per-op,3e median-ms,3e max-ms,5c msgs-per-op,\
+                3d bytes-per-op,3e bytes-per-op,5c bytes-per-op
+                cyd,0,,,,,,,,,,,,,,
+                '=b|b,1,,,,,23.456,82.0,99.0,,,,,53795.25,,
+                ada,3,,,,,23.456,82.0,99.0,0.75,950.0,1790.0,1.25,53795.25,961.0,80.5
                 """,
                 designs().csv());
     }
@@ -101,19 +103,21 @@ class ClassroomTableTest {
     void theCostsOfPassesFollowInASecondTable() {
         assertEquals(
                 """
-                Cost of passed levels: server messages per operation, and stable latency
-                                               3d          3d       3d       3e          3e       3e       5c
-                name                       msg/op   median ms   max ms   msg/op   median ms   max ms   msg/op
-                =b|b                         23.5          82       99        -           -        -        -
-                ada                          23.5          82       99     0.75         950     1790     1.25\
+                Cost of passed levels: server messages and bytes per operation, and stable latency
+                                            3d     3d      3d   3d    3e     3e      3e    3e    5c     5c
+                                           msg  bytes  median  max   msg  bytes  median   max   msg  bytes
+                name                       /op    /op      ms   ms   /op    /op      ms    ms   /op    /op
+                =b|b                      23.5  53795      82   99     -      -       -     -     -      -
+                ada                       23.5  53795      82   99  0.75    961     950  1790  1.25   80.5\
                 """,
                 designs().forTerminal(dim -> dim, good -> good).split("\n\n")[1]);
         assertEquals(
                 """
-                | name | 3d msg/op | 3d median ms | 3d max ms | 3e msg/op | 3e median ms | 3e max ms | 5c msg/op |
-                | --- | --- | --- | --- | --- | --- | --- | --- |
-                | =b\\|b | 23.5 | 82 | 99 | - | - | - | - |
-                | ada | 23.5 | 82 | 99 | 0.75 | 950 | 1790 | 1.25 |\
+                | name | 3d msg/op | 3d bytes/op | 3d median ms | 3d max ms \
+                | 3e msg/op | 3e bytes/op | 3e median ms | 3e max ms | 5c msg/op | 5c bytes/op |
+                | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |
+                | =b\\|b | 23.5 | 53795 | 82 | 99 | - | - | - | - | - | - |
+                | ada | 23.5 | 53795 | 82 | 99 | 0.75 | 961 | 950 | 1790 | 1.25 | 80.5 |\
                 """,
                 designs().markdown().split("\n\n")[2]);
     }
@@ -128,9 +132,10 @@ class ClassroomTableTest {
                 JsonMapper.shared()
                         .readTree(
                                 """
-                                {"3d": {"msgs-per-op": 23.456, "median-ms": 82.0, "max-ms": 99.0},
-                                 "3e": {"msgs-per-op": null, "median-ms": null, "max-ms": null},
-                                 "5c": {"msgs-per-op": null}}\
+                                {"3d": {"msgs-per-op": 23.456, "median-ms": 82.0, "max-ms": 99.0,
+                                        "bytes-per-op": 53795.25},
+                                 "3e": {"msgs-per-op": null, "median-ms": null, "max-ms": null, "bytes-per-op": null},
+                                 "5c": {"msgs-per-op": null, "bytes-per-op": null}}\
                                 """),
                 bob.get("costs"));
     }

@@ -6,7 +6,6 @@ import bench.check.Status;
 import bench.course.Catalogue;
 import bench.course.discover.Submission;
 import bench.report.ClassroomTable;
-import bench.run.result.Figures;
 import bench.verify.TestResult;
 
 /** What is known so far about one student of a class: the programs, and their grades. It is not thread-safe. */
@@ -59,8 +58,8 @@ final class StudentResults {
 
         Map<String, Status> statusByLevel = new LinkedHashMap<>();
         bestResults.forEach(result -> statusByLevel.put(result.test(), result.ending()));
-        Map<String, Figures> metricsByLevel =
-                bestResults.stream().collect(Collectors.toMap(TestResult::test, TestResult::figures));
+        Map<String, ClassroomTable.Metrics> metricsByLevel =
+                bestResults.stream().collect(Collectors.toMap(TestResult::test, StudentResults::metricsOf));
         Set<String> waiting = levelsAwaitingGrade(statusByLevel.keySet());
 
         Optional<TestResult> failure =
@@ -73,6 +72,10 @@ final class StudentResults {
 
         return new ClassroomTable.Person(
                 name, statusByLevel, metricsByLevel, failedLevel, explanation, failingRun, waiting, copies);
+    }
+
+    private static ClassroomTable.Metrics metricsOf(TestResult result) {
+        return new ClassroomTable.Metrics(result.figures(), result.bytesPerOperation());
     }
 
     /** Returns the levels that have a program but no grade yet. After a problem, no further grades are expected. */

@@ -37,9 +37,11 @@ class RunsBrowserTest {
 
     @BeforeEach
     void open() throws IOException {
-        server = new StoreServer(folder.resolve("store"), "localhost", 0, List.of(new RunSummary.Level("3d",
-                "Broadcast, few messages",
-                CommandReader.optionsIn(List.of("-w", "broadcast", "--max-msgs-per-op", "30")), 7.75, "")));
+        server = new StoreServer(folder.resolve("store"), "localhost", 0, List.of(
+                new RunSummary.Level("3a", "Broadcast, one node",
+                        CommandReader.optionsIn(List.of("-w", "broadcast", "--node-count", "1")), null, ""),
+                new RunSummary.Level("3d", "Broadcast, few messages",
+                        CommandReader.optionsIn(List.of("-w", "broadcast", "--max-msgs-per-op", "30")), 7.75, "")));
         browser = Chromium.start();
         browser.manage().timeouts().scriptTimeout(PATIENCE).pageLoadTimeout(PATIENCE);
         browser.get(server.address().toString());
@@ -55,12 +57,14 @@ class RunsBrowserTest {
     }
 
     /** Adds a run of a script, which ends at a time of the first day of 2026. */
-    private void run(String time, String script, double messages, String story) throws IOException {
+    private void run(String time, String script, double messages, String story, String... options) throws IOException {
         Path made = Files.createDirectories(folder.resolve("store/broadcast/20260101T" + time + ".000"));
         JsonMapper json = JsonMapper.shared();
         ReportSample.write(made, story);
+        List<String> command = new ArrayList<>(List.of("test", "-w", "broadcast", "--bin", folder + "/" + script));
+        command.addAll(List.of(options));
         Files.writeString(made.resolve("test.edn"), "{:version 1, :engine \"sim\", :command %s}".formatted(
-                json.writeValueAsString(List.of("test", "-w", "broadcast", "--bin", folder + "/" + script))));
+                json.writeValueAsString(command)));
         Files.writeString(made.resolve("stories.edn"), story.isEmpty() ? "[]"
                 : "[{:title %s, :lines [], :hint [], :operations []}]".formatted(json.writeValueAsString(story)));
         Files.writeString(made.resolve("results.edn"), """
@@ -125,6 +129,22 @@ class RunsBrowserTest {
     }
 
     @Test
+    void chartsNeedTwoPointsAndFollowTheOrderOfTheLevels() throws IOException {
+        run("100000", "first.java", 2, "", "--node-count", "1");
+        waitFor("#runs", "first.java");
+        assertEquals("", text("#trends"));
+
+        run("100100", "first.java", 3, "", "--node-count", "1");
+        run("100200", "second.java", 20, "");
+        run("100300", "second.java", 15, "");
+        run("100400", "own.java", 5, "", "--node-count", "7");
+        run("100500", "last.java", 6, "", "--node-count", "7");
+        waitFor("#runs", "last.java");
+        assertEquals(List.of("3a", "3d", "broadcast"), browser.findElements(By.cssSelector(".level h3")).stream()
+                .map(WebElement::getText).toList());
+    }
+
+    @Test
     void aClassSeesHowFarEverybodyHasCome() throws IOException {
         List<String> levels = List.of("1", "2");
         new ClassroomTable(levels, List.of(new ClassroomTable.Person("ada", Map.of("1", Status.VALID), Map.of(), "", "",
@@ -135,7 +155,8 @@ class RunsBrowserTest {
         run("100000", "ada/mine.java", 20, "");
         run("100100", "ada/mine.java", 1, "7 is lost");
         run("100200", "bob/mine.java", 9, "");
-        waitFor("#runs", "bob/mine.java");
+        run("100300", "bob/other.java", 8, "");
+        waitFor("#runs", "bob/other.java");
         assertEquals(List.of("3d", "3d, ada"), browser.findElements(By.cssSelector(".level h3")).stream()
                 .map(WebElement::getText).toList(), "the class and everybody else have separate trends");
         assertTrue(text("#levels").contains("20 messages per operation"), "a run that lost a value has no figure");
@@ -151,10 +172,10 @@ class RunsBrowserTest {
     @Test
     void aClassComparesCostsUnlessAnEarlierReleaseHasGradedIt() throws IOException {
         new ClassroomTable(List.of("3d"), List.of(new ClassroomTable.Person(HOSTILE, Map.of("3d", Status.VALID),
-                Map.of("3d", new Figures(1.6789, 310.0, 440.0, 1.0)), "", "", Optional.empty(), Set.of(), List.of())))
-                .write(folder);
+                Map.of("3d", new ClassroomTable.Metrics(new Figures(1.6789, 310.0, 440.0, 1.0), 961)), "", "",
+                Optional.empty(), Set.of(), List.of()))).write(folder);
         waitFor("#costs", "3d median ms");
-        assertEquals(HOSTILE + " 1.68 310 440 - - - -", text("#costs tbody"));
+        assertEquals(HOSTILE + " 1.68 961 310 440 - - - - - -", text("#costs tbody"));
         assertEquals(List.of(), browser.findElements(By.tagName("img")), "names stay text");
 
         AtomicFile.write(folder.resolve("store/class.json"), """
