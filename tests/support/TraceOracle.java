@@ -398,6 +398,16 @@ final class TraceOracle {
                         && newest(label, message, at)
                                 .filter(value -> !value.equals(journal.storeReply(at).orElseThrow().path("value")))
                                 .isPresent();
+            } else if (label.equals("changes nothing, so seq-kv may apply it to an old state")) {
+                return isStaleCompareAndSet(message, at);
+            } else if (label.startsWith("the newest is ")) {
+                return isStaleCompareAndSet(message, at) && newest(label, message, at).isPresent();
+            } else if (label.equals("the newest differs")) {
+                return isStaleCompareAndSet(message, at);
+            } else if (label.equals("stale: the newest differs")) {
+                JsonNode valueRead = journal.storeReply(at).orElseThrow().path("value");
+                return message.type().equals("read")
+                        && journal.newestValue(message, at).filter(value -> !value.equals(valueRead)).isPresent();
             } else if (label.startsWith("overwrites ")) {
                 return message.type().equals("write") && newest(label, message, at).isPresent();
             } else if (label.contains("sent before step ")) { // of repetitions, only the first was
@@ -420,9 +430,19 @@ final class TraceOracle {
             };
         }
 
+        /** Whether seq-kv has given a compare-and-set another result than the last value written would have. */
+        private boolean isStaleCompareAndSet(JournalFacts.Sent request, int at) {
+            Optional<JsonNode> newest = journal.newestValue(request, at);
+            if (!request.type().equals("cas") || !request.send.dest().equals("seq-kv") || newest.isEmpty()) {
+                return false;
+            }
+            int errorOnNewest = newest.get().equals(request.body().path("from")) ? 0 : 22;
+            return journal.storeReply(at).orElseThrow().path("code").asInt(0) != errorOnNewest;
+        }
+
         /** The newest value of a request's key, if the label names it. */
         private Optional<JsonNode> newest(String label, JournalFacts.Sent request, int at) {
-            String shown = label.replaceFirst("stale: the newest is |overwrites ", "");
+            String shown = label.replaceFirst("(stale: )?the newest is |overwrites ", "");
             return journal.newestValue(request, at).filter(value -> abbreviates(shown, value.toString()));
         }
 

@@ -123,7 +123,7 @@ public final class ClusterBuilder {
             SimEngine sim = service.engines().sim();
             NodeFactory nodes = sim.player(plan.request()).nodes();
             Function<RunExplainer, SourceLocator> newLocator =
-                    explainer -> new SourceLocator(sim, plan.request(), explainer);
+                    explainer -> new SourceLocator(sim, plan.request(), plan.request().options(), explainer);
             return new ClusterRun(context, spec, nodes, Optional.of(newLocator), invariants);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -126,7 +126,7 @@ final class RunReporter {
     }
 
     private SourceLocator locator(RunReport report) {
-        return new SourceLocator(sim, requestOf(report), report.explainer());
+        return new SourceLocator(sim, requestOf(report), testRequest.options(), report.explainer());
     }
 
     private Request requestOf(RunReport report) {

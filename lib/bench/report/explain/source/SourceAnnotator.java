@@ -2,6 +2,7 @@ package bench.report.explain.source;
 
 import module java.base;
 import bench.engine.replay.RecordedStacks;
+import bench.engine.replay.Turn;
 import bench.finding.Frame;
 import bench.history.Journal;
 import bench.node.stack.ThreadState;
@@ -176,6 +177,16 @@ public final class SourceAnnotator {
     /** Whether a thread waits for a lock that it holds itself, or whose holder has ended. */
     private static boolean waitsForLockForever(ThreadState thread) {
         return thread.holder().isPresent() && thread.holder().get().status() != ThreadState.LockHolder.Status.ALIVE;
+    }
+
+    /** Returns the turns that the replay has recorded, in the order of time. */
+    List<Turn> turns() {
+        return replay.turns();
+    }
+
+    /** Returns the text of each of the user's files in which the replay has recorded a line. */
+    List<String> sources() {
+        return files.wholeTexts();
     }
 
     /** Returns why no explanation got a line, as the end of a sentence. */

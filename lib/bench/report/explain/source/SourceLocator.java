@@ -3,9 +3,11 @@ package bench.report.explain.source;
 import module java.base;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
+import bench.engine.replay.Turn;
 import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.finding.Finding.Kind;
+import bench.finding.Finding.Severity;
 import bench.history.Journal;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
@@ -13,7 +15,10 @@ import bench.report.explain.Explanations;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.mistake.MapKeyNote;
+import bench.report.explain.mistake.WaitingHandlerNote;
 import bench.report.explain.source.AnnotatingReplay.Annotation;
+import bench.run.TestOptions;
 import bench.run.result.RunResult;
 
 /**
@@ -24,8 +29,11 @@ import bench.run.result.RunResult;
  *
  * <p>Only the <i>leading</i> explanation gets lines. It explains the run's first problem. A node is called
  * <i>deaf</i> if it has printed something after which Maelstrom no longer reads its output.
+ *
+ * @param request the program, and the options of the run
+ * @param test    the options of the whole test. Its quiet run and its shrunk runs lack some of the faults
  */
-public record SourceLocator(SimEngine engine, Request request, RunExplainer explainer) {
+public record SourceLocator(SimEngine engine, Request request, TestOptions test, RunExplainer explainer) {
 
     /**
      * An explanation whose trace has source lines, as far as they were found.
@@ -50,8 +58,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         if (kind == Kind.BREAKDOWN && run.failure().isPresent()) {
             located = locateNodeFailure(leading, run.failure().get(), events);
         } else if (!leading.trace().steps().isEmpty() || kind == Kind.DEAF_NODE) {
-            Annotation withDeadlock = annotator -> DeadlockExplainer.annotateWithDeadlock(annotator, leading);
-            located = newReplay(events).replayTracedNodes(leading, withDeadlock);
+            located = newReplay(events).replayTracedNodes(leading, annotator -> annotateLeading(annotator, leading));
         } else {
             return findings;
         }
@@ -64,6 +71,20 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         boolean dependsOnReplay = run.failure().isEmpty() && leading.source().isEmpty();
         boolean showsNote = located.isOutOfBudget() || dependsOnReplay;
         return showsNote ? result.mergedWith(located.explainedNotes()) : result;
+    }
+
+    /** Annotates the leading explanation. Below a failure's title, names the common mistakes that the replay shows. */
+    private List<Explanation> annotateLeading(SourceAnnotator annotator, Explanation leading) {
+        List<Explanation> annotated = new ArrayList<>(DeadlockExplainer.annotateWithDeadlock(annotator, leading));
+        if (leading.finding().severity() != Severity.ERROR) {
+            return annotated;
+        }
+        List<Turn> turns = annotator.turns();
+        WaitingHandlerNote waitingHandler = new WaitingHandlerNote(explainer.run, test, request.usesHelper(), turns);
+        List<String> notes = new ArrayList<>(waitingHandler.linesFor(leading.finding()));
+        notes.addAll(new MapKeyNote(explainer.run, turns, annotator.sources()).linesFor(leading));
+        annotated.set(0, annotated.getFirst().withMoreLines(notes));
+        return annotated;
     }
 
     /** Adds source lines and the values of fields to the trace of a run that passes, or that is not stored. */

@@ -8,13 +8,22 @@ import tools.jackson.databind.node.MissingNode;
 /**
  * Tracks the newest value of each key in Maelstrom's key-value services, from the requests that they answer.
  *
- * <p>This reveals two things that no message shows: that a read was stale, and that a write replaced a value which its
- * sender had not seen. For example, if n0 reads 1, n1 writes 2, and n0 then writes 3, the last request gets the remark
- * {@code overwrites 2}.
+ * <p>This reveals two things that no message shows: that a request met an old state, and that a write replaced a value
+ * which its sender had not seen. For example, if n0 reads 1, n1 writes 2, and n0 then writes 3, the last request gets
+ * the remark {@code overwrites 2}.
  */
 final class StoreModel {
 
+    private static final String SEQ_KV = "seq-kv";
+
+    // The error codes of a store.
+    private static final int KEY_DOES_NOT_EXIST = 20;
+    private static final int PRECONDITION_FAILED = 22;
+
     private final Map<Key, Version> newestVersions = new HashMap<>();
+
+    /** The values that each written key may have now: several after a write that may have had no effect. */
+    private final Map<Key, Set<JsonNode>> possibleValues = new HashMap<>();
 
     /** The version that each reader has last read or written. */
     private final Map<Reader, Version> seenVersions = new HashMap<>();
@@ -44,7 +53,7 @@ final class StoreModel {
      * What the model knows about one request.
      *
      * @param lastWrite the last earlier request that wrote the same key
-     * @param remark    present if the request was a stale read, or replaced a value that its sender had not seen
+     * @param remark    present if the request met an old state, or replaced a value that its sender had not seen
      */
     record Outcome(Optional<MessageEntry> lastWrite, Optional<Remark> remark) {}
 
@@ -56,9 +65,17 @@ final class StoreModel {
      */
     record Remark(String text, boolean destroysUnseenValue) {
 
-        static Remark ofStaleRead(JsonNode newest) {
-            return new Remark(
-                    "stale: the newest is " + MessageEntry.abbreviate(newest), /* destroysUnseenValue= */ false);
+        private static Remark ofStaleRead(Version newest) {
+            return new Remark("stale: " + describe(newest), /* destroysUnseenValue= */ false);
+        }
+
+        private static Remark ofStaleCompareAndSet(Version newest) {
+            String text = "changes nothing, so seq-kv may apply it to an old state; " + describe(newest);
+            return new Remark(text, /* destroysUnseenValue= */ false);
+        }
+
+        private static String describe(Version newest) {
+            return newest.isCertain ? "the newest is " + MessageEntry.abbreviate(newest.value) : "the newest differs";
         }
 
         static Remark ofOverwrite(JsonNode unseen, JsonNode written) {
@@ -81,6 +98,9 @@ final class StoreModel {
         if (request.type().equals("read")) {
             return new Outcome(lastWrite, applyRead(reader, reply.path("value")));
         }
+        if (request.type().equals("cas") && hasMetOldState(key, body, reply)) {
+            return new Outcome(lastWrite, Optional.of(Remark.ofStaleCompareAndSet(newestVersionOf(key))));
+        }
         if (!body.has("key") || isError(reply)) {
             return new Outcome(lastWrite, Optional.empty()); // the request has changed no key
         }
@@ -95,18 +115,38 @@ final class StoreModel {
         return reply.path("type").asString("").equals("error");
     }
 
+    /**
+     * Whether seq-kv has certainly answered a compare-and-set from an old state, because the newest state would have
+     * given another result. That happens only to one that changes nothing: it fails, or sets a value to itself.
+     */
+    private boolean hasMetOldState(Key key, JsonNode request, JsonNode reply) {
+        if (!key.service.equals(SEQ_KV) || !possibleValues.containsKey(key) || !request.has("from")) {
+            return false;
+        }
+        JsonNode from = request.get("from");
+        Set<JsonNode> newestValues = possibleValues.get(key);
+        if (!isError(reply)) {
+            return from.equals(request.path("to")) && !newestValues.contains(from);
+        }
+        return switch (reply.path("code").asInt(0)) {
+            case KEY_DOES_NOT_EXIST -> true; // the key has been written, and no request deletes a key
+            case PRECONDITION_FAILED -> newestValues.equals(Set.of(from));
+            default -> false;
+        };
+    }
+
     /** Notes what a reader has seen. Returns a remark if the read was stale. */
     private Optional<Remark> applyRead(Reader reader, JsonNode valueRead) {
         Version newest = newestVersionOf(reader.key);
-        boolean isStale = newest.isCertain && !valueRead.equals(newest.value);
+        boolean isStale = possibleValues.containsKey(reader.key) && !possibleValues.get(reader.key).contains(valueRead);
         seenVersions.put(reader, isStale ? Version.NONE : newest);
 
         Optional<Op> operation = reader.owner.operation();
         if (operation.isPresent()) {
-            long shortfall = isStale ? newest.value.asLong(0) - valueRead.asLong(0) : 0;
+            long shortfall = isStale && newest.isCertain ? newest.value.asLong(0) - valueRead.asLong(0) : 0;
             shortfalls.computeIfAbsent(operation.get(), _ -> new HashMap<>()).put(reader.key, shortfall);
         }
-        return isStale ? Optional.of(Remark.ofStaleRead(newest.value)) : Optional.empty();
+        return isStale ? Optional.of(Remark.ofStaleRead(newest)) : Optional.empty();
     }
 
     /** Stores a value. Returns a remark if that is known to replace a value which the writer has missed. */
@@ -126,7 +166,7 @@ final class StoreModel {
      * Suppose that a key was 1 and is now 2. A further write of 1 may meet the old state, and then the key stays 2.
      */
     private boolean isCertainToTakeEffect(Key key, JsonNode value) {
-        if (!key.service.equals("seq-kv")) {
+        if (!key.service.equals(SEQ_KV)) {
             return true;
         }
         if (!writtenValues.contains(Map.entry(key, value))) {
@@ -148,6 +188,10 @@ final class StoreModel {
     private void store(Reader writer, Version written) {
         writtenValues.add(Map.entry(writer.key, written.value));
         newestVersions.put(writer.key, written);
+        if (written.isCertain) {
+            possibleValues.remove(writer.key);
+        }
+        possibleValues.computeIfAbsent(writer.key, _ -> new HashSet<>()).add(written.value);
         seenVersions.replace(writer, written); // a node that has never read the key does not become a reader
     }
 

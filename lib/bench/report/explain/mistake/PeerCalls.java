@@ -1,0 +1,138 @@
+package bench.report.explain.mistake;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.Journal;
+import bench.history.Op;
+import bench.net.Message;
+import bench.report.explain.Run;
+import bench.report.graph.LinkedMessage;
+
+/** What a node has sent to its peers for one client's request, and what became of that until the request failed. */
+final class PeerCalls implements Journal {
+
+    private final Run run;
+    private final Op invocation;
+
+    /** The client's request. Null until the journal has shown it. */
+    private LinkedMessage request;
+
+    /** When the node replied, or else when the client gave up. */
+    private long failureNanos;
+
+    /** Whether the node was stopped or deaf, or has sent a reply that its client could not match. */
+    private boolean hasOtherCause;
+
+    /** By peer, the last message that the node has sent it for the request. */
+    private final Map<String, Event.Send> lastCalls = new LinkedHashMap<>();
+
+    /** The ids of the messages whose replies have arrived, and were no errors. */
+    private final Set<Long> confirmedIds = new HashSet<>();
+
+    private final Set<Long> lostIds = new HashSet<>();
+
+    /** The types of message to which any node has replied. */
+    private final Set<String> answeredTypes = new HashSet<>();
+
+    private PeerCalls(Run run, Op end) {
+        this.run = run;
+        this.invocation = run.history.invocationOf(end);
+        this.failureNanos = end.time();
+    }
+
+    /** Reads the calls for a failed operation. Returns empty if the journal shows another reason for its failure. */
+    static Optional<PeerCalls> during(Op end, Run run) {
+        PeerCalls calls = run.replay(new PeerCalls(run, end));
+        return calls.request == null || calls.hasOtherCause ? Optional.empty() : Optional.of(calls);
+    }
+
+    @Override
+    public void record(long nanos, Event event) {
+        if (nanos > failureNanos) {
+            return;
+        }
+        switch (event) {
+            case Event.Send send -> noteSend(send);
+            case Event.Recv recv when nanos < failureNanos -> noteArrival(run.graph.get(recv.id()));
+            case Event.Lost lost -> lostIds.add(lost.id());
+            case Event.NodeChange change -> hasOtherCause |= request != null && change.node().equals(request.dest());
+            default -> {}
+        }
+    }
+
+    private void noteSend(Event.Send send) {
+        LinkedMessage message = run.graph.get(send.id());
+        message.request().ifPresent(answered -> answeredTypes.add(run.graph.get(answered).type()));
+
+        boolean servesOperation = message.operation().equals(Optional.of(invocation));
+        if (servesOperation && message.isClientRequest()) {
+            request = message;
+        } else if (request != null && send.src().equals(request.dest())) {
+            noteOutputOfNode(send, message, servesOperation);
+        }
+    }
+
+    private void noteOutputOfNode(Event.Send send, LinkedMessage message, boolean servesOperation) {
+        if (send.dest().equals(request.src())) {
+            boolean answersRequest = message.request().equals(OptionalLong.of(request.id()));
+            if (answersRequest) {
+                failureNanos = message.nanos();
+            } else {
+                hasOtherCause = true;
+            }
+        } else if (isPeer(send.dest()) && !message.header().isReply() && (servesOperation || isRetry(send))) {
+            lastCalls.put(send.dest(), send);
+        }
+    }
+
+    /** Whether a message repeats the last call to its peer. The journal may not say which request a retry serves. */
+    private boolean isRetry(Event.Send send) {
+        Event.Send last = lastCalls.get(send.dest());
+        return last != null && Message.withoutIds(last.body()).equals(Message.withoutIds(send.body()));
+    }
+
+    private void noteArrival(LinkedMessage message) {
+        if (message.request().isPresent() && !message.header().isError()) {
+            confirmedIds.add(message.request().getAsLong());
+        }
+    }
+
+    LinkedMessage request() {
+        return request;
+    }
+
+    long failureNanos() {
+        return failureNanos;
+    }
+
+    /** Whether this is the name of another node, and not that of a service or a client. */
+    boolean isPeer(String name) {
+        return !name.equals(request.dest()) && run.nodes().contains(name);
+    }
+
+    /** Returns a message that was lost, or that asked for a reply and has got none, or only an error. */
+    Optional<LinkedMessage> unconfirmedCall() {
+        return unconfirmedCalls().findFirst();
+    }
+
+    /**
+     * Returns an unconfirmed call whose reply the node had reason to expect. If a call has arrived, and nobody ever
+     * answers its type, then its {@code msg_id} proves nothing: the node may just lack the code for replies.
+     */
+    Optional<LinkedMessage> awaitedCall() {
+        return unconfirmedCalls()
+                .filter(PeerCalls::wantsReply)
+                .filter(call -> lostIds.contains(call.id()) || answeredTypes.contains(call.type()))
+                .findFirst();
+    }
+
+    private Stream<LinkedMessage> unconfirmedCalls() {
+        return lastCalls.values().stream()
+                .map(send -> run.graph.get(send.id()))
+                .filter(call -> wantsReply(call) ? !confirmedIds.contains(call.id()) : lostIds.contains(call.id()));
+    }
+
+    private static boolean wantsReply(LinkedMessage message) {
+        return !message.header().msgId().isEmpty();
+    }
+}
