@@ -26,6 +26,9 @@ final class PeerCalls implements Journal {
     /** By peer, the last message that the node has sent it for the request. */
     private final Map<String, Event.Send> lastCalls = new LinkedHashMap<>();
 
+    /** The ids of all messages that the node has sent its peers for the request. */
+    private final Set<Long> callIds = new HashSet<>();
+
     /** The ids of the messages whose replies have arrived, and were no errors. */
     private final Set<Long> confirmedIds = new HashSet<>();
 
@@ -80,9 +83,19 @@ final class PeerCalls implements Journal {
             } else {
                 hasOtherCause = true;
             }
-        } else if (isPeer(send.dest()) && !message.header().isReply() && (servesOperation || isRetry(send))) {
-            lastCalls.put(send.dest(), send);
+            return;
         }
+        boolean isCall = isPeer(send.dest()) && !message.header().isReply();
+        if (isCall && (servesOperation || isRetry(send) || followsReplyToCall(message))) {
+            lastCalls.put(send.dest(), send);
+            callIds.add(send.id());
+        }
+    }
+
+    /** Whether the reply to one of the request's calls has caused a message. That call may have been a retry. */
+    private boolean followsReplyToCall(LinkedMessage message) {
+        OptionalLong answered = run.graph.causeOf(message).map(LinkedMessage::request).orElse(OptionalLong.empty());
+        return answered.isPresent() && callIds.contains(answered.getAsLong());
     }
 
     /** Whether a message repeats the last call to its peer. The journal may not say which request a retry serves. */

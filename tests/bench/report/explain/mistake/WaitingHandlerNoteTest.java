@@ -82,6 +82,34 @@ class WaitingHandlerNoteTest {
                     reply(message)
             """;
 
+    /** Asks one peer after the other, each until it confirms, and only then replies. */
+    private static final String PYTHON_WITH_RETRIES =
+            """
+            #!/usr/bin/env python3
+            import itertools, json, queue, sys, threading
+            ids, replies = itertools.count(1), queue.Queue()
+            def send(src, dest, **body):
+                print(json.dumps({"src": src, "dest": dest, "body": body}), flush=True)
+            def handle(request):
+                body = request["body"]
+                for peer in ["n1", "n2"] if body["type"] == "broadcast" else []:
+                    while True:
+                        send("n0", peer, type="news", msg_id=next(ids))
+                        try:
+                            replies.get(timeout=1)
+                            break
+                        except queue.Empty:
+                            pass
+                fields = {"messages": []} if body["type"] == "read" else {}
+                send(request["dest"], request["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **fields)
+            for line in sys.stdin:
+                message = json.loads(line)
+                if "in_reply_to" in message["body"]:
+                    replies.put(message)
+                else:
+                    threading.Thread(target=handle, args=(message,), daemon=True).start()
+            """;
+
     private static final String PARTITION = "1.5 s  cut n0 | n1\n";
     private static final String BROADCAST = "2.0 s  n0 broadcast 1\n";
 
@@ -137,14 +165,21 @@ class WaitingHandlerNoteTest {
 
     @Test
     void anotherLanguageGetsItInGeneralWords() throws IOException {
-        String out = failure(python(), "broadcast", PARTITION + BROADCAST);
+        String out = failure(python(PYTHON), "broadcast", PARTITION + BROADCAST);
         assertTrue(out.contains(ADVICE + "the background."), out);
         assertFalse(out.contains("node.after"), out);
     }
 
     @Test
+    void aCallThatFollowsARetryBelongsToTheRequest() throws IOException {
+        String steps = "1.5 s  cut n0 | n1 n2\n" + BROADCAST + "2.4 s  heal\n2.5 s  cut n0 n1 | n2\n";
+        String out = failure(python(PYTHON_WITH_RETRIES), "broadcast", "n0,n1,n2", steps);
+        assertTrue(out.contains("n2 had not confirmed it yet"), out);
+    }
+
+    @Test
     void aNodeThatAnswersNobodyGetsNone() throws IOException {
-        assertNoAdvice(failure(python() + " mute", "broadcast", BROADCAST));
+        assertNoAdvice(failure(python(PYTHON) + " mute", "broadcast", BROADCAST));
     }
 
     private static void assertNoAdvice(String out) {
@@ -157,15 +192,19 @@ class WaitingHandlerNoteTest {
         return "node.java";
     }
 
-    private String python() throws IOException {
+    private String python(String source) throws IOException {
         Shell.assumeThereIs("python3");
-        Files.writeString(folder.resolve("node.py"), PYTHON);
+        Files.writeString(folder.resolve("node.py"), source);
         return "python3 node.py";
     }
 
     /** Returns the output of a scenario on two nodes, whose only request must fail. */
     private String failure(String program, String workload, String steps) throws IOException {
-        String options = "test -w " + workload + " --nodes n0,n1 --availability total --seed 1v6";
+        return failure(program, workload, "n0,n1", steps);
+    }
+
+    private String failure(String program, String workload, String nodes, String steps) throws IOException {
+        String options = "test -w " + workload + " --nodes " + nodes + " --availability total --seed 1v6";
         Files.writeString(folder.resolve("one.scenario"), options + "\n----\n" + steps);
         Shell.Result result = MaelstromCommand.run(folder, "test", "--scenario", "one.scenario", "--bin", program);
         assertEquals(1, result.status(), result::toString);
