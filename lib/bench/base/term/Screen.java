@@ -135,15 +135,8 @@ public final class Screen implements AutoCloseable {
         return true;
     }
 
-    /**
-     * Scrolls to a row that the caller chooses.
-     *
-     * @param chooseRow receives the text of all rows without colours, and the number of rows that fit into the window.
-     *     It returns the index of the row to show at the top
-     */
-    public synchronized void scrollTo(ToIntBiFunction<List<String>, Integer> chooseRow) {
-        List<String> plainRows = rows.stream().map(row -> AttributedString.stripAnsi(row.text)).toList();
-        drawFrom(chooseRow.applyAsInt(plainRows, pageHeight()));
+    public synchronized void scrollToTop() {
+        drawFrom(0);
     }
 
     public synchronized boolean isAtTop() {
@@ -211,12 +204,14 @@ public final class Screen implements AutoCloseable {
         return top + bottom;
     }
 
+    /** Returns how many rows are above and below the window, as in {@code ↑ 5  ↓ 18 more lines}. */
     private String describeScrollPosition() {
         int rowsBelow = rows.size() - offset - pageHeight();
         if (rowsBelow > 0) {
-            return "↓ " + Nouns.count(rowsBelow, "more line");
+            String above = offset > 0 ? "↑ " + offset + "  " : "";
+            return above + "↓ " + Nouns.count(rowsBelow, "more line");
         }
-        return offset > 0 ? "↑ end" : "";
+        return offset > 0 ? "↑ " + Nouns.count(offset, "more line") : "";
     }
 
     private void write(String codes) {

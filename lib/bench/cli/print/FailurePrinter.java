@@ -11,8 +11,10 @@ import bench.finding.Finding;
 import bench.program.ShellWords;
 import bench.report.RunReport;
 import bench.report.explain.Explanation;
+import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
 import bench.report.explain.trace.print.TraceFile;
+import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.search.shrink.ShrinkResult;
 import bench.verify.RetainedRuns;
@@ -62,13 +64,32 @@ public final class FailurePrinter {
         runs.search().ifPresent(this::printRememberedFailures);
         runs.official().ifPresent(summary::messagesAndLatency);
         runs.shrunk().ifPresent(new AutoShrinkPrinter(context, spec)::printCaveats);
-        printNotes();
+        printNotes(result.findings());
 
         if (result.report().isPresent()) {
             summary.file("Report", result.report().get());
         } else {
             result.store().filter(Files::exists).ifPresent(folder -> summary.file("Results", folder));
         }
+    }
+
+    /**
+     * Prints what a brief result has in place of {@link #printVerdict}: the metrics if a limit was missed, the caveats,
+     * and the notes among the {@link BriefFindings}.
+     */
+    public void printBriefNotes() {
+        if (hasMissedLimit(result)) {
+            runs.official().ifPresent(summary::messagesAndLatency);
+        }
+        runs.shrunk().ifPresent(new AutoShrinkPrinter(context, spec)::printCaveats);
+        printNotes(BriefFindings.of(result.findings()));
+    }
+
+    /** Whether the test has missed a limit on messages or latency. That includes a run that was stopped at one. */
+    public static boolean hasMissedLimit(TestResult result) {
+        return result.findings().errors().stream()
+                .map(Explanation::finding)
+                .anyMatch(error -> error.code().equals(Judge.LIMITS) || error.is(Code.FLOOD));
     }
 
     /** Returns a line such as {@code ✗ Invalid: lost (the official run; shrunk from 206 operations to 2)}. */
@@ -128,14 +149,14 @@ public final class FailurePrinter {
      * Prints the notes, with one line for all that was left unchecked. The caller prints the fallbacks: the notes that
      * the nodes run in a weaker or slower way than the bench prefers.
      */
-    private void printNotes() {
-        for (Explanation note : result.findings().otherNotes()) {
+    private void printNotes(Explanations findings) {
+        for (Explanation note : findings.otherNotes()) {
             Finding.Kind kind = note.finding().kind();
             if (kind != Finding.Kind.FALLBACK && kind != Finding.Kind.UNCHECKED) {
                 summary.note(note.title());
             }
         }
-        summary.unchecked(result.findings());
+        summary.unchecked(findings);
     }
 
     /**

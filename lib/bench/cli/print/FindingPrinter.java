@@ -23,8 +23,10 @@ import bench.report.explain.trace.print.LastScreen;
  *
  * <p>A long trace is abridged. So the caller must pass the {@link Printed} result to a {@link FooterPrinter}, which
  * stores the whole trace and names its file.
+ *
+ * @param isBrief whether {@code print} shows only the {@link BriefFindings}, and no routine steps of init and topology
  */
-public record FindingPrinter(TerminalStream out, Medium medium) {
+public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief) {
 
     /** The most lines for the findings after the first. The report lists all findings. */
     private static final int MAX_FURTHER_LINES = 3;
@@ -46,7 +48,7 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         CONSOLE,
         /** A pager: the reader sees the beginning first. */
         PAGER,
-        /** The full screen of {@code watch}, which opens at the failing step. */
+        /** The full screen of {@code watch}, which opens at the top, and can be scrolled. */
         SCREEN
     }
 
@@ -64,8 +66,19 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         this(out, Medium.CONSOLE);
     }
 
+    public FindingPrinter(TerminalStream out, Medium medium) {
+        this(out, medium, false);
+    }
+
+    public static FindingPrinter brief(TerminalStream out, Medium medium) {
+        return new FindingPrinter(out, medium, true);
+    }
+
     /** Prints the errors and warnings, with an abridged trace if the whole trace is long. */
     public Printed print(Explanations findings) {
+        if (isBrief) {
+            return printProblems(BriefFindings.of(findings).shownProblems(), ExplanationLayout::ofFailureInBrief);
+        }
         return printProblems(findings.shownProblems(), ExplanationLayout::ofFailure);
     }
 

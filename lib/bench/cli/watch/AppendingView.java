@@ -6,13 +6,17 @@ import bench.base.os.CommandLauncher;
 import bench.base.term.Pager;
 import bench.base.term.Screen;
 import bench.base.term.TerminalStream;
+import bench.base.term.Tty;
 import bench.base.text.Printable;
-import bench.cli.course.HintPrinter;
 import bench.cli.print.FindingPrinter;
-import bench.cli.print.Summary;
+import bench.cli.print.FindingPrinter.Medium;
+import bench.cli.print.FindingPrinter.Printed;
+import bench.cli.watch.ScreenJob.Account;
+import bench.course.Lesson;
 import bench.course.Progress;
+import bench.engine.RunFlag;
 import bench.finding.Finding;
-import bench.run.result.Figures;
+import bench.search.pool.WorkerMessage;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
 
@@ -42,11 +46,11 @@ final class AppendingView implements CourseView {
     private Exercise exercise;
     private Progress progress;
 
-    /**
-     * Whether the current test prints only its result. This is true for a level's first test, so that the level's
-     * statement stays in view.
-     */
-    private boolean isBrief;
+    /** The reason for the latest test, which decides how much of it is printed. */
+    private Trigger trigger;
+
+    /** The output of the latest test, if that test has left the printing to this view. The test's thread sets it. */
+    private AtomicReference<Account> account = new AtomicReference<>();
 
     /** The latest result at this level. */
     private Optional<TestResult> lastResult = Optional.empty();
@@ -73,19 +77,39 @@ final class AppendingView implements CourseView {
     }
 
     @Override
-    public Callable<TestResult> beginTest(Exercise tested, Callable<TestSpec> spec, Trigger trigger) {
+    public Callable<TestResult> beginTest(Exercise tested, Callable<TestSpec> spec, Trigger newTrigger) {
         exercise = tested;
-        isBrief = trigger == Trigger.LEVEL_ENTERED;
-        if (!isBrief) {
-            pager.clear();
-            return () -> runner.runWithDetails(spec.call(), tested.whyCommand());
+        trigger = newTrigger;
+        AtomicReference<Account> accountOfThisTest = new AtomicReference<>();
+        account = accountOfThisTest;
+
+        if (trigger == Trigger.LEVEL_ENTERED) {
+            isUntestable = false;
+            lastResult = Optional.empty();
+            out.println("Edit " + tested.fileName() + ". Each save tests it.");
+            printer.printTestingNotice(tested.fileName());
+            return () -> runner.runWithProgressOnly(spec.call());
         }
 
-        isUntestable = false;
-        lastResult = Optional.empty();
-        out.println("Edit " + tested.fileName() + ". Each save tests it.");
-        printer.printTestingNotice(tested.fileName());
-        return () -> runner.runWithProgressOnly(spec.call());
+        pager.clear();
+        return () -> {
+            TestSpec test = spec.call();
+            boolean followsLogs = test.flags().contains(RunFlag.LOG_STDERR); // only the details have the logs
+            if (newTrigger == Trigger.RERUN_KEY || followsLogs) {
+                return runner.runWithDetails(test, tested.whyCommand());
+            }
+            printer.printTestingNotice(tested.fileName());
+            ScreenJob job = new ScreenJob(test, new Tty.Size(out.rows(), out.columns()));
+            return runner.run(job, update -> receive(update, accountOfThisTest));
+        };
+    }
+
+    private void receive(WorkerMessage.Update update, AtomicReference<Account> accountOfTest) {
+        if (update instanceof Account finished) {
+            accountOfTest.set(finished);
+        } else if (update instanceof ScreenJob.LimitNotice(String text)) {
+            out.println(text);
+        }
     }
 
     @Override
@@ -93,47 +117,56 @@ final class AppendingView implements CourseView {
         lastResult = Optional.of(result);
         isUntestable = false;
 
-        if (isBrief) {
-            printBriefResult(result);
-        }
-        previous.ifPresent(before -> ChangePrinter.printMetrics(out, before, result));
         if (result.isValid()) {
-            printPass(result);
+            printPass(result, previous);
+        } else if (hasPrintedDetails()) {
+            previous.ifPresent(before -> ChangePrinter.printMetrics(out, before, result));
+        } else {
+            printFailure(result, previous);
         }
     }
 
-    private void printBriefResult(TestResult result) {
-        result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
+    /** Whether the latest test has printed its own output, with its metrics, warnings and notes. */
+    private boolean hasPrintedDetails() {
+        return trigger != Trigger.LEVEL_ENTERED && account.get() == null;
+    }
 
-        if (!result.isValid()) {
+    /** Prints a failure in brief. A level's first test gets only its headline, so that the statement stays in view. */
+    private void printFailure(TestResult result, Optional<TestResult> previous) {
+        if (trigger == Trigger.LEVEL_ENTERED) {
+            result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
             String headline = Printable.text(result.explanationLines().getFirst());
             out.println(out.fitted(headline + DETAILS_ADVICE, CONTINUATION_INDENT));
-            out.println(out.bad("✗ %s does not pass level %s yet.".formatted(exercise.fileName(), exercise.level())));
-        } else if (result.figures().msgsPerOp() != null) {
-            String messages = Figures.digits(result.figures().msgsPerOp());
-            out.printf("%s server messages per operation.%s%n", messages, DETAILS_ADVICE);
+        } else {
+            AccountPrinter accountPrinter = new AccountPrinter(out, Medium.CONSOLE);
+            Printed failure = accountPrinter.printBriefFailure(account.get(), result, previous);
+            accountPrinter.offerAllSteps(failure);
         }
+        out.println(out.bad("✗ %s does not pass level %s yet.".formatted(exercise.fileName(), exercise.level())));
     }
 
-    private void printPass(TestResult result) {
+    private void printPass(TestResult result, Optional<TestResult> previous) {
+        Lesson lesson = exercise.lesson();
         PassPrinter passPrinter = new PassPrinter(out);
         passPrinter.printVerdict(exercise, result);
-        if (isBrief) { // a test with details has printed its own warnings and notes
+        passPrinter.printRemark(lesson);
+        if (!hasPrintedDetails()) {
+            boolean showsBytes = exercise.showsByteCost() && account.get() != null;
+            Double ourBytes = null; // only the full screen measures our solution
             passPrinter.printWarnings(result.findings());
+            passPrinter.printCost(result.figures(), showsBytes ? account.get().bytesPerOperation() : 0, ourBytes);
             passPrinter.printComparisonWithEarlierLevels(exercise.level(), progress);
-            passPrinter.printRaftNote(result.findings());
-            if (PassPrinter.hasRaftNote(result.findings())) {
-                new Summary(context).unchecked(result.findings());
-            }
+            passPrinter.printBriefNotes(exercise, result.findings());
         }
-        new HintPrinter(context).printGuidePath(exercise.lesson());
+        previous.ifPresent(before -> ChangePrinter.printMetrics(out, before, result));
+        passPrinter.printClosingQuestion(exercise, lesson);
         printer.offerNextLevel(exercise);
     }
 
     @Override
     public void showError(String text) {
         isUntestable = true;
-        boolean showsOnlyFirstLine = out.isTerminal() && isBrief;
+        boolean showsOnlyFirstLine = out.isTerminal() && trigger == Trigger.LEVEL_ENTERED;
         String shown = showsOnlyFirstLine ? text.replaceFirst("(?s)\n.+", DETAILS_ADVICE) : text;
         out.println(out.bad(shown));
     }
@@ -169,7 +202,7 @@ final class AppendingView implements CourseView {
     @Override
     public void prompt() {
         out.printf("Level %s, watching %s.%s%n", exercise.level(), exercise.fileName(), remarkIfPassed());
-        out.println("Keys: h hint, w all steps, t task, l levels, p logs, o report, r rerun, q quit");
+        out.println("Keys: h hint, w all steps, t task, l levels, p logs, o report, r details, q quit");
     }
 
     /** Returns what the prompt adds once some save has passed the level, and "" before that. */

@@ -84,7 +84,7 @@ record CoursePrinter(TerminalStream out) {
     void printKeys() {
         out.print(
                 """
-                w        the result of the last save, with all of its steps
+                w        the result of the last save; if that is in view, all of its steps
                 r        test again, and show all details
                 h        the next hint
                 t        the task of this level

@@ -3,8 +3,12 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
+import bench.cli.course.HintPrinter;
+import bench.cli.print.BriefFindings;
+import bench.cli.print.FindingPrinter;
 import bench.cli.print.Summary;
 import bench.course.Catalogue;
+import bench.course.Lesson;
 import bench.course.Progress;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -13,7 +17,7 @@ import bench.report.explain.Explanations;
 import bench.run.result.Figures;
 import bench.verify.TestResult;
 
-/** Prints the lines with which {@code maelstrom watch} reports a passed level: the verdict, warnings and costs. */
+/** Prints the lines with which {@code maelstrom watch} reports a passed level: its verdict, cost and lesson. */
 record PassPrinter(TerminalStream out) {
 
     /**
@@ -32,6 +36,26 @@ record PassPrinter(TerminalStream out) {
         }
     }
 
+    /** Prints what a pass means at a level that the solution of the previous level may pass without an edit. */
+    void printRemark(Lesson lesson) {
+        int continuationIndent = 0;
+        lesson.remarkOnPass().ifPresent(remark -> out.println(out.fitted(remark, continuationIndent)));
+    }
+
+    /** Prints the level's closing question, and the chapter of the guide that answers it. */
+    void printClosingQuestion(Exercise exercise, Lesson lesson) {
+        out.println();
+        out.println(out.fitted("Question    " + lesson.closingQuestion(), Summary.LABEL));
+        new HintPrinter(exercise.context().withStdout(out)).printGuidePath(lesson);
+    }
+
+    /** Prints how much of Raft was checked, which parts of the test could not run, and the fallbacks. */
+    void printBriefNotes(Exercise exercise, Explanations findings) {
+        printRaftNote(findings);
+        new Summary(exercise.context().withStdout(out)).unchecked(BriefFindings.of(findings));
+        findings.with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
+    }
+
     void printWarnings(Explanations findings) {
         for (Explanation warning : findings.with(Finding.Severity.WARNING)) {
             out.println(out.fitted("Warning     " + Printable.text(warning.title()), Summary.LABEL));
@@ -39,12 +63,8 @@ record PassPrinter(TerminalStream out) {
     }
 
     /** Prints how much {@code --invariants raft} was able to check. Prints nothing for a test without that option. */
-    void printRaftNote(Explanations findings) {
+    private void printRaftNote(Explanations findings) {
         findRaftNote(findings).ifPresent(note -> out.println(out.fitted("Note        " + note.title(), Summary.LABEL)));
-    }
-
-    static boolean hasRaftNote(Explanations findings) {
-        return findRaftNote(findings).isPresent();
     }
 
     private static Optional<Explanation> findRaftNote(Explanations findings) {

@@ -56,7 +56,10 @@ record ScreenBars(Exercise exercise, Progress progress, State state, Trigger tri
             return "n next  s solution  r details  " + (isResultHidden ? "w result" : "l levels");
         }
         String firstKey = isResultHidden ? "w result" : "o report";
-        String lastKey = progress.hasSeenAllHints(exercise.lesson()) ? "s solution" : "l levels";
+        String lastKey = state == State.FAILS && !isResultHidden ? "r details" : "l levels";
+        if (progress.hasSeenAllHints(exercise.lesson())) {
+            lastKey = "s solution";
+        }
         return firstKey + "  h hint  t task  " + lastKey;
     }
 

@@ -10,6 +10,7 @@ import bench.cli.print.FindingPrinter.Medium;
 import bench.cli.print.FindingPrinter.Printed;
 import bench.cli.print.TestPrinter;
 import bench.finding.Finding;
+import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.search.pool.WorkerMessage;
 import bench.verify.TestEvent;
@@ -19,7 +20,7 @@ import bench.verify.TestService;
 import bench.verify.TestSpec;
 
 /**
- * A job for a worker process that tests one saved version of a program, for the full-screen {@link ScreenView}.
+ * A job for a worker process that tests one saved version of a program, for a {@link CourseView}.
  *
  * <p>The job prints nothing. It sends updates while it runs, and sends the explanation of a failure as data, so that
  * the view can lay it out again when the terminal is resized.
@@ -34,14 +35,18 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
     /** The explanation of an exceeded limit on messages or latency. It is shown while the search goes on. */
     public record OverLimit(String text) implements WorkerMessage.Update {}
 
+    /** A line for a view without a status bar: a limit is exceeded, but the verdict may have to wait for a search. */
+    public record LimitNotice(String text) implements WorkerMessage.Update {}
+
     /**
      * The last update, with everything that there is to show of the finished test.
      *
      * @param findings          the findings that the view lays out for its current width
-     * @param text              the output to show below the findings
+     * @param text              all details, to show below the findings
+     * @param briefText         what a brief failure shows below the findings
      * @param bytesPerOperation the size of the messages between nodes in the official run; 0 if there was no such run
      */
-    public record Account(Explanations findings, String text, double bytesPerOperation)
+    public record Account(Explanations findings, String text, String briefText, double bytesPerOperation)
             implements WorkerMessage.Update {}
 
     /** Runs the test in this JVM. */
@@ -63,38 +68,46 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
                 };
         TestResult result = new TestService(capturing.with(reporter)).run(spec, listener);
 
-        Explanations findingsForView = Explanations.NONE;
-        if (FailurePrinter.canExplain(result)) {
-            output.reset(); // the failure replaces the output of the runs that led to it
-            Context wrapping = context.withStdoutAndStderr(wrappingStream(output));
-            FailurePrinter failure = new FailurePrinter(wrapping, testPrinter.plan().spec(), result);
-            printFailure(failure, result, wrapping.out());
-            if (failure.isExplainedByFindingsAlone()) {
-                findingsForView = result.findings();
-            }
+        if (FailurePrinter.canExplain(result)) { // the failure replaces the output of the runs that led to it
+            updates.accept(accountOfFailure(context, testPrinter.plan().spec(), result));
         } else {
             testPrinter.printVerdict(result);
             testPrinter.printPendingErrors();
+            String text = output.toString(StandardCharsets.UTF_8);
+            updates.accept(new Account(Explanations.NONE, text, text, result.runs().bytesPerOperation()));
         }
-
-        String text = output.toString(StandardCharsets.UTF_8);
-        updates.accept(new Account(findingsForView, text, result.runs().bytesPerOperation()));
         return result;
     }
 
-    /** Prints a failure, but not an explanation that consists only of findings: the view prints those itself. */
-    private static void printFailure(FailurePrinter failure, TestResult result, TerminalStream out) throws IOException {
-        // The footer depends on which steps of the trace the explanation shows. So an explanation that the view prints
-        // is rendered here too, and discarded. The view will show the same steps, whatever its width.
-        TerminalStream explanationOut =
-                failure.isExplainedByFindingsAlone() ? out.redirectedTo(OutputStream.nullOutputStream()) : out;
-        Printed explanation = failure.printExplanation(new FindingPrinter(explanationOut, Medium.SCREEN));
+    /** Prints a failure twice: with all details, and in brief. */
+    private Account accountOfFailure(Context context, TestSpec plannedSpec, TestResult result) throws IOException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        TerminalStream out = wrappingStream(output);
+        FailurePrinter failure = new FailurePrinter(context.withStdoutAndStderr(out), plannedSpec, result);
+        List<Explanation> fallbacks = result.findings().with(Finding.Kind.FALLBACK);
 
+        // The view itself prints an explanation that consists only of findings. The footer depends on which steps that
+        // shows, so it is rendered here too, and discarded. The view will show the same steps, whatever its width.
+        boolean isExplainedByView = failure.isExplainedByFindingsAlone();
+        TerminalStream explanationOut = isExplainedByView ? out.redirectedTo(OutputStream.nullOutputStream()) : out;
+
+        Printed explanation = failure.printExplanation(new FindingPrinter(explanationOut, Medium.SCREEN));
         out.println();
         failure.printVerdict();
         failure.footerPrinter().storeTraceIfAbridged(explanation).ifPresent(out::println);
         out.println(failure.commandLines());
-        result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
+        fallbacks.forEach(new FindingPrinter(out)::printAlone);
+        String text = output.toString(StandardCharsets.UTF_8);
+
+        output.reset();
+        failure.printExplanation(FindingPrinter.brief(explanationOut, Medium.SCREEN));
+        out.println();
+        failure.printBriefNotes();
+        fallbacks.forEach(new FindingPrinter(out)::printAlone);
+        String briefText = output.toString(StandardCharsets.UTF_8);
+
+        Explanations findingsForView = isExplainedByView ? result.findings() : Explanations.NONE;
+        return new Account(findingsForView, text, briefText, result.runs().bytesPerOperation());
     }
 
     /** Returns a stream that behaves like a pipe: it writes whole lines, without colours. */

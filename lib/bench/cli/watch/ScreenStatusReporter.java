@@ -66,6 +66,9 @@ final class ScreenStatusReporter implements TestListener, ActivityListener {
         if (exceededLimit.isPresent()) {
             enterPhase("counting the messages");
             updates.accept(new ScreenJob.OverLimit("✗ " + exceededLimit.get()));
+            if (run.limitStop().isEmpty()) { // no search follows a stopped run
+                updates.accept(new ScreenJob.LimitNotice(exceededLimit.get() + " The test goes on."));
+            }
         } else {
             enterPhase("explaining the run");
         }

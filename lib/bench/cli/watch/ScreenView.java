@@ -8,16 +8,13 @@ import bench.base.term.Keys;
 import bench.base.term.Screen;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
-import bench.cli.course.HintPrinter;
-import bench.cli.print.FindingPrinter;
-import bench.cli.print.Summary;
+import bench.cli.print.FindingPrinter.Medium;
+import bench.cli.print.FindingPrinter.Printed;
 import bench.cli.watch.ScreenBars.State;
 import bench.cli.watch.ScreenJob.Account;
 import bench.course.Lesson;
 import bench.course.Progress;
 import bench.course.Solution;
-import bench.finding.Finding;
-import bench.report.explain.trace.print.LastScreen;
 import bench.search.pool.WorkerMessage;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
@@ -30,12 +27,13 @@ import bench.verify.TestSpec;
  * Level 3b │ 3/14 done │ ✗ broadcast.java fails      the top bar, with the state of the last save
  * …                                                  short answers to the last key, such as a hint
  * …                                                  one page: the last save's result, or a page that the user chose
- * o report  h hint  t task  l levels  q quit         the bottom bar, with the keys that matter now
+ * o report  h hint  t task  r details  q quit        the bottom bar, with the keys that matter now
  * </pre>
  */
 final class ScreenView implements CourseView {
 
     private static final Screen.Page BLANK_PAGE = _ -> {};
+    private static final Screen.Page EMPTY_ROW = TerminalStream::println;
 
     private final Screen screen;
     private final WatchLoop loop;
@@ -71,11 +69,11 @@ final class ScreenView implements CourseView {
     /** The latest result, which stays in the terminal when the user quits. A new test does not clear it. */
     private Screen.Page exitPage = BLANK_PAGE;
 
-    /** Whether a failure's trace is shown in full, and not abridged. */
+    /** Whether a failure is shown with all details, and with its trace in full. */
     private boolean showsAllSteps;
 
-    /** Whether the screen has yet to scroll to the failing step of the trace. */
-    private boolean needsScrollToFailure;
+    /** Whether the screen has yet to scroll to the top of the result, where a failure has its headline. */
+    private boolean needsScrollToTop;
 
     /** Whether a key has been pressed since the test began, so that {@link #answers} has the answer to that key. */
     private boolean hasAnsweredKey;
@@ -104,8 +102,8 @@ final class ScreenView implements CourseView {
             answers.reset();
             chosenPage = Optional.empty();
         }
-        if (newTrigger == Trigger.RERUN_KEY && state == State.PASSES) {
-            // The user has asked for details. Show those of the last pass until the new test has ended.
+        if (newTrigger == Trigger.RERUN_KEY && (state == State.PASSES || state == State.FAILS)) {
+            // The user has asked for details. Show those of the last test until the new test has ended.
             latestSavePage = detailsPage(lastTestOutput);
         } else {
             latestSavePage = out -> new CoursePrinter(out).printTestingNotice(tested.fileName());
@@ -129,7 +127,7 @@ final class ScreenView implements CourseView {
         if (update instanceof ScreenJob.Status(String text)) {
             activity = text;
         } else if (update instanceof ScreenJob.OverLimit(String text)) {
-            latestSavePage = out -> printHighlightingFailures(text, out);
+            latestSavePage = out -> new AccountPrinter(out, Medium.SCREEN).printText(text);
             exitPage = latestSavePage;
         } else if (update instanceof Account finished) {
             lastTestOutput = finished;
@@ -139,28 +137,41 @@ final class ScreenView implements CourseView {
     /** Returns a page with the findings and the whole output of a test. */
     private Screen.Page detailsPage(Account test) {
         return out -> {
-            FindingPrinter printer = new FindingPrinter(out, FindingPrinter.Medium.SCREEN);
+            AccountPrinter printer = new AccountPrinter(out, Medium.SCREEN);
             if (showsAllSteps) {
-                printer.printWithFullTrace(test.findings());
+                printer.printDetailsWithAllSteps(test);
             } else {
-                printer.print(test.findings());
+                printer.printDetails(test);
             }
-            printHighlightingFailures(test.text(), out);
         };
-    }
-
-    private static void printHighlightingFailures(String text, TerminalStream out) {
-        text.lines().forEach(line -> out.println(line.startsWith("✗") ? out.bad(line) : line));
     }
 
     @Override
     public void endTest(TestResult result, Optional<TestResult> previous) {
-        needsScrollToFailure = !result.isValid();
         if (result.isValid()) {
             showPass(result, previous);
         } else {
-            State outcome = result.ending().isFailure() ? State.FAILS : State.NO_VERDICT;
-            showOutcome(outcome, detailsPage(lastTestOutput).then(out -> printChanges(out, previous, result)));
+            showFailure(result, previous);
+        }
+    }
+
+    /** Shows a failure in brief, until the user asks for details or for all steps. */
+    private void showFailure(TestResult result, Optional<TestResult> previous) {
+        Account test = lastTestOutput; // the pages may be printed again after the next test has ended
+        boolean wantsDetails = trigger == Trigger.RERUN_KEY;
+        Screen.Page details = detailsPage(test).then(out -> printChanges(out, previous, result));
+        Screen.Page brief =
+                out -> {
+                    AccountPrinter printer = new AccountPrinter(out, Medium.SCREEN);
+                    Printed failure = printer.printBriefFailure(test, result, previous);
+                    printer.offerAllSteps(failure);
+                };
+
+        State outcome = result.ending().isFailure() ? State.FAILS : State.NO_VERDICT;
+        showOutcome(outcome, out -> (wantsDetails || showsAllSteps ? details : brief).print(out));
+        needsScrollToTop = chosenPage.isEmpty();
+        if (!wantsDetails) { // the shell has no keys, and shows the end of a text first
+            exitPage = out -> new AccountPrinter(out, Medium.CONSOLE).printBriefFailure(test, result, previous);
         }
     }
 
@@ -168,13 +179,16 @@ final class ScreenView implements CourseView {
         Lesson lesson = exercise.lesson();
         double bytes = exercise.showsByteCost() ? lastTestOutput.bytesPerOperation() : 0;
         Screen.Page summary = passSummaryPage(lesson, result, previous, bytes);
+        Exercise passed = exercise; // the page may be printed again after the level has changed
+        Screen.Page summaryWithOffer = summary.then(out -> new CoursePrinter(out).offerNextLevel(passed));
+        Screen.Page details = trigger == Trigger.RERUN_KEY ? EMPTY_ROW.then(detailsPage(lastTestOutput)) : BLANK_PAGE;
 
-        boolean wantsDetails = trigger == Trigger.RERUN_KEY;
-        showOutcome(State.PASSES, wantsDetails ? summary.then(detailsPage(lastTestOutput)) : summary);
+        showOutcome(State.PASSES, summaryWithOffer.then(details));
+        exitPage = summary.then(details); // the shell has no key for the next level
 
         // If a level passes as soon as it is entered, say so above its statement, unless the user has scrolled down.
         if (trigger == Trigger.LEVEL_ENTERED && screen.isAtTop()) {
-            chosenPage = chosenPage.map(summary::then);
+            chosenPage = chosenPage.map(summaryWithOffer.then(EMPTY_ROW)::then);
         }
 
         // The summary compares the bytes with those of our solution as soon as these have been measured.
@@ -193,18 +207,13 @@ final class ScreenView implements CourseView {
         return out -> {
             PassPrinter printer = new PassPrinter(out);
             printer.printVerdict(passed, result);
+            printer.printRemark(lesson);
             printer.printWarnings(result.findings());
             printer.printCost(result.figures(), bytes, referenceBytes.get(solution));
             printer.printComparisonWithEarlierLevels(passed.level(), progress);
             printChanges(out, previous, result);
-
-            printer.printRaftNote(result.findings());
-            new Summary(context.withStdout(out)).unchecked(result.findings());
-            result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
-
-            new HintPrinter(context.withStdout(out)).printGuidePath(lesson);
-            new CoursePrinter(out).offerNextLevel(passed);
-            out.println();
+            printer.printBriefNotes(passed, result.findings());
+            printer.printClosingQuestion(passed, lesson);
         };
     }
 
@@ -230,8 +239,9 @@ final class ScreenView implements CourseView {
 
     @Override
     public void showAllSteps() {
-        showsAllSteps = true;
-        needsScrollToFailure = true;
+        boolean isResultInView = chosenPage.isEmpty();
+        showsAllSteps = isResultInView; // otherwise the key first brings the result into view
+        needsScrollToTop = true;
         chosenPage = Optional.empty();
     }
 
@@ -273,9 +283,9 @@ final class ScreenView implements CourseView {
         String answerText = answers.toString(StandardCharsets.UTF_8).strip();
         Screen.Page answerPage = out -> out.println(answerText + "\n");
         screen.show(answerPage.then(chosenPage.orElse(latestSavePage)));
-        if (needsScrollToFailure && chosenPage.isEmpty()) {
-            screen.scrollTo(LastScreen::initialTopRow);
-            needsScrollToFailure = false;
+        if (needsScrollToTop) {
+            screen.scrollToTop();
+            needsScrollToTop = false;
         }
 
         ScreenBars bars = new ScreenBars(exercise, progress, state, trigger, activity);

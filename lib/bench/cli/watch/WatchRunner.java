@@ -64,7 +64,7 @@ public final class WatchRunner implements AutoCloseable {
     }
 
     /**
-     * Runs a test for the full-screen view.
+     * Runs a test that prints nothing, and leaves its output to a view.
      *
      * @param updates receives the job's updates, on any thread
      */

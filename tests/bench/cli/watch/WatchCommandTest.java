@@ -120,6 +120,38 @@ class WatchCommandTest {
         }
     }
 
+    @Tag("slow")
+    @Test
+    void aPassWithoutAnEditLeadsWithItsLessonAndLeavesNoKeyInTheShell() throws IOException {
+        Lesson lesson = Lesson.of("6c");
+        try (Terminal terminal = watch("txn.java", "")) {
+            Files.writeString(folder.resolve("txn.java"), Files.readString(Shell.home().resolve("txn.java")));
+            terminal.type("./maelstrom watch 6c");
+            String pass = terminal.await("Press n for level 7a").replaceAll("\\s+", " ");
+            assertTrue(pass.contains("is passed. " + lesson.remarkOnPass().orElseThrow()), pass);
+            assertTrue(pass.contains(lesson.closingQuestion()), pass);
+
+            terminal.press("q");
+            String shell = terminal.await("Level 6c: ✓ txn.java passes");
+            assertTrue(shell.contains("Question") && !shell.contains("Press n"), shell);
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void aFailureInAPipeIsBriefUntilTheKeyForDetails() throws IOException {
+        try (Terminal terminal = watch("broadcast.java", "./maelstrom watch 3c 2>&1 | cat")) {
+            terminal.resize(120, 200);
+            terminal.await("q quit");
+            saveExample("flooding");
+            String screen = terminal.await("node.send(peer, new News(request.message())));");
+            String brief = screen.substring(screen.indexOf("broadcast.java saved"));
+            assertTrue(Stream.of("init ⇒", "Messages", "Repeat").noneMatch(brief::contains), brief);
+            terminal.press("r");
+            assertShows(terminal, "init ⇒ ok", "server messages per operation", "Repeat");
+        }
+    }
+
     @Test
     void aNewcomerIsToldHowToBegin() {
         for (Shell.Result result :
@@ -143,10 +175,17 @@ class WatchCommandTest {
     }
 
     private void saveExample(String name) throws IOException {
-        Files.writeString(
-                folder.resolve("broadcast.java"),
-                Files.readString(Shell.home().resolve("lib/examples/" + name + ".java"))
-                        .replace("../Maelstrom", "lib/Maelstrom"));
+        Files.writeString(folder.resolve("broadcast.java"), example(name));
+    }
+
+    /** Saves a node that misses the limit on latency. Unlike the limit on messages, that does not stop the run. */
+    private void saveSlowHub() throws IOException {
+        Files.writeString(folder.resolve("broadcast.java"), example("hub").replace(": 240;", ": 3_000;"));
+    }
+
+    private static String example(String name) throws IOException {
+        Path file = Shell.home().resolve("lib/examples/" + name + ".java");
+        return Files.readString(file).replace("../Maelstrom", "lib/Maelstrom");
     }
 
     private static void assertShows(Terminal terminal, String last, String... texts) {
@@ -168,14 +207,19 @@ class WatchCommandTest {
             List<String> rows = terminal.await("fails\n").lines().toList();
             assertTrue(rows.get(1).matches("✗ The value.* [A-Z] \\(n\\d's client.*"), rows::toString);
 
+            String brief = String.join("\n", rows);
+            assertTrue(Stream.of("init ⇒", "topology {", "Messages", "Repeat").noneMatch(brief::contains), brief);
+
+            terminal.press("w");
+            terminal.await("init ⇒ ok");
             int below = linesBelow(terminal);
             terminal.press("Down");
-            assertFalse(terminal.await("↓ " + (below - 1) + " more").contains("✗ The value"));
+            assertFalse(terminal.await("↑ 1  ↓ " + (below - 1) + " more").contains("✗ The value"));
             terminal.press("Up");
             terminal.await("✗ The value");
             for (String key : List.of("Space", "PageDown")) {
                 Stream.of(key, key).forEach(terminal::press);
-                assertShows(terminal, "↑ end", "Level 3c │", "Repeat");
+                assertShows(terminal, "↑ " + below + " more lines", "Level 3c │", "Repeat");
                 Stream.of("PageUp", "PageUp").forEach(terminal::press);
                 terminal.await("↓ " + below + " more");
             }
@@ -190,7 +234,7 @@ class WatchCommandTest {
 
     @Tag("slow")
     @Test
-    void aLongFailureOpensAtItsFailingStepAndWShowsTheListing() throws IOException {
+    void aLongFailureOpensWithItsHeadlineAndFailingStepAndWShowsTheListing() throws IOException {
         String manyChanges = "counts.put(counts.size(), 1);\n".repeat(110);
         String wrong =
                 Files.readString(Shell.home().resolve("echo.java"))
@@ -201,13 +245,17 @@ class WatchCommandTest {
         try (Terminal terminal = watch("echo.java", "./maelstrom watch 1")) {
             terminal.await("edit it and save");
             Files.writeString(folder.resolve("echo.java"), wrong);
-            assertTrue(terminal.await("⇒ ok 0").lines().anyMatch(row -> row.matches("✗ +\\d+ .* echo .*")));
+            List<String> rows = terminal.await("⇒ ok 0").lines().toList();
+            assertTrue(rows.get(1).matches("✗ .*got 0 back.*"), rows::toString);
+            assertTrue(rows.stream().anyMatch(row -> row.matches("✗ +\\d+ .* echo .*")), rows::toString);
             int below = linesBelow(terminal);
             terminal.press("End");
-            assertShows(terminal, "Repeat", "trace.txt");
+            terminal.await("Press w for all steps");
             terminal.press("w");
             terminal.await("⇒ ok 0");
             assertTrue(linesBelow(terminal) > below + 100);
+            terminal.press("End");
+            assertShows(terminal, "Repeat", "trace.txt");
         }
     }
 
@@ -216,19 +264,20 @@ class WatchCommandTest {
     void aLimitShowsDuringTheSearchAndASaveEndsThat() throws IOException {
         try (Terminal terminal = watch("broadcast.java", "./maelstrom watch 3e")) {
             terminal.await("edit it and save");
-            saveExample("retry");
-            assertShows(terminal, "a limit is exceeded; searching", "✗ There were", "what became of them");
+            saveSlowHub();
+            assertShows(terminal, "a limit is exceeded; searching", "the limit is 1000 ms");
             saveExample("hub");
             terminal.await("the official test passes; searching");
             String pass = terminal.await("(ours: ");
-            assertTrue(pass.contains("bytes per operation") && pass.lines().count() <= 8, pass);
+            assertTrue(pass.contains("bytes per operation") && pass.contains("Question    "), pass);
+            assertFalse(pass.contains("Unchecked") || pass.contains("more line"), pass);
             terminal.press("r");
             assertFalse(terminal.await("Engine: sim").contains("[K"));
             terminal.press("s");
             assertShows(terminal, "largest latency (ms)", "Our solution for level 3e");
             terminal.press("d");
             terminal.await("+++ lib/examples/hub.java");
-            saveExample("retry");
+            saveSlowHub();
             terminal.await("a limit is exceeded");
             terminal.press("C-c");
             assertFalse(terminal.await("./maelstrom watch 3e").contains("passes"));

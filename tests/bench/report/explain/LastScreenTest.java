@@ -63,13 +63,16 @@ class LastScreenTest {
     }
 
     @Test
-    void otherwiseItEndsWithTheFailingStepAndTheHeadline() {
-        assertEquals(joined(List.of(steps(31, 40, 38), GAP, HEADLINE)), window(steps(1, 40, 38)));
+    void otherwiseTheFailingStepIsCopiedBelowTheHead() {
+        List<String> excerpt = joined(List.of(List.of("  The last steps up to the failure:"), steps(17, 20, 20)));
+        List<String> trace = joined(List.of(List.of("  The trace from its start:"), steps(1, 4, 20)));
+        assertEquals(joined(List.of(HEAD, excerpt, GAP, trace)), window(steps(1, 40, 20)));
     }
 
     @Test
-    void laterStepsDoNotPushTheFailingOneOutOfAWindow() {
-        assertEquals(steps(20, 30, 20), window(steps(1, 40, 20)));
+    void aHeadThatFillsTheWindowIsFollowedByTheTraceAlone() {
+        LastScreen screen = new LastScreen(HEADLINE, HEAD, steps(1, 40, 20), List.of());
+        assertEquals(screen.rowsInNaturalOrder(), screen.rowsForScrollableWindow(HEAD.size()));
     }
 
     private static List<String> window(List<String> steps) {
@@ -77,6 +80,6 @@ class LastScreenTest {
         List<String> page =
                 new LastScreen(HEADLINE, HEAD, joined(List.of(steps, GAP, listing(50))), List.of())
                         .rowsForScrollableWindow(height);
-        return page.stream().skip(LastScreen.initialTopRow(page, height)).limit(height).toList();
+        return page.stream().limit(height).toList();
     }
 }

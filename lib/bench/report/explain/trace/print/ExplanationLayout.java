@@ -41,6 +41,13 @@ public final class ExplanationLayout {
         return new ExplanationLayout(failure, StepSelection.aroundProof(trace), MAX_LINES);
     }
 
+    /** Lays out a failure like {@link #ofFailure}, but without the routine steps of init and topology. */
+    public static ExplanationLayout ofFailureInBrief(Explanation failure) {
+        ExplanationLayout usual = ofFailure(failure);
+        StepSelection selection = usual.table.selection().skippingRoutineSetup(failure.trace());
+        return new ExplanationLayout(failure, selection, usual.hasListing ? UNLIMITED : MAX_LINES);
+    }
+
     /** Lays out a scenario that passes with its most important steps. It has no proof to narrow them down. */
     public static ExplanationLayout ofPass(Explanation pass) {
         return new ExplanationLayout(pass, StepSelection.byRank(pass.trace()), MAX_LINES);

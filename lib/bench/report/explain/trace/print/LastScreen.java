@@ -7,7 +7,8 @@ import module java.base;
  * the failing step with the steps just before it.
  *
  * <p>A short failure keeps its natural order: head, steps, listing of the code, foot. In a long one, the listing moves
- * to the top, and a headline that has scrolled away is repeated below the steps. No row is ever left out.
+ * to the top, and a headline that has scrolled away is repeated below the steps. A window that opens at the top gets a
+ * copy of the failing step below the head instead. No row is ever left out.
  *
  * @param headline the rows that say what is wrong
  * @param head     the rows above the trace, which usually begin with the headline
@@ -24,6 +25,9 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
 
     /** Matches the first row of a step, with its number and time, as in {@code ✗ 12  1.250  n0 → A  read_ok}. */
     private static final Pattern STEP = Pattern.compile("[✗ ] +\\d+ +\\d+\\.\\d+  .*");
+
+    private static final String EXCERPT_CAPTION = "  The last steps up to the failure:";
+    private static final String TRACE_CAPTION = "  The trace from its start:";
 
     /** Whether the failure fills the screen, so that whatever was printed before it scrolls away. */
     public boolean exceedsScreen() {
@@ -68,8 +72,7 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
      */
     private List<String> failureIfScrolledAway(int visibleRows) {
         List<String> rows = stepRows();
-        List<Integer> firstRowsOfSteps =
-                IntStream.range(0, rows.size()).filter(row -> beginsStep(rows.get(row))).boxed().toList();
+        List<Integer> firstRowsOfSteps = firstRowsOfSteps();
         int failingStep = firstRowsOfSteps.indexOf(lastFailingRow(rows));
         boolean hasStepsAfterFailure = failingStep >= 0 && failingStep < firstRowsOfSteps.size() - 1;
         if (!hasStepsAfterFailure) {
@@ -85,32 +88,54 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
     }
 
     /**
-     * Returns the rows for a window of this height that can be scrolled, and that opens at its {@link #initialTopRow}.
+     * Returns the rows for a window of this height that opens at the top, and can be scrolled. If the failing step
+     * would be below the window, an excerpt with that step stands between the head and the trace.
      */
     public List<String> rowsForScrollableWindow(int height) {
-        List<String> rows = new ArrayList<>(head);
-        rows.addAll(stepRows());
-        if (lastFailingRow(rows) >= height) {
-            repeatHeadline(rows);
+        List<String> excerpt = excerptIfFailureIsBelow(height - head.size());
+        if (excerpt.isEmpty()) {
+            return rowsInNaturalOrder();
         }
-        rows.addAll(emptyRowAndListing());
+        List<String> rows = new ArrayList<>(head);
+        rows.add(EXCERPT_CAPTION);
+        rows.addAll(excerpt);
+        rows.add("");
+        rows.add(TRACE_CAPTION);
+        rows.addAll(table);
         rows.addAll(foot);
         return rows;
     }
 
     /**
-     * Returns the index of the row that a window of this height shows at its top when it opens a page. That is 0 if the
-     * failing step is then in sight. Otherwise the window ends with the repeated headline, unless that would push the
-     * failing step out at the top.
+     * Returns the rows of the last failing step, after as many of the steps before it as fit into half of the room. The
+     * other half shows how the trace begins. Returns no rows if the step is in sight anyway, or if there is no room.
+     *
+     * @param room how many rows of the window are left below the head
      */
-    public static int initialTopRow(List<String> page, int height) {
-        int failingRow = lastFailingRow(page);
-        if (failingRow < height) {
-            return 0;
+    private List<String> excerptIfFailureIsBelow(int room) {
+        List<String> rows = stepRows();
+        List<Integer> firstRows = firstRowsOfSteps();
+        int failingStep = firstRows.indexOf(lastFailingRow(rows));
+        int roomBelowCaption = room - 1;
+        if (failingStep <= 0 || roomBelowCaption <= 0) {
+            return List.of();
         }
-        int headlineStart = nextEmptyRow(page, failingRow) + 1;
-        int headlineEnd = nextEmptyRow(page, headlineStart);
-        return Math.min(failingRow, headlineEnd - height);
+        int end = failingStep + 1 < firstRows.size() ? firstRows.get(failingStep + 1) : rows.size();
+        if (end <= room) {
+            return List.of();
+        }
+
+        int firstStep = failingStep;
+        while (firstStep > 0 && end - firstRows.get(firstStep - 1) <= room / 2) {
+            firstStep--;
+        }
+        return rows.subList(firstRows.get(firstStep), end).stream().limit(roomBelowCaption).toList();
+    }
+
+    /** Returns the index of each step's first row among the {@link #stepRows}. */
+    private List<Integer> firstRowsOfSteps() {
+        List<String> rows = stepRows();
+        return IntStream.range(0, rows.size()).filter(row -> beginsStep(rows.get(row))).boxed().toList();
     }
 
     /** Returns the index of the first row of the last failing step, or -1 if no step fails. */
@@ -127,23 +152,13 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
         return STEP.matcher(row).matches();
     }
 
-    /** Returns the index of the first empty row from {@code start} on, or the number of rows if there is none. */
-    private static int nextEmptyRow(List<String> rows, int start) {
-        for (int i = start; i < rows.size(); i++) {
-            if (rows.get(i).isBlank()) {
-                return i;
-            }
-        }
-        return rows.size();
-    }
-
     private void repeatHeadline(List<String> rows) {
         rows.add("");
         rows.addAll(headline);
     }
 
     private List<String> stepRows() {
-        return table.subList(0, nextEmptyRow(table, 0));
+        return table.stream().takeWhile(row -> !row.isBlank()).toList();
     }
 
     /** Returns the rest of the table after the steps. That is no rows at all if there is no listing. */

@@ -14,8 +14,9 @@ import bench.report.explain.trace.Trace.Step;
  * named as evidence. A step is essential if its rank is {@link Rank#ESSENTIAL} or better.
  *
  * @param marksGaps whether each gap gets a row such as {@code 12 steps left out}
+ * @param skipped   unselected steps that no reader would miss. They make no gap, and the trace counts as whole
  */
-record StepSelection(Set<Step> steps, boolean marksGaps) {
+record StepSelection(Set<Step> steps, boolean marksGaps, Set<Step> skipped) {
 
     /** The usual number of steps for a large run, most of whose steps are far from the failure. */
     private static final int MIN_SELECTED_STEPS = 15;
@@ -33,15 +34,28 @@ record StepSelection(Set<Step> steps, boolean marksGaps) {
     private static final Set<Kind> UNCOUNTED = EnumSet.of(Kind.LOG, Kind.SETUP, Kind.SERIES, Kind.PERIODIC);
 
     private static StepSelection withMarkedGaps(Set<Step> steps) {
-        return new StepSelection(steps, true);
+        return new StepSelection(steps, true, Set.of());
     }
 
     private static StepSelection withoutMarkedGaps(Set<Step> steps) {
-        return new StepSelection(steps, false);
+        return new StepSelection(steps, false, Set.of());
     }
 
     static StepSelection all(Trace trace) {
         return withoutMarkedGaps(Set.copyOf(trace.steps()));
+    }
+
+    /** Returns this selection without the steps of the {@link RoutineSetup}, unless it has no other steps. */
+    StepSelection skippingRoutineSetup(Trace trace) {
+        Set<Step> routine = RoutineSetup.stepsOf(trace);
+        Set<Step> remaining = new HashSet<>(steps);
+        remaining.removeAll(routine);
+        return remaining.isEmpty() ? this : new StepSelection(remaining, marksGaps, routine);
+    }
+
+    /** Whether a step is missing in a way that the reader must be told of. */
+    boolean leavesGapAt(Step step) {
+        return !steps.contains(step) && !skipped.contains(step);
     }
 
     /** Selects every step of a small run, and the failing and the most important steps of a large run. */

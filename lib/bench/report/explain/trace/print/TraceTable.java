@@ -24,7 +24,7 @@ record TraceTable(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelectio
     static final int REFERENCE_COLUMNS = 100;
 
     boolean hasAllSteps() {
-        return selection.steps().containsAll(trace.steps());
+        return trace.steps().stream().noneMatch(selection::leavesGapAt);
     }
 
     List<String> listing(int columns) {
@@ -69,7 +69,10 @@ record TraceTable(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelectio
         List<String> rows = new ArrayList<>();
         int stepsInGap = 0;
         for (Step step : trace.steps()) {
-            if (!selection.steps().contains(step) && !gapFillers.contains(step)) {
+            if (selection.skipped().contains(step)) {
+                continue;
+            }
+            if (selection.leavesGapAt(step) && !gapFillers.contains(step)) {
                 stepsInGap++;
                 continue;
             }
@@ -130,7 +133,7 @@ record TraceTable(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelectio
         Set<Step> fillers = new HashSet<>();
         for (int i = 0; i < trace.steps().size(); i++) {
             Step step = trace.steps().get(i);
-            boolean isWholeGap = isUnselected(i) && !isUnselected(i - 1) && !isUnselected(i + 1);
+            boolean isWholeGap = isInGap(i) && !isInGap(i - 1) && !isInGap(i + 1);
             if (isWholeGap && layout.rowsOf(step).size() == 1) {
                 fillers.add(step);
             }
@@ -138,8 +141,8 @@ record TraceTable(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelectio
         return fillers;
     }
 
-    /** Whether there is a step with this index, and it is not selected. */
-    private boolean isUnselected(int index) {
-        return index >= 0 && index < trace.steps().size() && !selection.steps().contains(trace.steps().get(index));
+    /** Whether there is a step with this index, and it is left out. */
+    private boolean isInGap(int index) {
+        return index >= 0 && index < trace.steps().size() && selection.leavesGapAt(trace.steps().get(index));
     }
 }

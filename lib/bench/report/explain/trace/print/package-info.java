@@ -4,6 +4,7 @@
  * <ul>
  * <li>A failure of more than 100 lines prints only its proof, its faults and its last steps: see {@code StepSelection}.
  * <li>The source code of the steps, a {@code CodeListing}, is printed whole, or not at all if it exceeds 100 lines.
+ * <li>A brief failure, as in {@code watch}, also skips the steps of the {@code RoutineSetup}.
  * <li>If steps or code are left out, a {@code TraceFile} has the whole trace.
  * </ul>
  *
