@@ -38,9 +38,4 @@ public record RetainedRuns(
     public RetainedRuns withFinalState(Optional<RunReport> officialRun, SearchResult finalSearch) {
         return new RetainedRuns(deciding, shrunk, finder, officialRun, Optional.of(finalSearch));
     }
-
-    /** Returns the bytes of server messages per operation in the official run, or 0 if there was no such run. */
-    public double bytesPerOperation() {
-        return official.map(report -> report.explainer().run.bytesPerOperation()).orElse(0.0);
-    }
 }

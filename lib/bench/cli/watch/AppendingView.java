@@ -151,10 +151,10 @@ final class AppendingView implements CourseView {
         passPrinter.printVerdict(exercise, result);
         passPrinter.printRemark(lesson);
         if (!hasPrintedDetails()) {
-            boolean showsBytes = exercise.showsByteCost() && account.get() != null;
+            double bytes = exercise.showsByteCost() ? result.bytesPerOperation() : 0;
             Double ourBytes = null; // only the full screen measures our solution
             passPrinter.printWarnings(result.findings());
-            passPrinter.printCost(result.figures(), showsBytes ? account.get().bytesPerOperation() : 0, ourBytes);
+            passPrinter.printCost(result.figures(), bytes, ourBytes);
             passPrinter.printComparisonWithEarlierLevels(exercise.level(), progress);
             passPrinter.printBriefNotes(exercise, result.findings());
         }

@@ -7,7 +7,6 @@ import bench.course.ReferenceRun;
 import bench.course.Solution;
 import bench.search.pool.WorkerMessage;
 import bench.verify.TestResult;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A job that measures one of this project's own solutions, so that a learner can compare costs with it. It runs in the
@@ -18,18 +17,9 @@ public record ReferenceJob(Solution solution) implements WorkerMessage.Job {
     /** Fixed, so that every learner sees the same metrics for our solution. */
     private static final long SEED = 1;
 
-    /** @param bytesPerOperation the size of the messages between the nodes, divided by the number of operations */
-    record Result(TestResult test, double bytesPerOperation) {
-
-        static Result fromJson(String json) {
-            return JsonMapper.shared().readValue(json, Result.class);
-        }
-    }
-
-    /** Runs the solution's official test in this JVM, and returns the {@link Result} as JSON. */
+    /** Runs the solution's official test in this JVM, and returns its {@link TestResult} as JSON. */
     public String run(Context context) throws IOException, InterruptedException {
         TestResult test = ReferenceRun.run(context.with(ActivityListener.NONE), solution, SEED);
-        Result result = new Result(test, test.runs().bytesPerOperation());
-        return JsonMapper.shared().writeValueAsString(result);
+        return test.toJson();
     }
 }

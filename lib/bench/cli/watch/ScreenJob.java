@@ -44,10 +44,8 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
      * @param findings          the findings that the view lays out for its current width
      * @param text              all details, to show below the findings
      * @param briefText         what a brief failure shows below the findings
-     * @param bytesPerOperation the size of the messages between nodes in the official run; 0 if there was no such run
      */
-    public record Account(Explanations findings, String text, String briefText, double bytesPerOperation)
-            implements WorkerMessage.Update {}
+    public record Account(Explanations findings, String text, String briefText) implements WorkerMessage.Update {}
 
     /** Runs the test in this JVM. */
     public TestResult run(Context context, Consumer<WorkerMessage.Update> updates)
@@ -74,7 +72,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
             testPrinter.printVerdict(result);
             testPrinter.printPendingErrors();
             String text = output.toString(StandardCharsets.UTF_8);
-            updates.accept(new Account(Explanations.NONE, text, text, result.runs().bytesPerOperation()));
+            updates.accept(new Account(Explanations.NONE, text, text));
         }
         return result;
     }
@@ -107,7 +105,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         String briefText = output.toString(StandardCharsets.UTF_8);
 
         Explanations findingsForView = isExplainedByView ? result.findings() : Explanations.NONE;
-        return new Account(findingsForView, text, briefText, result.runs().bytesPerOperation());
+        return new Account(findingsForView, text, briefText);
     }
 
     /** Returns a stream that behaves like a pipe: it writes whole lines, without colours. */

@@ -177,7 +177,7 @@ final class ScreenView implements CourseView {
 
     private void showPass(TestResult result, Optional<TestResult> previous) {
         Lesson lesson = exercise.lesson();
-        double bytes = exercise.showsByteCost() ? lastTestOutput.bytesPerOperation() : 0;
+        double bytes = exercise.showsByteCost() ? result.bytesPerOperation() : 0;
         Screen.Page summary = passSummaryPage(lesson, result, previous, bytes);
         Exercise passed = exercise; // the page may be printed again after the level has changed
         Screen.Page summaryWithOffer = summary.then(out -> new CoursePrinter(out).offerNextLevel(passed));

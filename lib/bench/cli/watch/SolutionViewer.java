@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.course.Progress;
 import bench.course.Solution;
 import bench.program.BuildException;
+import bench.verify.TestResult;
 
 /**
  * Shows this project's solution of a level in {@code maelstrom watch}, and compares its metrics with the learner's. All
@@ -77,11 +78,11 @@ final class SolutionViewer {
     /** Runs our solution in the background, and prints its metrics unless the comparison was dropped meanwhile. */
     private void compareMetrics(Progress.Pass pass, Solution solution) {
         awaitingMetrics = Optional.of(solution);
-        Consumer<ReferenceJob.Result> printIfStillAwaited =
+        Consumer<TestResult> printIfStillAwaited =
                 ours -> {
                     if (awaitingMetrics.equals(Optional.of(solution))) {
                         awaitingMetrics = Optional.empty();
-                        solutionPrinter.printComparison(pass, ours.test());
+                        solutionPrinter.printComparison(pass, ours);
                     }
                 };
         loop.submit(() -> view.runner().measureSolution(solution), printIfStillAwaited);

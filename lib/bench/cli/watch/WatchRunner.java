@@ -25,7 +25,7 @@ public final class WatchRunner implements AutoCloseable {
     private final Worker worker;
 
     /** The results of this project's solutions that have been run in this session. */
-    private final Map<Solution, ReferenceJob.Result> referenceResults = new ConcurrentHashMap<>();
+    private final Map<Solution, TestResult> referenceResults = new ConcurrentHashMap<>();
 
     public WatchRunner(Context context, CommandLauncher launcher) {
         this.context = context;
@@ -74,11 +74,11 @@ public final class WatchRunner implements AutoCloseable {
     }
 
     /** Returns the result of one of this project's solutions. Each solution is run only once in a session. */
-    ReferenceJob.Result measureSolution(Solution solution) throws IOException, InterruptedException {
+    TestResult measureSolution(Solution solution) throws IOException, InterruptedException {
         if (!referenceResults.containsKey(solution)) {
             ReferenceJob job = new ReferenceJob(solution);
             String json = context.isDebugged() ? job.run(context) : worker.run(job, Worker.NO_TIMEOUT);
-            referenceResults.put(solution, ReferenceJob.Result.fromJson(json));
+            referenceResults.put(solution, TestResult.fromJson(json));
         }
         return referenceResults.get(solution);
     }
