@@ -25,8 +25,9 @@ import bench.report.explain.trace.print.LastScreen;
  * stores the whole trace and names its file.
  *
  * @param isBrief whether {@code print} shows only the {@link BriefFindings}, and no routine steps of init and topology
+ * @param direction a sentence on what to try next, which is printed below the sentences of the first error
  */
-public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief) {
+public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief, Optional<String> direction) {
 
     /** The most lines for the findings after the first. The report lists all findings. */
     private static final int MAX_FURTHER_LINES = 3;
@@ -67,17 +68,18 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief)
     }
 
     public FindingPrinter(TerminalStream out, Medium medium) {
-        this(out, medium, false);
+        this(out, medium, false, Optional.empty());
     }
 
-    public static FindingPrinter brief(TerminalStream out, Medium medium) {
-        return new FindingPrinter(out, medium, true);
+    public static FindingPrinter brief(TerminalStream out, Medium medium, Optional<String> direction) {
+        return new FindingPrinter(out, medium, true, direction);
     }
 
     /** Prints the errors and warnings, with an abridged trace if the whole trace is long. */
     public Printed print(Explanations findings) {
         if (isBrief) {
-            return printProblems(BriefFindings.of(findings).shownProblems(), ExplanationLayout::ofFailureInBrief);
+            return printProblems(
+                    withDirection(BriefFindings.of(findings)).shownProblems(), ExplanationLayout::ofFailureInBrief);
         }
         return printProblems(findings.shownProblems(), ExplanationLayout::ofFailure);
     }
@@ -96,7 +98,8 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief)
      */
     public Printed printProfile(RunReport report) {
         ByteArrayOutputStream buffer = new ByteArrayOutputStream();
-        new ProfilePrinter(out.redirectedTo(buffer), report.profile().get()).printFailure(report.findings());
+        new ProfilePrinter(out.redirectedTo(buffer), report.profile().get())
+                .printFailure(withDirection(report.findings()));
         out.writeBytes(buffer.toByteArray());
 
         long rows = buffer.toString(StandardCharsets.UTF_8).lines().count();
@@ -105,6 +108,15 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief)
             printTitle(report.findings().problems().getFirst());
         }
         return new Printed(Optional.empty(), hasTitleScrolledAway);
+    }
+
+    private Explanations withDirection(Explanations findings) {
+        if (direction.isEmpty()) {
+            return findings;
+        }
+        List<Explanation> ranked = new ArrayList<>(findings.ranked());
+        ranked.set(0, ranked.getFirst().withMoreLines(List.of("Next: " + direction.get())));
+        return new Explanations(ranked);
     }
 
     /** Prints only the first finding, with all steps of its trace, however many there are. */

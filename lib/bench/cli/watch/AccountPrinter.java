@@ -20,7 +20,7 @@ record AccountPrinter(TerminalStream out, Medium medium) {
      * @param previous the result of the test before it; empty if there was none at this level
      */
     Printed printBriefFailure(Account account, TestResult result, Optional<TestResult> previous) {
-        Printed explanation = FindingPrinter.brief(out, medium).print(account.findings());
+        Printed explanation = FindingPrinter.brief(out, medium, account.direction()).print(account.findings());
         printText(account.briefText());
         if (FailurePrinter.hasMissedLimit(result)) {
             previous.ifPresent(before -> ChangePrinter.printMetrics(out, before, result));

@@ -9,6 +9,7 @@ import bench.cli.print.FindingPrinter;
 import bench.cli.print.FindingPrinter.Medium;
 import bench.cli.print.FindingPrinter.Printed;
 import bench.cli.print.TestPrinter;
+import bench.course.Directions;
 import bench.finding.Finding;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
@@ -44,8 +45,10 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
      * @param findings          the findings that the view lays out for its current width
      * @param text              all details, to show below the findings
      * @param briefText         what a brief failure shows below the findings
+     * @param direction         what to try next, for a brief failure: see {@link Directions}
      */
-    public record Account(Explanations findings, String text, String briefText) implements WorkerMessage.Update {}
+    public record Account(Explanations findings, String text, String briefText, Optional<String> direction)
+            implements WorkerMessage.Update {}
 
     /** Runs the test in this JVM. */
     public TestResult run(Context context, Consumer<WorkerMessage.Update> updates)
@@ -72,7 +75,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
             testPrinter.printVerdict(result);
             testPrinter.printPendingErrors();
             String text = output.toString(StandardCharsets.UTF_8);
-            updates.accept(new Account(Explanations.NONE, text, text));
+            updates.accept(new Account(Explanations.NONE, text, text, Optional.empty()));
         }
         return result;
     }
@@ -97,15 +100,17 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         fallbacks.forEach(new FindingPrinter(out)::printAlone);
         String text = output.toString(StandardCharsets.UTF_8);
 
+        Explanation firstError = result.findings().errors().getFirst();
+        Optional<String> direction = spec.level().flatMap(level -> Directions.after(firstError, level));
         output.reset();
-        failure.printExplanation(FindingPrinter.brief(explanationOut, Medium.SCREEN));
+        failure.printExplanation(FindingPrinter.brief(explanationOut, Medium.SCREEN, direction));
         out.println();
         failure.printBriefNotes();
         fallbacks.forEach(new FindingPrinter(out)::printAlone);
         String briefText = output.toString(StandardCharsets.UTF_8);
 
         Explanations findingsForView = isExplainedByView ? result.findings() : Explanations.NONE;
-        return new Account(findingsForView, text, briefText);
+        return new Account(findingsForView, text, briefText, direction);
     }
 
     /** Returns a stream that behaves like a pipe: it writes whole lines, without colours. */

@@ -94,7 +94,8 @@ record JournalFacts(Run run) {
     /** Says if the nodes never talked to each other, or if values were there before anybody had written them. */
     private List<String> describeWrongAnswer(ViolationDetail detail) {
         List<String> facts = new ArrayList<>();
-        if (detail.needsOtherNodes()) {
+        boolean isSolvedWithoutMessages = detail.violation().anomaly().equals("duplicate-id");
+        if (detail.needsOtherNodes() && !isSolvedWithoutMessages) {
             run.silence().ifPresent(facts::add);
         }
         Optional<Violation> leftOver = run.leftOver();

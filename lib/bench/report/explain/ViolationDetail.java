@@ -19,6 +19,7 @@ import bench.history.Op;
  *                            slow value
  * @param isStaleRead         whether a wrong number would have been correct with the newest values of a key-value
  *                            store. Only the first finding of a run is checked for that
+ * @param hasAdvice           whether the explanation names the mistake behind the violation, and says what to change
  */
 public record ViolationDetail(
         Violation violation,
@@ -27,7 +28,8 @@ public record ViolationDetail(
         boolean needsOtherNodes,
         Optional<Verdict> workloadVerdict,
         boolean isFirstLatencyLimit,
-        boolean isStaleRead)
+        boolean isStaleRead,
+        boolean hasAdvice)
         implements Detail {
 
     /**
@@ -41,6 +43,12 @@ public record ViolationDetail(
     /** Returns this detail with {@link #isStaleRead} set. */
     ViolationDetail asStaleRead() {
         return new ViolationDetail(
-                violation, failedOp, retries, needsOtherNodes, workloadVerdict, isFirstLatencyLimit, true);
+                violation, failedOp, retries, needsOtherNodes, workloadVerdict, isFirstLatencyLimit, true, hasAdvice);
+    }
+
+    /** Returns this detail with {@link #hasAdvice} set. */
+    public ViolationDetail asAdvised() {
+        return new ViolationDetail(
+                violation, failedOp, retries, needsOtherNodes, workloadVerdict, isFirstLatencyLimit, isStaleRead, true);
     }
 }

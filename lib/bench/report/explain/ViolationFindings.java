@@ -51,7 +51,15 @@ record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
         Optional<Verdict> citable = citableVerdict(isFirstLatencyLimit);
         boolean isStaleRead = false; // only the run's first finding is checked for that, once it is known
         ViolationDetail detail =
-                new ViolationDetail(violation, failed, retries, needsOthers, citable, isFirstLatencyLimit, isStaleRead);
+                new ViolationDetail(
+                        violation,
+                        failed,
+                        retries,
+                        needsOthers,
+                        citable,
+                        isFirstLatencyLimit,
+                        isStaleRead,
+                        /* hasAdvice= */ false);
 
         Finding.Kind kind = isHang ? Finding.Kind.HANG : Finding.Kind.VIOLATION;
         return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR)

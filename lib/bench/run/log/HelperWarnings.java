@@ -31,6 +31,9 @@ final class HelperWarnings {
     /** Maelstrom's error codes "not-supported" and "malformed-request", with which the helper refuses a message. */
     private static final Set<String> NO_HANDLER_CODES = Set.of("10", "12");
 
+    /** The error code for a type that has no handler at all. */
+    private static final String NOT_SUPPORTED = "10";
+
     /** A reply that the helper has not sent, because the client's request was so old that the client had given up. */
     private record DroppedReply(String client, long nanos, Duration age) {
 
@@ -84,7 +87,10 @@ final class HelperWarnings {
         String errorCode = line.arguments().getLast();
         if (NO_HANDLER_CODES.contains(errorCode) && !Message.isClient(sender)) {
             MatchResult parts = line.matchText(REFUSAL);
-            Finding finding = Finding.of(Code.UNHANDLED_MESSAGE).with("refusal", parts.group("refusal"));
+            Finding finding =
+                    Finding.of(Code.UNHANDLED_MESSAGE)
+                            .with("refusal", parts.group("refusal"))
+                            .with("lacks-handler", errorCode.equals(NOT_SUPPORTED));
             tally.tryAdd(parts.group("general"), occurrence.withEffect(Effect.ENDED_HANDLER), finding);
         }
     }

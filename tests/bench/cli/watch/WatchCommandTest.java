@@ -147,6 +147,7 @@ class WatchCommandTest {
             String screen = terminal.await("node.send(peer, new News(request.message())));");
             String brief = screen.substring(screen.indexOf("broadcast.java saved"));
             assertTrue(Stream.of("init ⇒", "Messages", "Repeat").noneMatch(brief::contains), brief);
+            assertTrue(brief.contains("Next: A message can be lost"), brief);
             terminal.press("r");
             assertShows(terminal, "init ⇒ ok", "server messages per operation", "Repeat");
         }
@@ -209,6 +210,7 @@ class WatchCommandTest {
 
             String brief = String.join("\n", rows);
             assertTrue(Stream.of("init ⇒", "topology {", "Messages", "Repeat").noneMatch(brief::contains), brief);
+            assertTrue(brief.contains("Next: A message can be lost"), brief);
 
             terminal.press("w");
             terminal.await("init ⇒ ok");

@@ -14,6 +14,7 @@ import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.ViolationDetail;
 import bench.report.explain.log.CrashExplainer;
 import bench.report.explain.mistake.MapKeyNote;
 import bench.report.explain.mistake.WaitingHandlerNote;
@@ -83,8 +84,19 @@ public record SourceLocator(SimEngine engine, Request request, TestOptions test,
         WaitingHandlerNote waitingHandler = new WaitingHandlerNote(explainer.run, test, request.usesHelper(), turns);
         List<String> notes = new ArrayList<>(waitingHandler.linesFor(leading.finding()));
         notes.addAll(new MapKeyNote(explainer.run, turns, annotator.sources()).linesFor(leading));
-        annotated.set(0, annotated.getFirst().withMoreLines(notes));
+        if (!notes.isEmpty()) {
+            annotated.set(0, withAdvice(annotated.getFirst(), notes));
+        }
         return annotated;
+    }
+
+    /** Adds notes on a mistake to an explanation, and records that in its finding. */
+    private static Explanation withAdvice(Explanation explanation, List<String> notes) {
+        Explanation advised = explanation.withMoreLines(notes);
+        if (advised.finding().detail() instanceof ViolationDetail detail) {
+            return advised.with(advised.finding().with(detail.asAdvised()));
+        }
+        return advised;
     }
 
     /** Adds source lines and the values of fields to the trace of a run that passes, or that is not stored. */

@@ -1,9 +1,11 @@
 package bench.report.explain.trace.describe;
 
 import module java.base;
+import bench.history.Event;
 import bench.report.explain.FaultHistory;
 import bench.report.explain.trace.Flow;
 import bench.report.explain.trace.Flow.Fate;
+import bench.report.explain.trace.Flow.Mishap;
 import bench.report.explain.trace.Flow.Remark;
 import bench.report.explain.trace.fold.Fold;
 import bench.report.explain.trace.timeline.Entry;
@@ -71,11 +73,36 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, ClientNames names, Step
     }
 
     private Flow messageFlow(String sender, Fold step, Fate fate, int sentBefore, List<Remark> remarks) {
-        return new Flow(List.of(sender), receiversOf(step), fate, sentBefore, /* isFault= */ false, remarks);
+        Optional<Mishap> mishap = step.first() instanceof MessageEntry message ? mishapOf(message) : Optional.empty();
+        return new Flow(List.of(sender), receiversOf(step), fate, sentBefore, /* isFault= */ false, remarks, mishap);
+    }
+
+    private Optional<Mishap> mishapOf(MessageEntry message) {
+        if (message.isLostTo(Event.Loss.CUT)) {
+            return Optional.of(Mishap.DROPPED);
+        }
+        // A write gets a remark only for an overwrite. That counts even if both values are equal, as two sums can be.
+        if (message.type().equals("write") && !message.storeRemark().isEmpty()) {
+            return Optional.of(Mishap.OVERWRITE);
+        }
+        return isAbandonedCas(message) ? Optional.of(Mishap.ABANDONED_CAS) : Optional.empty();
+    }
+
+    private boolean isAbandonedCas(MessageEntry message) {
+        if (!isCas(message) || message.reply().filter(MessageEntry::isError).isEmpty()) {
+            return false;
+        }
+        return MessageEntry.messagesIn(remarks.timeline().entries)
+                .filter(other -> other.position() > message.position() && isCas(other))
+                .noneMatch(later -> later.src.equals(message.src) && later.owner.equals(message.owner));
+    }
+
+    private static boolean isCas(MessageEntry message) {
+        return message.isToService() && message.type().equals("cas");
     }
 
     private static Flow flowWithoutMessage(List<String> places, boolean isFault, List<Remark> remarks) {
-        return new Flow(places, List.of(), Fate.NO_MESSAGE, NO_STEP, isFault, remarks);
+        return new Flow(places, List.of(), Fate.NO_MESSAGE, NO_STEP, isFault, remarks, Optional.empty());
     }
 
     private List<String> receiversOf(Fold step) {
