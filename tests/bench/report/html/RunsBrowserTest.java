@@ -134,6 +134,10 @@ class RunsBrowserTest {
         waitFor("#runs", "first.java");
         assertEquals("", text("#trends"));
 
+        run("100050", "failed.java", 1, "7 is lost", "--node-count", "1");
+        waitFor("#runs", "failed.java");
+        assertEquals("", text("#trends"), "a failed run has no value");
+
         run("100100", "first.java", 3, "", "--node-count", "1");
         run("100200", "second.java", 20, "");
         run("100300", "second.java", 15, "");
@@ -152,6 +156,7 @@ class RunsBrowserTest {
         waitFor("#people", "ada");
         assertTrue(text("#people").contains("ada 1 ✓ …"), text("#people"));
         assertTrue(text("#signs").contains("not tested yet"), text("#signs"));
+        run("095900", "ada/mine.java", 25, "");
         run("100000", "ada/mine.java", 20, "");
         run("100100", "ada/mine.java", 1, "7 is lost");
         run("100200", "bob/mine.java", 9, "");

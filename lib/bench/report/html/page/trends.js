@@ -40,14 +40,14 @@ function showTrends({levels, runs, table}) {
 }
 
 /**
- * Returns the charts of one level, or null if it has none. A single point shows no trend, and gets no chart.
+ * Returns the charts of one level, or null if it has none. A single value shows no trend, and gets no chart.
  *
  * @param runs of this level, the newest first
  */
 function trends(level, runs) {
   const pointsOf = ({name}) => runs.filter(run => run[name] !== null).slice(0, MOST_POINTS).reverse();
-  const hasChart = measure => pointsOf(measure).length > 1
-      && runs.some(run => run.verdict === "valid" && run[measure.name] > 0);
+  const valuesOf = measure => pointsOf(measure).filter(run => run.verdict === "valid").map(run => run[measure.name]);
+  const hasChart = measure => valuesOf(measure).length > 1 && valuesOf(measure).some(value => value > 0);
   const charts = MEASURES.map(measure => {
     if (!hasChart(measure)) {
       return element("figure", {class: "trend"}); // keeps the place, so that columns stay columns
