@@ -29,12 +29,12 @@ final class PeerCalls implements Journal {
     /** The ids of all messages that the node has sent its peers for the request. */
     private final Set<Long> callIds = new HashSet<>();
 
-    /** The ids of the messages whose replies have arrived, and were no errors. */
+    /** The ids of the messages whose answers have arrived, and were no errors. */
     private final Set<Long> confirmedIds = new HashSet<>();
 
     private final Set<Long> lostIds = new HashSet<>();
 
-    /** The types of message to which any node has replied. */
+    /** The types of message that any node has answered. */
     private final Set<String> answeredTypes = new HashSet<>();
 
     private PeerCalls(Run run, Op end) {
@@ -65,7 +65,7 @@ final class PeerCalls implements Journal {
 
     private void noteSend(Event.Send send) {
         LinkedMessage message = run.graph.get(send.id());
-        message.request().ifPresent(answered -> answeredTypes.add(run.graph.get(answered).type()));
+        answeredBy(message).ifPresent(call -> answeredTypes.add(call.type()));
 
         boolean servesOperation = message.operation().equals(Optional.of(invocation));
         if (servesOperation && message.isClientRequest()) {
@@ -105,9 +105,17 @@ final class PeerCalls implements Journal {
     }
 
     private void noteArrival(LinkedMessage message) {
-        if (message.request().isPresent() && !message.header().isError()) {
-            confirmedIds.add(message.request().getAsLong());
+        if (!message.header().isError()) {
+            answeredBy(message).ifPresent(call -> confirmedIds.add(call.id()));
         }
+    }
+
+    /** Returns the call that a message answers. One without a {@code msg_id} is answered by whatever comes back. */
+    private Optional<LinkedMessage> answeredBy(LinkedMessage message) {
+        if (message.request().isPresent()) {
+            return Optional.of(run.graph.get(message.request().getAsLong()));
+        }
+        return run.graph.causeOf(message).filter(call -> !wantsReply(call) && call.src().equals(message.dest()));
     }
 
     LinkedMessage request() {
@@ -123,9 +131,9 @@ final class PeerCalls implements Journal {
         return !name.equals(request.dest()) && run.nodes().contains(name);
     }
 
-    /** Returns a message that was lost, or that asked for a reply and has got none, or only an error. */
+    /** Returns a call that lacks an answer, or has only an error, although it asked for one or could expect one. */
     Optional<LinkedMessage> unconfirmedCall() {
-        return unconfirmedCalls().findFirst();
+        return unconfirmedCalls().filter(call -> wantsReply(call) || isAnswerExpected(call)).findFirst();
     }
 
     /**
@@ -133,16 +141,17 @@ final class PeerCalls implements Journal {
      * answers its type, then its {@code msg_id} proves nothing: the node may just lack the code for replies.
      */
     Optional<LinkedMessage> awaitedCall() {
-        return unconfirmedCalls()
-                .filter(PeerCalls::wantsReply)
-                .filter(call -> lostIds.contains(call.id()) || answeredTypes.contains(call.type()))
-                .findFirst();
+        return unconfirmedCalls().filter(call -> wantsReply(call) && isAnswerExpected(call)).findFirst();
+    }
+
+    private boolean isAnswerExpected(LinkedMessage call) {
+        return lostIds.contains(call.id()) || answeredTypes.contains(call.type());
     }
 
     private Stream<LinkedMessage> unconfirmedCalls() {
         return lastCalls.values().stream()
                 .map(send -> run.graph.get(send.id()))
-                .filter(call -> wantsReply(call) ? !confirmedIds.contains(call.id()) : lostIds.contains(call.id()));
+                .filter(call -> !confirmedIds.contains(call.id()));
     }
 
     private static boolean wantsReply(LinkedMessage message) {

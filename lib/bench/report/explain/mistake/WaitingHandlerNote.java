@@ -4,7 +4,6 @@ import module java.base;
 import bench.check.Phrases;
 import bench.engine.replay.Turn;
 import bench.finding.Code;
-import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Cause;
 import bench.history.FaultType.Property;
@@ -29,9 +28,13 @@ public record WaitingHandlerNote(Run run, TestOptions test, boolean usesHelper, 
     /** The error code with which a node itself reports a timeout, as the helper does. */
     private static final int TIMEOUT_CODE = 0;
 
-    /** Returns the note on a failure, or no lines if the run does not show this mistake. */
-    public List<String> linesFor(Finding failure) {
-        Optional<Op> failed = failedOperation(failure);
+    /**
+     * Returns the note on a failure, or no lines if the run does not show this mistake.
+     *
+     * @param findings all that the run has, the most important first
+     */
+    public List<String> linesFor(Finding failure, List<Finding> findings) {
+        Optional<Op> failed = failedOperation(failure, findings);
         if (!test.workload().equals("broadcast") || hasKills() || failed.isEmpty()) {
             return List.of();
         }
@@ -55,11 +58,11 @@ public record WaitingHandlerNote(Run run, TestOptions test, boolean usesHelper, 
     }
 
     /** Returns the completion of the operation that has failed. An uncaught timeout has that of its consequence. */
-    private static Optional<Op> failedOperation(Finding failure) {
-        if (failure.is(Code.UNCAUGHT_TIMEOUT) && failure.detail() instanceof Detail.CauseOf(Finding violation)) {
-            return failedOperation(violation);
-        }
-        return failure.detail(ViolationDetail.class).flatMap(ViolationDetail::failedOp);
+    private static Optional<Op> failedOperation(Finding failure, List<Finding> findings) {
+        List<Finding> candidates = failure.is(Code.UNCAUGHT_TIMEOUT) ? findings : List.of(failure);
+        return candidates.stream()
+                .flatMap(finding -> finding.detail(ViolationDetail.class).flatMap(ViolationDetail::failedOp).stream())
+                .findFirst();
     }
 
     /** Whether the client or the node has given up waiting. A node may do that with any error, once a timer fires. */

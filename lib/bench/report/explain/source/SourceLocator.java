@@ -6,6 +6,7 @@ import bench.engine.SimEngine;
 import bench.engine.replay.Turn;
 import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.NodeRuntime.Preloaded;
+import bench.finding.Finding;
 import bench.finding.Finding.Kind;
 import bench.finding.Finding.Severity;
 import bench.history.Journal;
@@ -59,7 +60,7 @@ public record SourceLocator(SimEngine engine, Request request, TestOptions test,
         if (kind == Kind.BREAKDOWN && run.failure().isPresent()) {
             located = locateNodeFailure(leading, run.failure().get(), events);
         } else if (!leading.trace().steps().isEmpty() || kind == Kind.DEAF_NODE) {
-            located = newReplay(events).replayTracedNodes(leading, annotator -> annotateLeading(annotator, leading));
+            located = newReplay(events).replayTracedNodes(leading, annotator -> annotateLeading(annotator, findings));
         } else {
             return findings;
         }
@@ -75,14 +76,16 @@ public record SourceLocator(SimEngine engine, Request request, TestOptions test,
     }
 
     /** Annotates the leading explanation. Below a failure's title, names the common mistakes that the replay shows. */
-    private List<Explanation> annotateLeading(SourceAnnotator annotator, Explanation leading) {
+    private List<Explanation> annotateLeading(SourceAnnotator annotator, Explanations findings) {
+        Explanation leading = findings.problems().getFirst();
         List<Explanation> annotated = new ArrayList<>(DeadlockExplainer.annotateWithDeadlock(annotator, leading));
         if (leading.finding().severity() != Severity.ERROR) {
             return annotated;
         }
         List<Turn> turns = annotator.turns();
         WaitingHandlerNote waitingHandler = new WaitingHandlerNote(explainer.run, test, request.usesHelper(), turns);
-        List<String> notes = new ArrayList<>(waitingHandler.linesFor(leading.finding()));
+        List<Finding> all = findings.ranked().stream().map(Explanation::finding).toList();
+        List<String> notes = new ArrayList<>(waitingHandler.linesFor(leading.finding(), all));
         notes.addAll(new MapKeyNote(explainer.run, turns, annotator.sources()).linesFor(leading));
         if (!notes.isEmpty()) {
             annotated.set(0, withAdvice(annotated.getFirst(), notes));

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class MapKeyNoteTest {
 
-    private static final String ADVICE = "declare Map<Integer, …>";
+    private static final String ADVICE = "Map<Integer, …> for an int or a number from a List<Object>";
 
     /** Its reads look up the number in {@code store}, and so miss a key that has become a string. */
     private static final String TRANSACTIONS =
@@ -84,9 +84,10 @@ class MapKeyNoteTest {
     @ValueSource(
             strings = {
                 "copy.put(\"peer\", gossip.all());",
+                "store.replaceAll((k, v) -> gossip.all().getOrDefault(k, v));",
                 "gossip.all().forEach((k, v) -> store.put((Integer) k, v));"
             })
-    void aStringThatIsStoredElsewhereOrCastGetsIt(String receive) throws IOException {
+    void aStringThatIsStoredElsewhereLookedUpOrCastGetsIt(String receive) throws IOException {
         String gossip =
                 """
                 record Gossip(int round, Map<Object, Object> all) {}
@@ -94,6 +95,28 @@ class MapKeyNoteTest {
                 void receive(Gossip gossip) { %s }
                 """;
         String out = failure("6b", TRANSACTIONS + gossip.formatted(receive));
+        assertTrue(out.contains(ADVICE), out);
+    }
+
+    @Test
+    void aMapThatIsOnlyInAServiceGetsIt() throws IOException {
+        String script =
+                """
+                record Txn(List<List<Object>> txn) {}
+                record TxnOk(List<List<Object>> txn) {}
+                void main() {
+                    Maelstrom.serve(node -> node.on(Txn.class, request -> {
+                        Map<Object, Object> all = node.linKv().readOr("all", new HashMap<Object, Object>());
+                        for (List<Object> op : request.txn()) {
+                            if (op.get(0).equals("w")) all.put(op.get(1), op.get(2));
+                            op.set(2, all.get(op.get(1)));
+                        }
+                        node.linKv().write("all", all);
+                        return new TxnOk(request.txn());
+                    }));
+                }
+                """;
+        String out = failure("6b", script);
         assertTrue(out.contains(ADVICE), out);
     }
 

@@ -147,6 +147,18 @@ class WaitingHandlerNoteTest {
         assertNoAdvice(failure(script(handler), "broadcast", PARTITION + BROADCAST));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "for (String peer : node.peers()) {"
+                        + "isAcked = false; node.send(peer, new Hint()); node.waitUntil(() -> isAcked, 500); }",
+                "if (values.add(request.message())) node.peers().forEach(p -> node.rpc(p, request, BroadcastOk.class));"
+            })
+    void slowPeersAreEnoughWithoutAFault(String handler) throws IOException {
+        String out = MaelstromCommand.run(folder, "challenge", "3d", script(handler), "--seed", "1v6").out();
+        assertTrue(out.contains(ADVICE), out);
+    }
+
     @Test
     void anotherWorkloadGetsNone() throws IOException {
         assertNoAdvice(failure(script(""), "g-set", PARTITION + "2.0 s  n0 add 1\n"));

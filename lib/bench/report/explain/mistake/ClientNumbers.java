@@ -1,0 +1,34 @@
+package bench.report.explain.mistake;
+
+import module java.base;
+import tools.jackson.databind.JsonNode;
+
+/** The whole numbers in the requests of clients. A node can use them as keys of a map that is in none of its fields. */
+final class ClientNumbers {
+
+    private final Set<String> numbers = new HashSet<>();
+    private final Set<String> strings = new HashSet<>();
+
+    void addRequest(JsonNode body) {
+        body.forEachEntry((field, value) -> {
+            if (!field.equals("msg_id")) {
+                add(value);
+            }
+        });
+    }
+
+    private void add(JsonNode value) {
+        if (value.isIntegralNumber()) {
+            numbers.add(value.asString());
+        } else if (value.isString()) {
+            strings.add(value.asString());
+        }
+        strings.addAll(value.propertyNames());
+        value.forEach(this::add);
+    }
+
+    /** Whether clients have sent these digits as a number, and never as a string, such as the key of a Kafka log. */
+    boolean contains(String digits) {
+        return numbers.contains(digits) && !strings.contains(digits);
+    }
+}
