@@ -110,8 +110,9 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief,
         return new Printed(Optional.empty(), hasTitleScrolledAway);
     }
 
+    /** Adds the direction to the first finding. There is none if a profile has explained the failure. */
     private Explanations withDirection(Explanations findings) {
-        if (direction.isEmpty()) {
+        if (direction.isEmpty() || findings.ranked().isEmpty()) {
             return findings;
         }
         List<Explanation> ranked = new ArrayList<>(findings.ranked());

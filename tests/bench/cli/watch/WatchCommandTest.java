@@ -288,6 +288,16 @@ class WatchCommandTest {
 
     @Tag("slow")
     @Test
+    void aRunThatIsStoppedAtItsLimitShowsItsProfileAndADirection() throws IOException {
+        try (Terminal terminal = watch("broadcast.java", "./maelstrom watch 3e")) {
+            terminal.await("edit it and save");
+            saveExample("retry");
+            assertShows(terminal, "Next: Let one message", "The run was stopped", "bytes/op", "q quit");
+        }
+    }
+
+    @Tag("slow")
+    @Test
     void ctrlZGivesTheTerminalBackUntilTheJobGoesOn() throws IOException {
         try (Terminal terminal = watch("echo.java", "./maelstrom watch")) {
             terminal.await("q quit");
