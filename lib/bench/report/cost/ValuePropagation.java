@@ -165,20 +165,23 @@ public final class ValuePropagation {
 
     /** Returns the route of the slowest value that has reached all nodes, and whose hops are known. */
     public Optional<Route> slowestCompleteRoute() {
-        return firstCompleteRoute(ranking);
+        return firstWithKnownHops(ranking).map(this::routeWithHops);
     }
 
     /** Returns the route of a typical value: the fastest that took at least the median time, and has known hops. */
     public Optional<Route> medianRoute() {
-        List<RankedValue> slowerHalf = ranking.subList(0, Math.ceilDiv(ranking.size(), 2));
-        return firstCompleteRoute(slowerHalf.reversed());
+        return firstWithKnownHops(slowerHalf().reversed()).map(this::routeWithHops);
     }
 
-    private Optional<Route> firstCompleteRoute(List<RankedValue> candidates) {
+    private List<RankedValue> slowerHalf() {
+        return ranking.subList(0, Math.ceilDiv(ranking.size(), 2));
+    }
+
+    /** Returns the first value that has reached all nodes, and whose hops to the last node are known. */
+    private Optional<RankedValue> firstWithKnownHops(List<RankedValue> candidates) {
         return candidates.stream()
                 .filter(ranked -> ranked.route.hasReachedAllNodes())
-                .map(this::routeWithHops)
-                .filter(route -> !route.hops().isEmpty())
+                .filter(ranked -> !hops(ranked.value, ranked.route.target()).isEmpty())
                 .findFirst();
     }
 
@@ -207,22 +210,59 @@ public final class ValuePropagation {
         return attempts.stream().map(Carrier::id).distinct().toList();
     }
 
-    /** Returns the data for the web page: the values, and for each start of each node when it got each of them. */
+    /** Returns the value of the {@link #medianRoute}, or else one that took the median time, with unknown hops. */
+    private Optional<TrackedValue> typicalValue() {
+        Optional<RankedValue> withHops = firstWithKnownHops(slowerHalf().reversed());
+        return withHops.or(() -> slowerHalf().reversed().stream().findFirst()).map(RankedValue::value);
+    }
+
+    /** Returns a value that some node lacks at the end, or else the one that took longest. */
+    private Optional<TrackedValue> slowestValue() {
+        return ranking.stream().findFirst().map(RankedValue::value);
+    }
+
+    /** Returns the ids of the messages that first brought the typical and the slowest value to each node. */
+    public List<Long> firstArrivalMessageIds() {
+        List<TrackedValue> values = Stream.concat(typicalValue().stream(), slowestValue().stream()).toList();
+        List<Long> ids = new ArrayList<>();
+        for (List<Incarnation> ofServer : follower.incarnations.values()) {
+            for (Incarnation incarnation : ofServer) {
+                for (TrackedValue value : values) {
+                    incarnation.arrivalOf(value).flatMap(Arrival::message).ifPresent(message -> ids.add(message.id()));
+                }
+            }
+        }
+        return ids;
+    }
+
+    /**
+     * Returns the data for the web page: the values, the indexes of the typical and the slowest, and for each start of
+     * each node when and from whom it got each value.
+     */
     public Map<Keyword, Object> toMap() {
         Map<String, Object> startsByNode = new LinkedHashMap<>();
         for (String node : follower.nodes) {
             startsByNode.put(node, follower.incarnations.get(node).stream().map(this::describeStart).toList());
         }
-        return Keyword.map("values", follower.values.keySet(), "lives", startsByNode);
+        return Keyword.map(
+                "values", follower.values.keySet(),
+                "typical", typicalValue().map(value -> value.index).orElse(null),
+                "slowest", slowestValue().map(value -> value.index).orElse(null),
+                "lives", startsByNode);
     }
 
-    /** Returns when an incarnation began, and for each value the microsecond of its arrival, or null. */
+    /**
+     * Returns when an incarnation began, and for each value the microsecond of its arrival and its sender. Both are
+     * null if the value has not arrived. The sender is also null if no server message explains the arrival.
+     */
     private Map<Keyword, Object> describeStart(Incarnation incarnation) {
         List<Long> arrivalMicros = new ArrayList<>();
+        List<String> senders = new ArrayList<>();
         for (TrackedValue value : follower.values.values()) {
-            Optional<Long> micros = incarnation.arrivalOf(value).map(arrival -> arrival.nanos() / NANOS_PER_MICRO);
-            arrivalMicros.add(micros.orElse(null));
+            Optional<Arrival> arrival = incarnation.arrivalOf(value);
+            arrivalMicros.add(arrival.map(each -> each.nanos() / NANOS_PER_MICRO).orElse(null));
+            senders.add(arrival.flatMap(Arrival::message).map(Carrier::src).orElse(null));
         }
-        return Keyword.map("begun", incarnation.beginNanos, "micros", arrivalMicros);
+        return Keyword.map("begun", incarnation.beginNanos, "micros", arrivalMicros, "senders", senders);
     }
 }

@@ -75,7 +75,22 @@ public final class FaultHistory {
     }
 
     private static Map<Keyword, Object> shown(Event.Fault fault, List<String> nodes) {
-        return Keyword.map("words", describe(fault, nodes), "nodes", nodesHitBy(fault, nodes));
+        Map<Keyword, Object> shown = Keyword.map("words", describe(fault, nodes), "nodes", nodesHitBy(fault, nodes));
+        if (fault.target() instanceof Partition partition) {
+            List<List<String>> sides = partition.sides(nodes);
+            shown.put(Keyword.of("sides"), sides);
+            shown.put(Keyword.of("cutLinks"), sides.isEmpty() ? cutLinks(partition, nodes) : List.of());
+        }
+        return shown;
+    }
+
+    /** Returns the sender and the receiver of each link whose messages a partition drops. */
+    private static List<List<String>> cutLinks(Partition partition, List<String> nodes) {
+        List<List<String>> links = new ArrayList<>();
+        for (String src : nodes) {
+            nodes.stream().filter(dest -> partition.drops(src, dest)).forEach(dest -> links.add(List.of(src, dest)));
+        }
+        return links;
     }
 
     public static List<String> nodesHitBy(Event.Fault fault, List<String> nodes) {

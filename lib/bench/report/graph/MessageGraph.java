@@ -61,6 +61,17 @@ public final class MessageGraph {
         return sendsToServers.get().contains(Map.entry(node, nanos));
     }
 
+    /** Returns how many messages each server has sent to each other server: by sender, and then by receiver. */
+    public Map<String, Map<String, Long>> serverMessagesByLink() {
+        Map<String, Map<String, Long>> counts = new HashMap<>();
+        for (LinkedMessage message : messagesById.values()) {
+            if (Message.isBetweenServers(message.src(), message.dest())) {
+                counts.computeIfAbsent(message.src(), _ -> new HashMap<>()).merge(message.dest(), 1L, Long::sum);
+            }
+        }
+        return counts;
+    }
+
     private Set<Map.Entry<String, Long>> collectSendsToServers() {
         return messagesById.values().stream()
                 .filter(message -> !Message.isClient(message.dest()))

@@ -34,7 +34,7 @@ public final class Excerpt {
     private final long mostLogBytes;
     private final Set<Integer> marks = new HashSet<>();
     private final List<Long> markedNanos = new ArrayList<>();
-    /** The messages that are lost, or that a story or the profile names. */
+    /** The messages that are lost, that a story or the profile names, or that the cluster view needs. */
     private final Set<Long> kept = new HashSet<>();
     private final Map<Kind, Integer> left = new TreeMap<>(
             Comparator.comparing(Kind::second).thenComparing(Kind::type).thenComparing(Kind::src));
@@ -72,6 +72,7 @@ public final class Excerpt {
         this.graph = run.graph;
         this.mostLogBytes = maxBytes / SHARE_OF_LOGS;
         kept.addAll(hops);
+        kept.addAll(run.spread().firstArrivalMessageIds());
         findings.problems().forEach(story -> {
             marks.addAll(story.finding().operations());
             kept.addAll(story.finding().messages());

@@ -180,6 +180,7 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
                 "steps", SuggestedCommands.after(folder, this),
                 "leftOut", omission.words(), "omitted", omitted, "spread", known.spread().toMap(),
                 "profile", profile, "hasRates", hasRates(), "faults", known.faults.shown(known.nodes()),
+                "links", known.graph.serverMessagesByLink(),
                 "isStopped", limitStop().isPresent(), "terms", TermLanes.of(known, findings).orElse(null)))
                 .replace("<", "\\u003c");
     }

@@ -132,8 +132,10 @@ class ReportTest {
         ReportSample.write(folder, "hello");
         JsonNode spread = headOf(page(ReportSample.run("7 is lost").write(Optional.empty(), folder))).path("spread");
         assertEquals(JsonMapper.shared().readTree("""
-                {"values": [7], "lives": {"n0": [{"begun": 0, "micros": [201000]}],
-                 "n1": [{"begun": 0, "micros": [204000]}], "n2": [{"begun": 0, "micros": [null]}]}}"""), spread);
+                {"values": [7], "typical": 0, "slowest": 0, "lives": {
+                 "n0": [{"begun": 0, "micros": [201000], "senders": [null]}],
+                 "n1": [{"begun": 0, "micros": [204000], "senders": ["n0"]}],
+                 "n2": [{"begun": 0, "micros": [null], "senders": [null]}]}}"""), spread);
     }
 
     @Test
