@@ -16,8 +16,8 @@ const ROWS_HEIGHT = 430;
 const FEW_ROWS = 7;
 /** The node's line in its row; above it is the band for operations. */
 const LINE_AT = 0.7;
-/** How far a lost message gets before its arrow breaks off. */
-const LOST_AT = 0.72;
+/** How far before its receiver's line the arrow of a lost message breaks off. The next line is further away. */
+const LOST_GAP = 8;
 /** The closest view: 0.1 ms from left to right. */
 const CLOSEST_NANOS = 1e5;
 
@@ -132,7 +132,7 @@ class Layout {
       from -= 8;
     }
     if (message.fate === LOST) {
-      to = from + (to - from) * LOST_AT;
+      to -= Math.sign(to - from) * Math.min(LOST_GAP, Math.abs(to - from) / 2);
     }
     return [this.x(message.sent), from, this.x(message.ended ?? this.run.end), to];
   }
