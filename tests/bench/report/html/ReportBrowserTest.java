@@ -795,11 +795,13 @@ class ReportBrowserTest {
         press("7");
         press(Keys.ENTER);
         draw();
-        assertTrue(text("#shown").contains(": 4 messages that pass the filter."), text("#shown"));
+        assertTrue(text("#shown").startsWith("0.187 s to 0.315 s: 3 messages that pass the filter."), text("#shown"));
         press(Keys.ESCAPE);
+        assertEquals(true, browser.executeScript("return page.filter.none"));
+        press("0");
         press("+");
         draw();
-        assertEquals(true, browser.executeScript("return page.filter.none && page.diagram.layout.transform.k === 2"));
+        assertEquals(true, browser.executeScript("return page.diagram.layout.transform.k === 2"));
     }
 
     /** Otherwise the page draws with the next frame. */

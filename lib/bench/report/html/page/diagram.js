@@ -106,9 +106,14 @@ class Diagram {
 
   /** Sets the cursor to an event, and highlights what it is about. */
   choose(event) {
-    this.chosen = event.of;
-    this.cursor = event.time;
-    this.reveal(event.time);
+    this.moveCursor(event.time, event.of);
+  }
+
+  /** @param chosen what to highlight, or null */
+  moveCursor(time, chosen) {
+    this.chosen = chosen;
+    this.cursor = time;
+    this.reveal(Math.max(this.run.begin, Math.min(time, this.run.end)));
     this.drawOverlay();
   }
 

@@ -10,6 +10,8 @@ class Filter {
     this.node = node;
     this.value = value;
     this.mentions = new Map();
+    /** Messages that are known to carry the value, even if their bodies are left out or encode it. */
+    this.carriers = new Set();
   }
 
   get none() {
@@ -32,7 +34,7 @@ class Filter {
   admitsMessage(message) {
     return this.keeps(message) || (this.type === "" || message.type === this.type)
         && (this.node === "" || message.src === this.node || message.dest === this.node)
-        && (this.value === "" || this.mentionedIn(message.line, message.body));
+        && (this.value === "" || this.carriers.has(message) || this.mentionedIn(message.line, message.body));
   }
 
   admitsOperation(operation) {

@@ -52,4 +52,28 @@ function copyButton(text) {
   return element("button", {type: "button", class: "copy", "aria-label": `Copy: ${text}`, onclick: press}, "Copy");
 }
 
+function isMissedLimit(story) {
+  return story.code === "limits";
+}
+
+/** Whether the run is a broadcast that passes or only misses a limit. A scenario that passes opens on its steps. */
+function opensOnCluster({title, ending, stories, pass}) {
+  const errors = stories.filter(({severity = "error"}) => severity === "error");
+  const onlyMissesLimits = errors.length > 0 && errors.every(isMissedLimit);
+  return title === "broadcast" && pass === null && (ending === "valid" || onlyMissesLimits);
+}
+
+/** Moves the cluster view to the top of the page, and the explanation of a missed limit beside it. */
+function openOnCluster({stories}) {
+  const opening = byId("opening");
+  opening.append(byId("cluster"), ...(stories.some(isMissedLimit) ? [byId("first")] : []));
+  new ResizeObserver(() => opening.style.setProperty("--above", `${opening.offsetTop}px`)).observe(document.body);
+  opening.style.setProperty("--above", `${opening.offsetTop}px`);
+}
+
+// The way of a slow value through dozens of nodes is unreadable as a sequence diagram.
+HEAD.stories.filter(isMissedLimit).forEach(story => delete story.trace);
 showFront(HEAD);
+if (opensOnCluster(HEAD)) {
+  openOnCluster(HEAD);
+}

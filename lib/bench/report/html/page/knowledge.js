@@ -24,6 +24,9 @@ class Knowledge {
       return (lives.get(name) ?? []).map(life =>
           ({...life, ended: ends.find(change => change.time > life.begun)?.time ?? Infinity}));
     });
+    /** The values that the cluster view offers; undefined if none took any time to spread. */
+    [this.typical, this.slowestValue] = [spread.typical, spread.slowest].map(index =>
+        index === null ? undefined : String(spread.values[index]));
     const named = route => ({...route, value: String(JSON.parse(route.value))});
     this.slowest = profile["slowest-values"].map(named);
     this.median = profile["median-value"] === null ? null : named(profile["median-value"]);
@@ -33,11 +36,12 @@ class Knowledge {
     return (operation.f === "broadcast" || operation.f === "add") && operation.asked !== null;
   }
 
-  /** The times `from` and `to` which a row had a value: once for each life in which it got it. */
+  /** The times `from` and `to` which a row had a value, and its `sender`: once for each life in which it got it. */
   spans(row, value) {
-    return this.lives[row].flatMap(({micros, ended}) => {
-      const from = (micros[this.indexes.get(value)] ?? Infinity) * NANOS_PER_MICRO;
-      return from < ended ? [{from, to: ended}] : [];
+    const index = this.indexes.get(value);
+    return this.lives[row].flatMap(({micros, senders, ended}) => {
+      const from = (micros[index] ?? Infinity) * NANOS_PER_MICRO;
+      return from < ended ? [{from, to: ended, sender: senders[index]}] : [];
     });
   }
 

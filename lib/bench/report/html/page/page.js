@@ -9,6 +9,10 @@ async function readJournal() {
   return new Response(stream).text();
 }
 
+/** While the cluster view plays, the side panel is drawn only this often, because it takes longer than a frame. */
+const PANEL_MILLIS = 250;
+const NO_EVENT_CHOSEN = byId("now-text").textContent;
+
 class Page {
 
   constructor(head, text) {
@@ -20,7 +24,7 @@ class Page {
     this.run.isStopped = head.isStopped;
     this.run.terms = head.terms === null ? null : new Terms(head.terms);
     document.body.classList.toggle("with-terms", head.terms !== null);
-    this.stepper = trace === undefined ? null : new Stepper(this.run, traced);
+    this.stepper = trace === undefined ? null : new Stepper(this.run, traced, time => this.stepChosen(time));
     showCost(this.run, head);
     showLatencies(head);
     const isAllInTrace = !head.hasRates && trace?.extent === "WHOLE" && head.pass === null;
@@ -28,16 +32,16 @@ class Page {
     byId("slowest").hidden = isAllInTrace;
     byId("timeline").hidden = isAllInTrace && this.run.terms === null;
     addEventListener("beforeprint", () => document.querySelectorAll("details").forEach(each => each.open = true));
-    if (!byId("timeline").hidden) {
-      this.showTimeline(head);
-    }
+    this.showPictures(head);
   }
 
-  /** The diagram of all messages, and the parts of the page that lead into it. */
-  showTimeline(head) {
+  /** The diagram of all messages, the cluster view, and the parts of the page that lead into them. */
+  showPictures(head) {
     this.knowledge = new Knowledge(this.run, head);
     this.filter = new Filter();
     this.current = -1;
+    this.time = this.run.end;
+    this.panelMillis = 0;
     head.stories = head.stories.map(story => withClues(story, this.run, this.knowledge));
     this.stories = new Stories(this.run, head, of => this.goToMark(of));
     this.flags = this.stepper !== null && head.pass === null ? this.stepper.flags() : this.stories.flags;
@@ -50,15 +54,28 @@ class Page {
       chosen: event => this.choose(event),
       viewed: () => this.viewed(),
     });
+    this.player = new Player(this.run, this.knowledge, head, {
+      moved: (time, isPlaying) => this.moveTo(time, isPlaying),
+      valueChosen: value => this.followValue(value),
+    });
     this.charts = head.hasRates ? new Charts(this.run, head, time => this.goTo(time)) : null;
     this.charts?.draw();
     this.fillFilters();
     showLegend(this.run);
-    showSlowest(this.run, this.knowledge, head.stories, of => this.goToMark(of));
-    this.views.show(this.run.end, this.filter);
+    showSlowest(this.run, this.knowledge, head.stories, of => this.goToMark(of), value => this.goToValue(value));
+    this.views.show(this.time, this.filter);
+    this.player.moveTo(this.time);
     byId("now-title").textContent = head.isStopped ? "When the run was stopped" : "At the end";
     this.listen();
-    this.openAtFailure();
+    if (opensOnCluster(head) && this.knowledge.isSet) {
+      const named = head.stories.find(isMissedLimit)?.value;
+      this.followValue(named ?? this.knowledge.typical ?? this.knowledge.values[0]);
+    } else {
+      this.openAtFailure();
+    }
+    if (this.stepper !== null) {
+      this.stepChosen(this.stepper.time);
+    }
   }
 
   /** The rest of the run is a key away. A small run needs no filter. */
@@ -104,7 +121,58 @@ class Page {
     element("span", {class: "screen"}, isPart ? " Press 0 for the whole run." : ""));
   }
 
+  /** If the sequence diagram has the whole run, it takes the place of the diagram of all messages. */
+  get hasOnlySteps() {
+    return byId("timeline").hidden;
+  }
+
+  stepChosen(time) {
+    if (this.hasOnlySteps) {
+      this.player.pause();
+      this.player.moveTo(time);
+    }
+  }
+
+  /** Shows a moment in all pictures, without choosing an event. */
+  moveTo(time, isPlaying) {
+    this.time = time;
+    this.player.moveTo(time);
+    if (this.hasOnlySteps) {
+      this.stepper.moveTo(time);
+      return;
+    }
+    this.current = d3.bisector(event => event.time).right(this.run.events, time) - 1;
+    this.diagram.moveCursor(time, null);
+    byId("now-title").textContent = `At ${seconds(Math.max(0, time), 4)}`;
+    byId("now-json").hidden = true;
+    byId("now-text").textContent = NO_EVENT_CHOSEN;
+    byId("now-source").replaceChildren();
+    if (!isPlaying || performance.now() - this.panelMillis > PANEL_MILLIS) {
+      this.panelMillis = performance.now();
+      this.views.show(time, this.filter);
+    }
+  }
+
+  /** Filters by a value. If a client has added it to a set, this also zooms to its spread, and shows its end. */
+  followValue(value, type = "", node = "") {
+    this.setFilter(new Filter(type, node, value));
+    const {spread} = this.player;
+    if (spread !== null) {
+      this.diagram.show(...spread.view(this.run));
+      this.moveTo(spread.end + NANOS_PER_MICRO, false); // arrivals are known only to the microsecond
+    }
+  }
+
+  goToValue(value) {
+    this.followValue(value);
+    byId("cluster").scrollIntoView({block: "start"});
+    byId("play").focus({preventScroll: true});
+  }
+
   choose(event) {
+    this.player.pause();
+    this.time = event.time;
+    this.player.moveTo(event.time);
     this.current = this.run.events.indexOf(event);
     this.diagram.choose(event);
     byId("now-title").textContent = `At ${seconds(event.time, 4)}`;
@@ -163,16 +231,24 @@ class Page {
   }
 
   setFilter(filter) {
+    const spread = this.knowledge.values.includes(filter.value) ? new Spread(this.run, this.knowledge, filter) : null;
+    filter.carriers = spread?.carriers ?? new Set();
     this.filter = filter;
+    this.player.follow(filter, spread);
     byId("filter-type").value = filter.type;
     byId("filter-node").value = filter.node;
     byId("filter-value").value = filter.value;
     this.diagram.setFilter(filter);
-    this.views.show(this.current < 0 ? this.run.end : this.run.events[this.current].time, filter);
+    this.views.show(this.time, filter);
   }
 
   readFilter() {
-    this.setFilter(new Filter(byId("filter-type").value, byId("filter-node").value, byId("filter-value").value.trim()));
+    const [type, node, value] = ["filter-type", "filter-node", "filter-value"].map(id => byId(id).value.trim());
+    if (value === this.filter.value) {
+      this.setFilter(new Filter(type, node, value));
+    } else {
+      this.followValue(value, type, node);
+    }
   }
 
   listen() {
@@ -189,7 +265,9 @@ class Page {
     on("help-toggle", "click", () => this.toggleHelp());
     byId("mark-back").hidden = byId("mark-on").hidden = this.marks.length === 0;
     byId("reading-marks").hidden = this.flags.length === 0;
-    document.addEventListener("keydown", event => this.press(event));
+    if (!this.hasOnlySteps) {
+      document.addEventListener("keydown", event => this.press(event));
+    }
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.recolour());
   }
 
@@ -207,7 +285,7 @@ class Page {
     this.diagram.draw();
     this.charts?.draw();
     showLegend(this.run);
-    this.views.show(this.current < 0 ? this.run.end : this.run.events[this.current].time, this.filter);
+    this.views.show(this.time, this.filter);
   }
 
   press(event) {

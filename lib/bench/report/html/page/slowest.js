@@ -4,25 +4,28 @@
 
 const SLOWEST = 8;
 
-/** @param go is called with an operation or a message when somebody wants to see it */
-function showSlowest(run, knowledge, stories, go) {
-  const link = (of, text) =>
-      of === undefined ? text : element("button", {type: "button", class: "link", onclick: () => go(of)}, text);
-  const [words, slowest] = knowledge.isSet ? slowestValues(run, knowledge, stories, link)
+/**
+ * @param go     is called with an operation or a message when somebody wants to see it
+ * @param follow is called with a value when somebody wants to see how it spread
+ */
+function showSlowest(run, knowledge, stories, go, follow) {
+  const button = (text, onclick) => element("button", {type: "button", class: "link", onclick}, text);
+  const link = (of, text) => of === undefined ? text : button(text, () => go(of));
+  const linkValue = (value, text) => button(text, () => follow(value));
+  const [words, slowest] = knowledge.isSet ? slowestValues(run, knowledge, stories, link, linkValue)
       : slowestOperations(run, link);
   byId("slow-text").textContent = words;
   byId("slow").replaceChildren(slowest.querySelector("td") === null ? "" : slowest);
 }
 
 /** The hops of one value are unfolded: of the one that a story names, or else of the slowest. */
-function slowestValues(run, knowledge, stories, link) {
+function slowestValues(run, knowledge, stories, link, linkValue) {
   const {slowest, median} = knowledge;
   const routes = median === null || slowest.some(({value}) => value === median.value) ? slowest : [...slowest, median];
   const followed = routes.filter(route => route["missing-at"].length === 0 && route.hops.length > 0);
   const unfolded = followed.find(route => stories.some(story => story.value === route.value)) ?? followed[0];
   const rows = routes.map(route => {
-    const name = link(knowledge.additions.get(route.value),
-        route.value + (route.value === median?.value ? " (typical)" : ""));
+    const name = linkValue(route.value, route.value + (route.value === median?.value ? " (typical)" : ""));
     if (route["missing-at"].length > 0) {
       return [name, "–", list([`missing at ${shorten(route["missing-at"].join(" "), 40)}`,
         ...whyMissing(run, knowledge, route, link)])];

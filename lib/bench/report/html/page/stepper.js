@@ -4,9 +4,14 @@
 
 class Stepper {
 
-  /** Opens at the failing step. A scenario that passes opens at its first mishap, or else at its first request. */
-  constructor(run, {trace, source = []}) {
+  /**
+   * Opens at the failing step. A scenario that passes opens at its first mishap, or else at its first request.
+   *
+   * @param chosen is called with the time of each step that the user chooses
+   */
+  constructor(run, {trace, source = []}, chosen) {
     this.run = run;
+    this.chosen = chosen;
     this.code = trace.listing;
     this.raftTables = trace.raft ?? [];
     this.findingSource = source.filter(excerpt => excerpt.messages.length === 0);
@@ -17,7 +22,7 @@ class Stepper {
     byId("trace-extent").textContent = describeExtent(trace);
     document.addEventListener("keydown", event => this.press(event));
     const {steps} = this;
-    this.choose((steps.findLast(step => step.role === "FAILURE") ?? steps.findLast(step => step.isProof)
+    this.show((steps.findLast(step => step.role === "FAILURE") ?? steps.findLast(step => step.isProof)
         ?? steps.find(step => step.remarks.some(remark => remark["is-fault"]))
         ?? steps.find(step => step.role === "CAUSE") ?? steps.at(-1)).index);
     byId("sequence").focus({preventScroll: true});
@@ -29,20 +34,37 @@ class Stepper {
         .map(({message, index, nanos}) => ({of: message.operation ?? message, number: index + 1, time: nanos}));
   }
 
-  /** Keys that scroll a page count only in the diagram. The diagram of the whole run keeps its own keys. */
+  /** Keys that scroll a page count only in the diagram. The other two pictures keep their own keys. */
   press(event) {
     const [back, on] = [this.index - 1, this.index + 1];
     const inside = {arrowup: back, arrowdown: on, home: 0, end: this.steps.length - 1};
     const keys = {arrowleft: back, arrowright: on, p: back, n: on, ...(event.target.id === "sequence" ? inside : {})};
     const index = keys[event.key.toLowerCase()];
     const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
-    if (index !== undefined && isPlain && !byId("timeline").contains(event.target)) {
+    if (index !== undefined && isPlain && !event.target.closest("#timeline, #cluster")) {
       event.preventDefault();
       this.choose(Math.max(0, Math.min(this.steps.length - 1, index)));
     }
   }
 
+  get time() {
+    return this.steps[this.index].nanos;
+  }
+
   choose(index) {
+    this.show(index);
+    this.chosen(this.time);
+  }
+
+  /** Shows the last step up to a time, unless the current step has the same time as that one. */
+  moveTo(time) {
+    const step = this.steps.findLast(({nanos}) => nanos <= time) ?? this.steps[0];
+    if (step.nanos !== this.time) {
+      this.show(step.index);
+    }
+  }
+
+  show(index) {
     const step = this.steps[index];
     this.index = index;
     this.sequence.rows.forEach((row, i) => row.setAttribute("aria-selected", String(i === index)));

@@ -41,9 +41,14 @@ class Terms {
     pen.font = FONT;
   }
 
+  /** Returns a node's role, term and log at a time; undefined if it has no lane. */
+  stateOf(node, time) {
+    const states = this.lanes.find(lane => lane.node === node)?.states;
+    return states?.[Math.max(0, d3.bisector(state => state.time).right(states, time) - 1)];
+  }
+
   tableAt(time) {
-    const states = this.lanes.map(lane =>
-        lane.states[Math.max(0, d3.bisector(state => state.time).right(lane.states, time) - 1)]);
+    const states = this.lanes.map(lane => this.stateOf(lane.node, time));
     const longest = Math.max(this.base, ...states.map(state => state.lastIndex));
     const borders = states.flatMap(state => [state.commit, ...this.endsOfTerms(state).map(([, index]) => index)]);
     const single = longest - this.base <= MAX_LOG_COLUMNS ? d3.range(this.base, longest + 1) : [this.base];

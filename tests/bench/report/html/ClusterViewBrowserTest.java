@@ -1,0 +1,279 @@
+//DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.55.0
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.history.Event;
+import bench.history.format.JournalFile;
+import bench.history.format.Json;
+import bench.report.explain.Explanations;
+import bench.report.html.Report;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+import tools.jackson.databind.JsonNode;
+
+/** The report's view of the cluster, in a real browser. */
+@Tag("slow")
+class ClusterViewBrowserTest {
+
+    private static final String GRID =
+            "test -w broadcast --node-count 25 --topology grid --time-limit 2 --rate 10 --latency 100 --seed 1v6";
+
+    private static final long MILLI = 1_000_000;
+
+    private static ChromeDriver browser;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void start() {
+        browser = Chromium.start();
+        browser.manage().timeouts().scriptTimeout(Duration.ofSeconds(120));
+    }
+
+    @AfterAll
+    static void stop() {
+        if (browser != null) {
+            browser.quit();
+        }
+    }
+
+    @AfterEach
+    void thePageHasMadeNoError() {
+        List<LogEntry> errors = browser.manage().logs().get(LogType.BROWSER).getAll();
+        assertEquals(List.of(), errors);
+    }
+
+    @Test
+    void whileItPlaysExactlyTheNodesThatHaveTheValueAreLit() {
+        runAndOpen(GRID, "lib/examples/neighbours.java");
+        Map<String, Long> arrivals = arrivalsInJournal(element("#cluster-value").getDomProperty("value"));
+        assertEquals(25, arrivals.size());
+        assertEquals("Play", element("#play").getText());
+        assertEquals(true, script("return page.player.timer === null"));
+
+        element("#play").sendKeys(Keys.SPACE);
+        List<?> frames = (List<?>) browser.executeAsyncScript("""
+                const done = arguments[0];
+                const frames = [];
+                (function look() {
+                  const lit = [...document.querySelectorAll("#cluster .names .lit")].map(name => name.textContent);
+                  frames.push([Math.floor(page.player.time), lit, page.diagram.cursor === page.player.time]);
+                  if (page.player.timer === null) { done(frames); } else { requestAnimationFrame(look); }
+                })();""");
+
+        Set<Integer> counts = new HashSet<>();
+        for (Object each : frames) {
+            List<?> frame = (List<?>) each;
+            long micros = (Long) frame.get(0) / 1_000;
+            Set<String> expected = new HashSet<>(arrivals.keySet());
+            expected.removeIf(node -> arrivals.get(node) / 1_000 > micros);
+            assertEquals(expected, Set.copyOf((List<?>) frame.get(1)), "at " + micros + " µs");
+            assertEquals(true, frame.get(2));
+            counts.add(expected.size());
+        }
+        assertTrue(counts.size() >= 3 && counts.contains(25), counts::toString);
+        assertEquals(24, count("#cluster .arrivals path"));
+    }
+
+    /** Returns when each node first received a message with this value, which neighbours.java sends one by one. */
+    private Map<String, Long> arrivalsInJournal(String value) {
+        Set<Long> carriers = new HashSet<>();
+        Map<String, Long> arrivals = new HashMap<>();
+        JournalFile.read(folder.resolve("store/latest/journal.jsonl"), (nanos, event) -> {
+            if (event instanceof Event.Send send) {
+                JsonNode body = Json.tree(send.body());
+                if (Stream.of("message", "value").anyMatch(field -> body.path(field).toString().equals(value))) {
+                    carriers.add(send.id());
+                }
+            } else if (event instanceof Event.Recv recv && carriers.contains(recv.id())) {
+                arrivals.putIfAbsent(recv.dest(), nanos);
+            }
+        });
+        return arrivals;
+    }
+
+    @Test
+    void aMissedLatencyLimitOpensOnTheViewAndChoosingAValueFiltersAndZooms() {
+        runAndOpen(GRID + " --max-median 100", "lib/examples/neighbours.java");
+        assertFalse(element("#trace").isDisplayed());
+        assertEquals(true, script("return byId('cluster').getBoundingClientRect().bottom <= innerHeight"));
+        assertDiagramFollows(script("return HEAD.stories[0].value"));
+
+        element("#slowest-value").click();
+        assertDiagramFollows(script("return page.knowledge.slowest[0].value"));
+
+        element("#filter-value").sendKeys(Keys.chord(Keys.CONTROL, "a"), "1", Keys.ENTER);
+        assertDiagramFollows("1");
+    }
+
+    private static void assertDiagramFollows(Object value) {
+        assertEquals(List.of(value, value, true), script("""
+                const {spread} = page.player;
+                const [from, to] = page.diagram.layout.view;
+                const isZoomed = from < spread.begin && spread.end < to && to - from < 2 * (spread.end - spread.begin);
+                return [spread.value, page.filter.value, isZoomed];"""));
+    }
+
+    @Test
+    void theSliderAndTheDiagramShareTheirMoment() {
+        runAndOpen(GRID, "lib/examples/neighbours.java");
+        element("#cluster-time").sendKeys(Keys.HOME);
+        assertEquals(0, count("#cluster .circles .lit"));
+        assertEquals(true, script("return page.diagram.cursor === page.player.range[0]"));
+
+        for (int i = 0; i < 4; i++) {
+            element("#step-on").click();
+        }
+        assertEquals(1, count("#cluster .circles .lit"));
+        assertEquals(true, script("return page.player.time === page.run.events[page.current].time"));
+    }
+
+    @Test
+    void aGridIsLaidOutAsAGridAHubAsAHubAndAMeshAsARing() {
+        runAndOpen(GRID, "lib/examples/neighbours.java");
+        assertEquals(List.of(5L, 5L), script("""
+                const {points} = page.player.picture;
+                return ["x", "y"].map(axis => new Set(points.map(point =>
+                  Math.round((point[axis] - points[12][axis]) / 1.2) + 0)).size);"""));
+
+        assertEquals(List.of(List.of(1L, 1L, 0L, 1L, 1L), List.of(1L, 1L, 1L, 1L, 1L)), script("""
+                const all = d3.cross(d3.range(5), d3.range(5)).filter(([a, b]) => a < b);
+                const radii = countOf => placeByLinks(5, all.map(([a, b]) => ({a, b, count: countOf(a, b)})))
+                  .map(({x, y}) => Math.round(Math.hypot(x, y)));
+                return [radii((a, b) => a === 2 || b === 2 ? 100 : 3), radii(() => 100)];"""));
+    }
+
+    @Test
+    void aPartitionSeparatesItsSidesAndALostMessageEndsAtTheWall() throws IOException {
+        Files.writeString(folder.resolve("cut.scenario"), """
+                test -w broadcast --nodes n0,n1,n2 --topology total --latency 10 --seed 1v6
+                ----
+                2 s  cut n2 | n0 n1
+                3 s  n0 broadcast 7
+                4 s  heal
+                9 s  n2 read nil :final?
+                """);
+        runAndOpen("test --scenario cut.scenario", "lib/examples/flooding.java");
+        moveTo(3_500 * MILLI);
+        assertEquals(List.of(true, true, true), script("""
+                const {picture} = page.player;
+                picture.arrange(0);
+                const {places: [n0, n1, n2], walls: [wall]} = picture.layout;
+                const cross = document.querySelector("#cluster .crosses path").getBBox();
+                return [n2.x < wall, wall < Math.min(n0.x, n1.x), Math.abs(cross.x + cross.width / 2 - wall) < 1];"""));
+
+        moveTo(5_000 * MILLI);
+        assertEquals(0, count("#cluster .walls path"));
+    }
+
+    @Test
+    void inTheDiagramALostMessageEndsJustBeforeItsReceiversLine() {
+        runAndOpen("test -w broadcast --time-limit 5 --nemesis partition --nemesis-interval 1 --node-count 5 "
+                + "--seed 1v6", "broadcast.java");
+        assertEquals(List.of(true), script("""
+                const {layout} = page.diagram;
+                const nearestRow = y => d3.minIndex(page.run.rows, (_, row) => Math.abs(layout.lineY(row) - y));
+                return [...new Set(page.run.messages.filter(message => message.fate === LOST && !message.client)
+                  .map(message => nearestRow(layout.arrow(message)[3]) === message.to))];"""));
+    }
+
+    @Test
+    void aLargeRunSaysThatItIsASampleAndKeepsTheFirstArrivals() throws IOException {
+        ReportSample.writeRelay(folder);
+        Report report = new Report("broadcast", Optional.empty(), ReportSample.results(), Explanations.NONE);
+        open(report.write(Optional.empty(), folder, 10_000));
+        element("#slowest-value").click();
+        assertTrue(element("#cluster-note").getText().contains("sample"));
+        assertEquals(List.of("8", 1L), script("return [page.filter.value, page.player.spread.carriers.size]"));
+
+        script("page.followValue('7')");
+        moveTo(3_500 * MILLI);
+        assertEquals(List.of("n0", "n2"), texts("#cluster .names .lit"));
+        assertEquals(List.of("", "killed", ""), texts("#cluster .captions text"));
+    }
+
+    @Test
+    void aShrunkFailureOpensOnItsStepsWhichMoveTheView() {
+        runAndOpen("challenge 3c --seed 4v6", "lib/examples/flooding.java");
+        assertEquals(0, count("#opening #cluster"));
+        element("#sequence em.fault").click();
+        assertEquals(true, script("return page.player.time === page.stepper.time"));
+
+        element("#cluster-time").sendKeys(Keys.END);
+        assertEquals(true, script("return page.stepper.index === page.stepper.steps.length - 1"));
+    }
+
+    @Test
+    void aRaftsNodesShowTheirRolesAndTerms() {
+        runAndOpen("test -w lin-kv --node-count 3 --concurrency 2n --time-limit 10 --rate 2 --invariants raft "
+                + "--seed 1v6", "lib/examples/plain_raft.java");
+        moveTo(9_000 * MILLI);
+        List<String> captions = texts("#cluster .captions text").stream().map(String::valueOf).sorted().toList();
+        assertTrue(String.join(";", captions).matches("follower, (term \\d+);follower, \\1;leader, \\1"),
+                captions::toString);
+        assertFalse(element("#value-choice").isDisplayed());
+    }
+
+    @Test
+    void aNodesNameStaysText() throws IOException {
+        try (var journal = new JournalFile.Writer(Files.newOutputStream(folder.resolve("journal.jsonl")))) {
+            journal.record(0, new Event.Send(0, "<b>n", "__proto__", "{\"type\":\"hello\"}"));
+            journal.record(MILLI, new Event.Recv(0, "<b>n", "__proto__"));
+        }
+        Report report = new Report("echo", Optional.empty(), ReportSample.results(), Explanations.NONE);
+        open(report.write(Optional.empty(), folder));
+        assertEquals(Set.of("<b>n", "__proto_…"), Set.copyOf(texts("#cluster .names text")));
+    }
+
+    private void runAndOpen(String command, String program) {
+        List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
+        arguments.addAll(List.of("--bin", Shell.home().resolve(program).toString()));
+        Shell.Result result = MaelstromCommand.run(folder, arguments.toArray(String[]::new));
+        assertTrue(result.status() <= 1, result::toString);
+        open(folder.resolve("store/latest/report.html"));
+    }
+
+    private static void open(Path page) {
+        browser.get(page.toUri().toString());
+        browser.executeAsyncScript("""
+                const ready = arguments[0];
+                (function look() {
+                  if (page === undefined) { requestAnimationFrame(look); } else { ready(); }
+                })();""");
+    }
+
+    private static void moveTo(long nanos) {
+        browser.executeScript("page.moveTo(arguments[0], false)", nanos);
+    }
+
+    private static Object script(String code) {
+        return browser.executeScript(code);
+    }
+
+    private static WebElement element(String selector) {
+        return browser.findElement(By.cssSelector(selector));
+    }
+
+    private static int count(String selector) {
+        return browser.findElements(By.cssSelector(selector)).size();
+    }
+
+    private static List<?> texts(String selector) {
+        return (List<?>) browser.executeScript(
+                "return [...document.querySelectorAll(arguments[0])].map(each => each.textContent)", selector);
+    }
+}
