@@ -12,7 +12,7 @@ const MAX_PAIR_STEPS = 3e6;
 const MAX_STEPS = 300;
 /** How much wider than high a picture may be drawn, or higher than wide. */
 const MAX_STRETCH = 1.7;
-const MAX_HOP_PIXELS = 300;
+const MAX_HOP_PIXELS = 420;
 
 /** Returns the links between the rows of a run, each with `a`, `b` and the `count` of messages in both directions. */
 function linksOf(run, totals) {
