@@ -10,7 +10,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failure says so if a number has arrived as a string because it was a map's key, and only then. */
-@Tag("slow")
 class MapKeyNoteTest {
 
     private static final String ADVICE = "Map<Integer, …> for an int or a number from a List<Object>";
@@ -50,6 +49,7 @@ class MapKeyNoteTest {
         assertTrue(out.contains(ADVICE), out);
     }
 
+    @Tag("slow")
     @Test
     void aNestedMapGetsItAtAnotherLevel() throws IOException {
         String out =
@@ -80,6 +80,7 @@ class MapKeyNoteTest {
         assertTrue(out.contains(ADVICE), out);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -98,6 +99,7 @@ class MapKeyNoteTest {
         assertTrue(out.contains(ADVICE), out);
     }
 
+    @Tag("slow")
     @Test
     void aMapThatIsOnlyInAServiceGetsIt() throws IOException {
         String script =
@@ -120,6 +122,7 @@ class MapKeyNoteTest {
         assertTrue(out.contains(ADVICE), out);
     }
 
+    @Tag("slow")
     @Test
     void aNodeThatParsesItsKeysGetsNone() throws IOException {
         String gossip =
@@ -134,6 +137,7 @@ class MapKeyNoteTest {
         assertFalse(out.contains(ADVICE), out);
     }
 
+    @Tag("slow")
     @Test
     void aMapOfIntegersGetsNone() throws IOException {
         String gossip =
@@ -150,6 +154,7 @@ class MapKeyNoteTest {
         assertFalse(out.contains(ADVICE), out);
     }
 
+    @Tag("slow")
     @Test
     void aMapOfStringsGetsNone() throws IOException {
         String gossip =
@@ -165,6 +170,7 @@ class MapKeyNoteTest {
         assertFalse(out.contains(ADVICE), out);
     }
 
+    @Tag("slow")
     @Test
     void aStringThatTheProgramHasMadeGetsNone() throws IOException {
         String gossip =
