@@ -203,7 +203,7 @@ class ClusterViewBrowserTest {
         script("page.followValue('7')");
         moveTo(3_500 * MILLI);
         assertEquals(List.of("n0", "n2"), texts("#cluster .names .lit"));
-        assertEquals(List.of("", "killed", ""), texts("#cluster .captions text"));
+        assertEquals(List.of("origin", "killed", ""), texts("#cluster .captions text"));
     }
 
     @Test

@@ -71,7 +71,7 @@ class ClusterPicture {
     this.drawLinks();
     this.drawPartition();
     this.drawArrivals(spans);
-    this.drawNodes(time, lit);
+    this.drawNodes(time, lit, spread?.addition.node);
     // A followed value's cross stays for as long as the receiver lacks the value.
     this.drawLosses(traffic.lostAt(time, message => spread !== null && !lit.has(message.to)));
     this.drawMessages(traffic.inFlightAt(time), spread);
@@ -111,7 +111,8 @@ class ClusterPicture {
     });
   }
 
-  drawNodes(time, lit) {
+  /** @param origin the name of the node to which a client gave the followed value, if any */
+  drawNodes(time, lit, origin) {
     const {places} = this.layout;
     const names = this.run.rows.map(({name}) => visible(shorten(name, MAX_NAME_LENGTH)));
     const states = this.run.rows.map(({name, service}) => service ? "service" : this.run.stateOf(name, time));
@@ -125,7 +126,7 @@ class ClusterPicture {
     this.layer("names", "text", rows).attr("transform", at).attr("font-size", row => this.fontPixels(names[row]))
         .attr("class", row => classesOf(row).join(" ")).text(row => names[row]);
     this.layer("captions", "text", rows).attr("transform", at).attr("y", this.radius + 12)
-        .text(row => captionOf(states[row], roles[row]));
+        .text(row => captionOf(states[row], roles[row], this.run.rows[row].name === origin));
   }
 
   /** Returns the size at which a name fits into its circle. A letter is about 0.6 times as wide as that size. */
@@ -180,10 +181,13 @@ function radiusOf(circles, pixels) {
   return Math.max(4, Math.min(MAX_RADIUS, (30 + 0.1 * pixels) / Math.sqrt(circles)));
 }
 
-/** Returns the words below a node: its state unless it runs, and otherwise its role in Raft, if that is known. */
-function captionOf(state, raft) {
+/** Returns the words below a node: its state unless it runs, and otherwise its part in the spread or in Raft. */
+function captionOf(state, raft, isOrigin) {
   if (!UNREMARKABLE_STATES.has(state)) {
     return state;
+  }
+  if (isOrigin) {
+    return "origin";
   }
   return raft === undefined || raft.role === "down" ? "" : `${raft.role}, term ${raft.term}`;
 }

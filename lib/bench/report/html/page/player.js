@@ -121,13 +121,20 @@ class Player {
     const facts = this.run.faults.filter(({begun, ended}) => begun <= this.time && this.time < (ended ?? Infinity))
         .map(fault => fault.words);
     if (this.spread !== null) {
-      const nodes = this.run.rows.filter(row => !row.service).length;
-      const count = this.spread.spansAt(this.time).length;
-      facts.unshift(`${count} of ${plural(nodes, "node")} ${count === 1 ? "has" : "have"} value ${this.spread.value}`);
+      facts.unshift(this.describeSpread());
     } else if (!this.filter.none) {
       facts.unshift(`only the ${plural(this.traffic.flights.length, "message")} that the filter admits`);
     }
     return [`At ${seconds(Math.max(0, this.time))}`, ...facts].join(" · ");
+  }
+
+  /** Returns a text such as "3 of 5 nodes have value 7 after 120 ms". */
+  describeSpread() {
+    const {value, begin} = this.spread;
+    const nodes = this.run.rows.filter(row => !row.service).length;
+    const count = this.spread.spansAt(this.time).length;
+    const age = this.time > begin ? ` after ${duration(this.time - begin)}` : "";
+    return `${count} of ${plural(nodes, "node")} ${count === 1 ? "has" : "have"} value ${value}${age}`;
   }
 
   describeOmissions() {
