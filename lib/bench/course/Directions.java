@@ -3,6 +3,7 @@ package bench.course;
 import module java.base;
 import bench.base.io.Paragraph;
 import bench.finding.Finding;
+import bench.history.Op;
 import bench.report.explain.Explanation;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.Flow;
@@ -17,18 +18,18 @@ public final class Directions {
     private Directions() {}
 
     /**
-     * Returns the direction for the first error of a test. Only a wrong answer or a missed limit can have one, and only
-     * if its explanation has no advice yet. A request that has failed has too many possible causes.
+     * Returns the direction for the first error of a test. A violation gets none if its explanation has advice already,
+     * or if it is a request that has failed, which has too many possible causes.
      */
     public static Optional<String> after(Explanation error, String level) {
-        if (!(error.finding().detail() instanceof ViolationDetail detail)) {
-            return Optional.empty();
-        }
-        if (detail.hasAdvice() || detail.failedOp().isPresent()) {
-            return Optional.empty();
+        Set<String> facts = mishapsIn(error);
+        if (error.finding().detail() instanceof ViolationDetail detail) {
+            if (detail.hasAdvice() || detail.failedOp().isPresent()) {
+                return Optional.empty();
+            }
+            facts.addAll(factsOf(detail));
         }
 
-        Set<String> facts = factsOf(error, detail);
         for (Paragraph entry : Paragraph.read("bench/course/directions.txt")) {
             if (entry.headings().stream().anyMatch(key -> matches(key, level, error.finding().code(), facts))) {
                 return Optional.of(entry.body().getFirst());
@@ -37,19 +38,27 @@ public final class Directions {
         return Optional.empty();
     }
 
-    /** Returns what the run has recorded about an error, in the words of {@code directions.txt}. */
-    private static Set<String> factsOf(Explanation error, ViolationDetail detail) {
-        Set<String> facts = new HashSet<>();
-        error.trace().steps().stream()
+    private static Set<String> mishapsIn(Explanation error) {
+        return error.trace().steps().stream()
                 .flatMap(step -> step.flow().flatMap(Flow::mishap).stream())
-                .forEach(mishap -> facts.add(Finding.nameOf(mishap)));
+                .map(Finding::nameOf)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** Returns what the run has recorded about a violation, in the words of {@code directions.txt}. */
+    private static Set<String> factsOf(ViolationDetail detail) {
+        Set<String> facts = new HashSet<>();
+        List<Op> proof = detail.violation().operations();
+        if (!proof.isEmpty() && proof.getLast().value() instanceof Map<?, ?> reply) { // as in the quiet run
+            facts.add(String.valueOf(reply.get("type")));
+        }
         if (detail.isStaleRead()) {
             facts.add("stale-read");
         }
         if (detail.needsOtherNodes()) {
             facts.add("between-nodes");
         }
-        if (error.finding().code().equals(Judge.LIMITS)) {
+        if (detail.violation().anomaly().equals(Judge.LIMITS)) {
             facts.add(detail.violation().values().contains(Judge.MSGS_PER_OP) ? "msgs-per-op" : "latency");
         }
         return facts;

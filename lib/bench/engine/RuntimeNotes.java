@@ -59,7 +59,9 @@ record RuntimeNotes(SimEngine engine, Request request) {
         List<Finding> notes = new ArrayList<>();
         List<String> reasons = engine.whyProcesses(request, process);
         if (!reasons.isEmpty()) {
-            notes.add(Finding.of(Code.PROCESSES).with("obstacles", reasons));
+            boolean failsOnlyAsProcess = request.difference().filter(ProcessDifference::isOfProcess).isPresent();
+            Finding note = Finding.of(Code.PROCESSES).with("obstacles", reasons);
+            notes.add(failsOnlyAsProcess ? note.with("fails-as-process", true) : note);
         }
         if (process.whyUnpatched().isPresent()) {
             Finding note = Finding.of(Code.PRELOADED_LIBRARY).with("program", SimEngine.programName(request));

@@ -70,6 +70,8 @@ class DirectionsTest {
     @CsvSource({
         "2, counter_ids, two parts",
         "3c, flooding, can be lost",
+        "3b, one_set, to the other nodes",
+        "5b, one_log, the place that has the data",
         "3e, retry, many values",
         "4, overwriting_counter, compare-and-set",
         "6b, last_arrival, can be lost"
@@ -88,6 +90,7 @@ class DirectionsTest {
             delimiter = '|',
             value = {
                 "tryAdd(node, add.delta());            | A cas that fails",
+                "node.seqKv().casOrCreate(\"sum\", 0L, add.delta());" + " | A cas that fails",
                 "while (!tryAdd(node, add.delta())) {} | from the past"
             })
     void theSameLevelGetsADirectionByWhatItsRunShows(String adding, String technique) throws Exception {
@@ -119,6 +122,25 @@ class DirectionsTest {
         String hub = Files.readString(Shell.home().resolve("lib/examples/hub.java"));
         Account account = failure("3e", script(hub.replaceAll("(?m)^//.*\n", "").replace(": 240;", ": 3_000;")));
         assertTrue(account.briefText().contains("Next: Shorten"), account.briefText());
+    }
+
+    @Test
+    void anRpcThatNobodyAnswersIsToldAboutHandlersThatReply() throws Exception {
+        String flooding = Files.readString(Shell.home().resolve("lib/examples/flooding.java"));
+        String waiting =
+                flooding.replaceAll("(?m)^//.*\n", "")
+                        .replace(
+                                "node.send(peer, new News(request.message()))",
+                                "node.rpc(peer, new News(1), News.class)");
+        Account account = failure("3b", script(waiting));
+        assertTrue(account.direction().orElse("").contains("node.on, not node.hear"), account::toString);
+    }
+
+    @Test
+    void anExceptionWithoutAMessageIsExplained() throws Exception {
+        Account account =
+                failure("6a", script(UNVERSIONED_STORE.formatted("Integer").replace("Arrays.asList", "List.of")));
+        assertTrue(account.findings().errors().getFirst().hint().toString().contains("List.of"), account::toString);
     }
 
     @Test

@@ -97,7 +97,8 @@ final class RunawayExplainer {
 
     private String hint() {
         if (traffic.isMostlySelfLoop()) {
-            return "A node receives what it sends to itself. Check how it compares the destination with its own id.";
+            return "A node receives what it sends to itself. Check how it compares the destination with its own id "
+                    + "(in Java, use equals, and not ==).";
         }
         if (traffic.forwards().circulatingBody().isPresent()) {
             return "Forward only new values and requests: if the node has seen one before, do not send it on. "
