@@ -213,12 +213,21 @@ public final class ValuePropagation {
     /** Returns the value of the {@link #medianRoute}, or else one that took the median time, with unknown hops. */
     private Optional<TrackedValue> typicalValue() {
         Optional<RankedValue> withHops = firstWithKnownHops(slowerHalf().reversed());
-        return withHops.or(() -> slowerHalf().reversed().stream().findFirst()).map(RankedValue::value);
+        if (withHops.isPresent()) {
+            return Optional.of(withHops.get().value);
+        }
+        List<TrackedValue> complete = valuesThatReachedAll();
+        return complete.isEmpty() ? Optional.empty() : Optional.of(complete.get(complete.size() / 2));
     }
 
-    /** Returns a value that some node lacks at the end, or else the one that took longest. */
+    /** Returns the value that took longest to reach all nodes. */
     private Optional<TrackedValue> slowestValue() {
-        return ranking.stream().findFirst().map(RankedValue::value);
+        return valuesThatReachedAll().stream().findFirst();
+    }
+
+    /** Returns the values that took some time to reach all nodes, the slowest first. */
+    private List<TrackedValue> valuesThatReachedAll() {
+        return ranking.stream().filter(ranked -> ranked.route.hasReachedAllNodes()).map(RankedValue::value).toList();
     }
 
     /** Returns the ids of the messages that first brought the typical and the slowest value to each node. */
@@ -237,18 +246,17 @@ public final class ValuePropagation {
 
     /**
      * Returns the data for the web page: the values, the indexes of the typical and the slowest, and for each start of
-     * each node when and from whom it got each value.
+     * each node or service when and from whom it got each value.
      */
     public Map<Keyword, Object> toMap() {
-        Map<String, Object> startsByNode = new LinkedHashMap<>();
-        for (String node : follower.nodes) {
-            startsByNode.put(node, follower.incarnations.get(node).stream().map(this::describeStart).toList());
-        }
+        Map<String, Object> startsByServer = new LinkedHashMap<>();
+        follower.incarnations.forEach(
+                (server, starts) -> startsByServer.put(server, starts.stream().map(this::describeStart).toList()));
         return Keyword.map(
                 "values", follower.values.keySet(),
                 "typical", typicalValue().map(value -> value.index).orElse(null),
                 "slowest", slowestValue().map(value -> value.index).orElse(null),
-                "lives", startsByNode);
+                "lives", startsByServer);
     }
 
     /**

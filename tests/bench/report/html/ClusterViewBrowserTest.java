@@ -198,9 +198,8 @@ class ClusterViewBrowserTest {
         open(report.write(Optional.empty(), folder, 10_000));
         element("#slowest-value").click();
         assertTrue(element("#cluster-note").getText().contains("sample"));
-        assertEquals(List.of("8", 1L), script("return [page.filter.value, page.player.spread.carriers.size]"));
+        assertEquals(List.of("7", 3L), script("return [page.filter.value, page.player.spread.carriers.size]"));
 
-        script("page.followValue('7')");
         moveTo(3_500 * MILLI);
         assertEquals(List.of("n0", "n2"), texts("#cluster .names .lit"));
         assertEquals(List.of("origin", "killed", ""), texts("#cluster .captions text"));
@@ -226,6 +225,27 @@ class ClusterViewBrowserTest {
         assertTrue(String.join(";", captions).matches("follower, (term \\d+);follower, \\1;leader, \\1"),
                 captions::toString);
         assertFalse(element("#value-choice").isDisplayed());
+    }
+
+    @Test
+    void aCounterShowsItsServiceAndCanBePlayedInRealTime() {
+        runAndOpen("test -w g-counter --node-count 3 --time-limit 1 --seed 1v6", "counter.java");
+        assertEquals(List.of("n0", "n1", "n2", "seq-kv"), texts("#cluster .names text"));
+        assertEquals(5_000 * MILLI, script("byId('speed').value = 'real'; return page.player.nanosIn(5000)"));
+    }
+
+    @Test
+    void theShutdownOfAnAbortedRunKillsNobodyAndLosesNothing() throws IOException {
+        try (var journal = new JournalFile.Writer(Files.newOutputStream(folder.resolve("journal.jsonl")))) {
+            journal.record(0, new Event.Send(0, "n0", "n1", "{\"type\":\"hello\"}"));
+            journal.record(MILLI, new Event.NodeChange("n1", Event.State.KILLED, null));
+            journal.record(MILLI, new Event.Lost(0, "n0", "n1", Event.Loss.DEAD));
+            journal.record(MILLI, new Event.NodeChange("n0", Event.State.CRASHED, "a storm"));
+        }
+        Report report = new Report("echo", Optional.empty(), ReportSample.results(), Explanations.NONE);
+        open(report.write(Optional.empty(), folder));
+        assertEquals(List.of("crashed", ""), texts("#cluster .captions text"));
+        assertEquals(0, count("#cluster .crosses path"));
     }
 
     @Test

@@ -132,7 +132,7 @@ class ReportTest {
         ReportSample.write(folder, "hello");
         JsonNode spread = headOf(page(ReportSample.run("7 is lost").write(Optional.empty(), folder))).path("spread");
         assertEquals(JsonMapper.shared().readTree("""
-                {"values": [7], "typical": 0, "slowest": 0, "lives": {
+                {"values": [7], "typical": null, "slowest": null, "lives": {
                  "n0": [{"begun": 0, "micros": [201000], "senders": [null]}],
                  "n1": [{"begun": 0, "micros": [204000], "senders": ["n0"]}],
                  "n2": [{"begun": 0, "micros": [null], "senders": [null]}]}}"""), spread);

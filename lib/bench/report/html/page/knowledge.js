@@ -24,7 +24,7 @@ class Knowledge {
       return (lives.get(name) ?? []).map(life =>
           ({...life, ended: ends.find(change => change.time > life.begun)?.time ?? Infinity}));
     });
-    /** The values that the cluster view offers; undefined if none took any time to spread. */
+    /** The values that the cluster view offers; undefined if none took any time to reach all nodes. */
     [this.typical, this.slowestValue] = [spread.typical, spread.slowest].map(index =>
         index === null ? undefined : String(spread.values[index]));
     const named = route => ({...route, value: String(JSON.parse(route.value))});

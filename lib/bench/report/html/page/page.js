@@ -33,6 +33,7 @@ class Page {
     byId("timeline").hidden = isAllInTrace && this.run.terms === null;
     addEventListener("beforeprint", () => document.querySelectorAll("details").forEach(each => each.open = true));
     this.showPictures(head);
+    new ResizeObserver(letKeysScrollWideTables).observe(document.body);
   }
 
   /** The diagram of all messages, the cluster view, and the parts of the page that lead into them. */
@@ -290,10 +291,11 @@ class Page {
 
   press(event) {
     const typing = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement;
+    const isInTable = event.target.matches?.(".scroll");
     if (event.key === "Escape") {
       this.setFilter(new Filter());
       byId("diagram").focus({preventScroll: true});
-    } else if (!typing && !event.defaultPrevented && !event.ctrlKey && !event.metaKey && !event.altKey) {
+    } else if (!typing && !isInTable && !event.defaultPrevented && !event.ctrlKey && !event.metaKey && !event.altKey) {
       const act = this.keys[event.key] ?? this.keys[event.key.toLowerCase()];
       if (act !== undefined) {
         event.preventDefault();

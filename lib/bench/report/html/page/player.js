@@ -31,7 +31,7 @@ class Player {
   }
 
   offerValues({isSet, typical, slowestValue}) {
-    byId("value-choice").hidden = byId("value-key").hidden = !isSet;
+    byId("value-choice").hidden = !isSet;
     for (const [id, value] of [["typical-value", typical], ["slowest-value", slowestValue]]) {
       byId(id).hidden = value === undefined;
       byId(id).addEventListener("click", () => this.listener.valueChosen(value));
@@ -55,6 +55,7 @@ class Player {
       this.range = [from, spread.hasReachedAll ? to : this.run.end];
     }
     byId("cluster-value").value = filter.value;
+    byId("value-key").hidden = spread === null;
     this.draw();
   }
 
@@ -89,13 +90,21 @@ class Player {
   /** Moves on by as much of the run as fits into this much real time. */
   advance(realMillis) {
     const end = this.range[1];
-    const millis = realMillis * Number(byId("speed").value);
-    const idleNanos = Math.min(this.traffic.idleNanosAt(this.time), end - this.time);
-    const nanos = Math.max(this.traffic.travel * millis / FLIGHT_MILLIS, idleNanos * Math.min(1, millis / IDLE_MILLIS));
-    this.listener.moved(Math.min(end, this.time + nanos), true);
+    this.listener.moved(Math.min(end, this.time + this.nanosIn(realMillis)), true);
     if (this.time >= end) {
       this.pause();
     }
+  }
+
+  /** Real time suits a run whose messages take no time to speak of: there are too many to watch each of them. */
+  nanosIn(realMillis) {
+    const speed = byId("speed").value;
+    if (speed === "real") {
+      return realMillis * NANOS_PER_SECOND / 1000;
+    }
+    const millis = realMillis * Number(speed);
+    const idleNanos = Math.min(this.traffic.idleNanosAt(this.time), this.range[1] - this.time);
+    return Math.max(this.traffic.travel * millis / FLIGHT_MILLIS, idleNanos * Math.min(1, millis / IDLE_MILLIS));
   }
 
   pause() {
@@ -123,18 +132,18 @@ class Player {
     if (this.spread !== null) {
       facts.unshift(this.describeSpread());
     } else if (!this.filter.none) {
-      facts.unshift(`only the ${plural(this.traffic.flights.length, "message")} that the filter admits`);
+      facts.unshift(`the filter admits ${plural(this.traffic.flights.length, "message")}`);
     }
     return [`At ${seconds(Math.max(0, this.time))}`, ...facts].join(" · ");
   }
 
-  /** Returns a text such as "3 of 5 nodes have value 7 after 120 ms". */
+  /** Returns a text such as "value 7 is at 3 of 5 nodes after 120 ms". */
   describeSpread() {
     const {value, begin} = this.spread;
     const nodes = this.run.rows.filter(row => !row.service).length;
-    const count = this.spread.spansAt(this.time).length;
+    const count = this.spread.spansAt(this.time).filter(({row}) => !this.run.rows[row].service).length;
     const age = this.time > begin ? ` after ${duration(this.time - begin)}` : "";
-    return `${count} of ${plural(nodes, "node")} ${count === 1 ? "has" : "have"} value ${value}${age}`;
+    return `value ${value} is at ${count} of ${plural(nodes, "node")}${age}`;
   }
 
   describeOmissions() {
@@ -142,6 +151,9 @@ class Player {
     if (this.lacksMessages || this.lacksBodies && this.filter.value !== "") { // the filter needs a message's body
       return "The moving messages are only a sample, because this run is too large for one page.";
     }
-    return drawn < all ? `A sample of the ${figure(all)} messages in flight is drawn.` : "";
+    if (drawn < all) {
+      return `A sample of the ${figure(all)} messages in flight is drawn.`;
+    }
+    return this.spread?.hasUnexplainedArrivals ? "A node without an arrow is filled once a read shows the value." : "";
   }
 }

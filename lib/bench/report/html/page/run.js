@@ -198,10 +198,12 @@ class Run {
   forgetTheShutdown() {
     const isKill = event => event.kind === "change" && event.of.state === "killed";
     const isOfKill = event => event.kind === "lose" && event.of.why === "dead";
-    const last = this.events.findLastIndex(event => !isKill(event) && !isOfKill(event));
-    this.events.slice(last + 1).filter(isOfKill)
-        .forEach(event => Object.assign(event.of, {fate: UNDERWAY, ended: null, why: null}));
-    this.events = this.events.slice(0, last + 1);
+    // The node for which the bench has given up a run is named only after the shutdown.
+    const isAbort = event => event.kind === "change" && event.of.state === "crashed" && event.time === this.end;
+    const last = this.events.findLastIndex(event => !isKill(event) && !isOfKill(event) && !isAbort(event));
+    const shutdown = this.events.slice(last + 1);
+    shutdown.filter(isOfKill).forEach(event => Object.assign(event.of, {fate: UNDERWAY, ended: null, why: null}));
+    this.events = [...this.events.slice(0, last + 1), ...shutdown.filter(isAbort)];
     const changes = new Set(this.events.map(event => event.of));
     this.changes = this.changes.filter(change => changes.has(change));
     this.lastOperation = this.operations.reduce((end, each) => Math.max(end, each.ended ?? each.begun), this.begin);

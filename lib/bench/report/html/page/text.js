@@ -86,6 +86,15 @@ function table(caption, headers, rows, numeric = []) {
       element("tbody", {}, ...rows.map(row => element("tr", {}, ...row.map((content, i) => cell("td", content, i)))))));
 }
 
+/** A box scrolls with the arrow keys only if it can get the focus. */
+function letKeysScrollWideTables() {
+  for (const box of document.querySelectorAll(".scroll")) {
+    if (box.scrollWidth > box.clientWidth) {
+      box.tabIndex = 0;
+    }
+  }
+}
+
 /** A table without the columns in which all cells are empty strings. */
 function compactTable(caption, headers, rows, numeric) {
   const columns = [...headers.keys()].filter(column => rows.some(row => row[column] !== ""));
