@@ -174,7 +174,8 @@ class ClusterViewBrowserTest {
                 picture.arrange(0);
                 const {places: [n0, n1, n2], walls: [wall]} = picture.layout;
                 const cross = document.querySelector("#cluster .crosses path").getBBox();
-                return [n2.x < wall, wall < Math.min(n0.x, n1.x), Math.abs(cross.x + cross.width / 2 - wall) < 1];"""));
+                const [side0, side1, side2] = [n0, n1, n2].map(({x}) => Math.sign(x - wall));
+                return [side0 === side1, side1 === -side2, Math.abs(cross.x + cross.width / 2 - wall) < 1];"""));
 
         moveTo(5_000 * MILLI);
         assertEquals(0, count("#cluster .walls path"));

@@ -49,6 +49,8 @@ class ClusterPicture {
     const margin = this.radius * CLIENT_DISTANCE + 6;
     const box = {left: margin, top: margin, width: width - 2 * margin, height: height - 2 * margin};
     const sides = (this.partition?.sides ?? []).map(side => side.map(name => this.run.rowOf.get(name)));
+    const meanX = side => d3.mean(side, row => this.points[row].x);
+    sides.sort((a, b) => meanX(a) - meanX(b)); // so that the sides move apart, and not through each other
     const target = sides.length > 1 ? separated(this.points, sides, box, margin)
         : {places: fitted(this.points, box), walls: [], wallTop: 0};
 

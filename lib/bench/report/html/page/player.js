@@ -139,10 +139,10 @@ class Player {
 
   /** Returns a text such as "value 7 is at 3 of 5 nodes after 120 ms". */
   describeSpread() {
-    const {value, begin} = this.spread;
+    const {value, added} = this.spread;
     const nodes = this.run.rows.filter(row => !row.service).length;
     const count = this.spread.spansAt(this.time).filter(({row}) => !this.run.rows[row].service).length;
-    const age = this.time > begin ? ` after ${duration(this.time - begin)}` : "";
+    const age = this.time > added ? ` after ${duration(this.time - added)}` : "";
     return `value ${value} is at ${count} of ${plural(nodes, "node")}${age}`;
   }
 

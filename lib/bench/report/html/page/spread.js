@@ -11,6 +11,8 @@ class Spread {
     const spansByRow = run.rows.map((_, row) => knowledge.spans(row, this.value).map(span => ({...span, row})));
     /** When each node had the value, and its `sender`. That is null if no message explains the arrival. */
     this.spans = spansByRow.flat();
+    /** When the client's request arrived at the first node. */
+    this.added = d3.min(this.spans, span => span.from);
     this.hasUnexplainedArrivals =
         this.spans.some(({sender, row}) => sender === null && run.rows[row].name !== this.addition.node);
     const neverHas = row => run.rows[row]?.service === false && spansByRow[row].length === 0;
