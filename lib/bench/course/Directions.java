@@ -18,16 +18,20 @@ public final class Directions {
     private Directions() {}
 
     /**
-     * Returns the direction for the first error of a test. A violation gets none if its explanation has advice already,
-     * or if it is a request that has failed, which has too many possible causes.
+     * Returns the direction for the first error of a test. A violation gets none if its explanation has advice already.
+     * If it is a request that has failed, which has many possible causes, only an entry without a fact can match.
      */
     public static Optional<String> after(Explanation error, String level) {
         Set<String> facts = mishapsIn(error);
         if (error.finding().detail() instanceof ViolationDetail detail) {
-            if (detail.hasAdvice() || detail.failedOp().isPresent()) {
+            if (detail.hasAdvice()) {
                 return Optional.empty();
             }
-            facts.addAll(factsOf(detail));
+            if (detail.failedOp().isPresent()) {
+                facts.clear();
+            } else {
+                facts.addAll(factsOf(detail));
+            }
         }
 
         for (Paragraph entry : Paragraph.read("bench/course/directions.txt")) {

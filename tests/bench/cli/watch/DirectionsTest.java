@@ -70,8 +70,8 @@ class DirectionsTest {
     @CsvSource({
         "2, counter_ids, two parts",
         "3c, flooding, can be lost",
-        "3b, one_set, to the other nodes",
-        "5b, one_log, the place that has the data",
+        "3b, one_set, all other nodes",
+        "5b, one_log, the same place",
         "3e, retry, many values",
         "4, overwriting_counter, compare-and-set",
         "6b, last_arrival, can be lost"
@@ -134,6 +134,24 @@ class DirectionsTest {
                                 "node.rpc(peer, new News(1), News.class)");
         Account account = failure("3b", script(waiting));
         assertTrue(account.direction().orElse("").contains("node.on, not node.hear"), account::toString);
+    }
+
+    @Test
+    void aTransactionThatWaitsForItsPeerIsToldToReplyFirst() throws Exception {
+        String waiting =
+                UNVERSIONED_STORE
+                        .formatted("Integer")
+                        .replace("request -> new TxnOk(", "request -> afterPeers(node, new TxnOk(")
+                        .replace(".toList()));", ".toList())));");
+        String afterPeers =
+                """
+                TxnOk afterPeers(Maelstrom.Node node, TxnOk reply) {
+                    node.peers().forEach(peer -> node.rpc(peer, new Gossip(store), Gossip.class));
+                    return reply;
+                }
+                """;
+        Account account = failure("6b", script(waiting + afterPeers));
+        assertTrue(account.direction().orElse("").startsWith("Reply without waiting"), account::toString);
     }
 
     @Test
