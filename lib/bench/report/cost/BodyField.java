@@ -11,6 +11,9 @@ import module java.base;
  */
 final class BodyField {
 
+    /** The way from the root to this field, without positions in lists, such as {@code .gossip.log[][]}. */
+    private final String path;
+
     private final Map<String, BodyField> membersByName = new HashMap<>();
     private final Map<Integer, BodyField> tupleItemsByIndex = new HashMap<>();
 
@@ -21,30 +24,47 @@ final class BodyField {
     private boolean isRefuted;
     private boolean isReliedOn;
 
+    /** Creates the root of a tree. */
+    BodyField() {
+        this("");
+    }
+
+    private BodyField(String path) {
+        this.path = path;
+    }
+
     /** Returns the field of an object's member, such as {@code round} in {@code {"round":3}}. */
     BodyField member(String name) {
-        return membersByName.computeIfAbsent(name, _ -> new BodyField());
+        return membersByName.computeIfAbsent(name, _ -> new BodyField(path + "." + name));
     }
 
     /** Returns the field that all values of a map share, such as 3 and 4 in {@code {"n1":3,"n2":4}}. */
     BodyField mapValues() {
         if (mapValues == null) {
-            mapValues = new BodyField();
+            mapValues = new BodyField(path + "{}");
         }
         return mapValues;
     }
 
     /** Returns the field of one position in a tuple, such as the version in {@code [value, version]}. */
     BodyField tupleItem(int index) {
-        return tupleItemsByIndex.computeIfAbsent(index, _ -> new BodyField());
+        return tupleItemsByIndex.computeIfAbsent(index, _ -> new BodyField(path + "[]"));
     }
 
     /** Returns the field that all items of a list share. */
     BodyField listItems() {
         if (listItems == null) {
-            listItems = new BodyField();
+            listItems = new BodyField(path + "[]");
         }
         return listItems;
+    }
+
+    /**
+     * Whether two fields are equal, or differ only by positions in lists. What looks like a tuple may be a plain list,
+     * in which a value has no fixed position: 7 is first in {@code [[7]]}, and second in {@code [[6,7]]}.
+     */
+    boolean isSameExceptForPosition(BodyField other) {
+        return path.equals(other.path);
     }
 
     boolean isRefuted() {

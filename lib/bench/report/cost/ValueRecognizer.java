@@ -71,13 +71,16 @@ final class ValueRecognizer {
     /**
      * Refutes the field that first seemed to bring a node a value, if a read has lacked that value since, and another
      * field brings it now. Call this before the node gains the value.
+     *
+     * <p>If the same field brings the value again, the node has merely discarded the first message, for example because
+     * that came out of order.
      */
     void refuteIfOnlyMentioned(Incarnation receiver, Mention arriving) {
         if (!receiver.valuesMissingFromLastRead.contains(arriving.value)) {
             return;
         }
         Optional<BodyField> firstField = receiver.arrivalOf(arriving.value).flatMap(Arrival::field);
-        if (firstField.isPresent() && firstField.get() != arriving.field) {
+        if (firstField.isPresent() && !firstField.get().isSameExceptForPosition(arriving.field)) {
             refute(firstField.get());
         }
     }

@@ -9,6 +9,7 @@ import bench.report.cost.ValuePropagation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value of a set is followed through the messages that carry it, whatever else they have. Times are in ms. */
@@ -37,6 +38,11 @@ class ValuePropagationTest {
 
     private void broadcast(long millis, String node, long value) {
         send(millis, "c1", node, "{'type':'broadcast','message':" + value + "}", millis);
+    }
+
+    private void emptyRead(long millis, String node) {
+        Op read = new Op(0, millis * MILLI, Op.Type.OK, 0, "read", List.of(), null, List.of());
+        at(millis, new Event.Operation(read, node, "c2"));
     }
 
     private ValuePropagation propagation() {
@@ -109,15 +115,30 @@ class ValuePropagationTest {
         broadcast(10, "n0", 7);
         send(20, "n0", "n1", "{'type':'news','values':[7]}", 30);
         send(20, "n0", "n2", "{'type':'pull','have':[7]}", 30);
-        at(
-                50,
-                new Event.Operation(
-                        new Op(0, 50 * MILLI, Op.Type.OK, 0, "read", List.of(), null, List.of()), "n2", "c2"));
+        emptyRead(50, "n2");
         send(60, "n1", "n2", "{'type':'news','values':[7]}", 70);
 
         assertEquals(
                 List.of("n0 n1 waited 10 travelled 10", "n1 n2 waited 30 travelled 10"),
                 hops(propagation().slowestCompleteRoute().orElseThrow()));
+    }
+
+    /** n2 discards a part of a log that follows a gap. The repair has 7 at another position of the same list. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"[[1,[7]]] | [[0,[6,7]]]", "[[7]] | [[6,7]]", "[[{'value':7}]] | [[{'value':6},{'value':7}]]"})
+    void aDiscardedMessageDoesNotRefuteItsField(String afterGap, String repair) {
+        broadcast(5, "n0", 6);
+        broadcast(10, "n0", 7);
+        send(20, "n0", "n1", "{'type':'gossip','log':" + repair + "}", 30);
+        send(20, "n0", "n2", "{'type':'gossip','log':" + afterGap + "}", 30);
+        emptyRead(50, "n2");
+        send(60, "n1", "n2", "{'type':'gossip','log':" + repair + "}", 70);
+
+        Route route = propagation().slowestCompleteRoute().orElseThrow();
+        assertEquals("6", route.value());
+        assertEquals(List.of("n0 n1 waited 15 travelled 10", "n1 n2 waited 30 travelled 10"), hops(route));
     }
 
     @Test
