@@ -11,6 +11,8 @@ import module java.base;
  */
 final class BodyField {
 
+    private static final String MAP_VALUES_STEP = "{}";
+
     /** The way from the root to this field, without positions in lists, such as {@code .gossip.log[][]}. */
     private final String path;
 
@@ -23,6 +25,7 @@ final class BodyField {
 
     private boolean isRefuted;
     private boolean isReliedOn;
+    private boolean looksLikeCounts;
 
     /** Creates the root of a tree. */
     BodyField() {
@@ -41,7 +44,7 @@ final class BodyField {
     /** Returns the field that all values of a map share, such as 3 and 4 in {@code {"n1":3,"n2":4}}. */
     BodyField mapValues() {
         if (mapValues == null) {
-            mapValues = new BodyField(path + "{}");
+            mapValues = new BodyField(path + MAP_VALUES_STEP);
         }
         return mapValues;
     }
@@ -65,6 +68,18 @@ final class BodyField {
      */
     boolean isSameExceptForPosition(BodyField other) {
         return path.equals(other.path);
+    }
+
+    /**
+     * Notes that a body has the same value twice in a row in this field. If the field is the values of a map, as in
+     * {@code {"n1":1,"n2":1}}, it probably is a version vector. A list is not suspect: naive nodes send duplicates.
+     */
+    void noteRepeatedValue() {
+        looksLikeCounts = path.endsWith(MAP_VALUES_STEP);
+    }
+
+    boolean looksLikeCounts() {
+        return looksLikeCounts;
     }
 
     boolean isRefuted() {

@@ -25,8 +25,11 @@ final class Incarnation {
     /** When the node started. */
     final long beginNanos;
 
-    /** The values that a message seemed to have brought, but that the node's last read did not return. */
-    final Set<TrackedValue> valuesMissingFromLastRead = new HashSet<>();
+    /**
+     * The values that a message seemed to have brought, but may only have mentioned. Either the node's last read did
+     * not return them, or they have come since that read in a field that looks like counts.
+     */
+    final Set<TrackedValue> doubtfulValues = new HashSet<>();
 
     /** The arrival of each value by its index, or null. It grows as needed. */
     private Arrival[] arrivals = new Arrival[0];
@@ -53,12 +56,11 @@ final class Incarnation {
     }
 
     /**
-     * Whether a value has not arrived, or was missing from the node's last read. This method runs for each value in
-     * each message, so it allocates nothing, and skips the hash lookup if the set is empty.
+     * Whether a value has not arrived, or is doubtful. This method runs for each value in each message, so it
+     * allocates nothing, and skips the hash lookup if the set is empty.
      */
     boolean mayLack(TrackedValue value) {
-        return !hasArrived(value)
-                || (!valuesMissingFromLastRead.isEmpty() && valuesMissingFromLastRead.contains(value));
+        return !hasArrived(value) || (!doubtfulValues.isEmpty() && doubtfulValues.contains(value));
     }
 
     private boolean hasArrived(TrackedValue value) {

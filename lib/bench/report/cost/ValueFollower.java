@@ -109,7 +109,7 @@ final class ValueFollower implements Journal {
 
     /** Returns the values in a body that its receiver may lack. */
     private List<Mention> valuesNewTo(Incarnation receiver, ParsedBody body) {
-        boolean hasAllValues = receiver.valueCount() == values.size() && receiver.valuesMissingFromLastRead.isEmpty();
+        boolean hasAllValues = receiver.valueCount() == values.size() && receiver.doubtfulValues.isEmpty();
         if (hasAllValues) {
             return List.of();
         }
@@ -147,6 +147,9 @@ final class ValueFollower implements Journal {
         Incarnation receiver = currentIncarnation(node);
         for (Mention mention : arrived.newValues) {
             recognizer.refuteIfOnlyMentioned(receiver, mention);
+            if (mention.field().looksLikeCounts() && receiver.mayLack(mention.value())) {
+                receiver.doubtfulValues.add(mention.value());
+            }
             Arrival arrival = new Arrival(nanos, Optional.of(arrived.message), Optional.of(mention.field()));
             receiver.recordArrival(mention.value(), arrival);
         }
@@ -174,10 +177,10 @@ final class ValueFollower implements Journal {
 
     /**
      * Gives a node the values that a read shows. The read may lack a value that seemed to have arrived before the read
-     * began. Such a value is marked as missing, because the message may only have mentioned it.
+     * began. Such a value is marked as doubtful, because the message may only have mentioned it.
      */
     private void noteRead(List<?> elements, Incarnation reader, long beginNanos, long endNanos) {
-        reader.valuesMissingFromLastRead.clear();
+        reader.doubtfulValues.clear();
         if (elements.size() == reader.valueCount()) {
             return; // the usual case: the read agrees with the messages
         }
@@ -186,7 +189,7 @@ final class ValueFollower implements Journal {
             if (shown.contains(value.json)) {
                 reader.recordArrival(value, Arrival.withoutMessage(endNanos));
             } else if (hasArrivedBefore(reader, value, beginNanos)) {
-                reader.valuesMissingFromLastRead.add(value);
+                reader.doubtfulValues.add(value);
             }
         }
     }

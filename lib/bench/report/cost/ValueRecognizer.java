@@ -16,7 +16,8 @@ import bench.report.cost.Incarnation.Arrival;
  *   <li>It holds something that its sender cannot know as a value. For example, n1 sends {@code "round":5} before any
  *       client has added 5, or before a chain of messages could have brought 5 to n1.
  *   <li>It only mentions values, without delivering them. For example, n2 gets {@code "have":[7]}, its next read still
- *       lacks 7, and {@code "values":[7]} arrives later.
+ *       lacks 7, and {@code "values":[7]} arrives later. A field that looks like a version vector, such as {@code
+ *       "lengths":{"n0":7,"n1":7}}, is refuted even if no read falls between the two messages.
  * </ul>
  */
 final class ValueRecognizer {
@@ -58,6 +59,9 @@ final class ValueRecognizer {
                     }
                     TrackedValue value = findValue.apply(scalar);
                     if (value != null && value.mayBeKnownAt(senderClock)) {
+                        if (endsWith(mentions, value, field)) {
+                            field.noteRepeatedValue();
+                        }
                         mentions.add(new Mention(value, field));
                     } else {
                         refute(field);
@@ -68,15 +72,19 @@ final class ValueRecognizer {
         return lastParsed;
     }
 
+    private static boolean endsWith(List<Mention> mentions, TrackedValue value, BodyField field) {
+        return !mentions.isEmpty() && mentions.getLast().value == value && mentions.getLast().field == field;
+    }
+
     /**
-     * Refutes the field that first seemed to bring a node a value, if a read has lacked that value since, and another
-     * field brings it now. Call this before the node gains the value.
+     * Refutes the field that first seemed to bring a node a value, if that value is doubtful, and another field brings
+     * it now. Call this before the node gains the value.
      *
      * <p>If the same field brings the value again, the node has merely discarded the first message, for example because
      * that came out of order.
      */
     void refuteIfOnlyMentioned(Incarnation receiver, Mention arriving) {
-        if (!receiver.valuesMissingFromLastRead.contains(arriving.value)) {
+        if (!receiver.doubtfulValues.contains(arriving.value)) {
             return;
         }
         Optional<BodyField> firstField = receiver.arrivalOf(arriving.value).flatMap(Arrival::field);

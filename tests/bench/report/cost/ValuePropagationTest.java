@@ -68,7 +68,8 @@ class ValuePropagationTest {
                 "'seen':{'7':true}",
                 "'log':[['n0',1,[7]]]",
                 "'entries':[{'count':1,'value':7}]",
-                "'by_node':{'n0':[7]}"
+                "'by_node':{'n0':[7]}",
+                "'by_id':{'n0-1':7,'n0-2':7}"
             })
     void eachHopHasItsWaitAndItsTravel(String field) {
         broadcast(10, "n0", 7);
@@ -94,6 +95,29 @@ class ValuePropagationTest {
         assertEquals(
                 List.of("n0 n1 waited 190 travelled 100", "n1 n2 waited 100 travelled 100"),
                 hops(propagation().slowestCompleteRoute().orElseThrow()));
+    }
+
+    /** n0 does know the value 1, and no read shows that n2 lacks it. Only the repeated 1 gives the counts away. */
+    @Test
+    void aVersionVectorDoesNotCarryAValue() {
+        broadcast(10, "n0", 1);
+        send(20, "n0", "n2", "{'type':'digest','counts':{'n0':1,'n1':1}}", 120);
+        send(200, "n0", "n1", "{'type':'gossip','values':[1]}", 300);
+        send(400, "n1", "n2", "{'type':'gossip','values':[1]}", 500);
+
+        assertEquals(
+                List.of("n0 n1 waited 190 travelled 100", "n1 n2 waited 100 travelled 100"),
+                hops(propagation().slowestCompleteRoute().orElseThrow()));
+    }
+
+    @Test
+    void aListWithDuplicatesCarriesItsValues() {
+        broadcast(10, "n0", 7);
+        send(20, "n0", "n1", "{'type':'gossip','values':[7,7]}", 30);
+        send(40, "n1", "n2", "{'type':'gossip','values':[7,7]}", 50);
+        send(60, "n0", "n2", "{'type':'retry','value':7}", 70);
+
+        assertEquals(40 * MILLI, propagation().slowestCompleteRoute().orElseThrow().tookNanos());
     }
 
     @Test
