@@ -81,9 +81,14 @@ final class ValueFollower implements Journal {
     private void noteSend(long nanos, Event.Send send) {
         if (Message.isClient(send.src())) {
             noteClientRequest(send);
-        } else if (!values.isEmpty() && !Message.isClient(send.dest())) {
+        } else if (!values.isEmpty() && goesToAnotherServer(send)) {
             noteServerMessage(nanos, send);
         }
+    }
+
+    /** A node's message to itself spreads nothing. It may hold made-up values, for example to warm up the JVM. */
+    private static boolean goesToAnotherServer(Event.Send send) {
+        return !Message.isClient(send.dest()) && !send.dest().equals(send.src());
     }
 
     private void noteClientRequest(Event.Send request) {

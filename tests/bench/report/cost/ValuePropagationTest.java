@@ -121,6 +121,16 @@ class ValuePropagationTest {
     }
 
     @Test
+    void aMadeUpValueInAMessageToItselfRefutesNothing() {
+        broadcast(10, "n0", 7);
+        send(15, "n2", "n2", "{'type':'gossip','values':[0]}", 16);
+        send(20, "n0", "n1", "{'type':'gossip','values':[7]}", 30);
+        send(40, "n1", "n2", "{'type':'gossip','values':[7]}", 50);
+
+        assertEquals(40 * MILLI, propagation().slowestCompleteRoute().orElseThrow().tookNanos());
+    }
+
+    @Test
     void aMessageThatCameAfterAReadHadTheValueIsNoHop() {
         broadcast(10, "n0", 7);
         send(20, "n0", "n1", "{'type':'news','values':[7]}", 30);
