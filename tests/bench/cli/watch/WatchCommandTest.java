@@ -179,9 +179,12 @@ class WatchCommandTest {
         Files.writeString(folder.resolve("broadcast.java"), example(name));
     }
 
-    /** Saves a node that misses the limit on latency. Unlike the limit on messages, that does not stop the run. */
+    /**
+     * Saves a node that misses both limits on latency with any seed: its values wait for anti-entropy, every 4 s.
+     * Unlike the limit on messages, these do not stop the run.
+     */
     private void saveSlowHub() throws IOException {
-        Files.writeString(folder.resolve("broadcast.java"), example("hub").replace(": 240;", ": 3_000;"));
+        Files.writeString(folder.resolve("broadcast.java"), example("hub").replace(": 240;", ": 12_000;"));
     }
 
     private static String example(String name) throws IOException {
@@ -292,7 +295,7 @@ class WatchCommandTest {
         try (Terminal terminal = watch("broadcast.java", "./maelstrom watch 3e")) {
             terminal.await("edit it and save");
             saveExample("retry");
-            assertShows(terminal, "Next: Let one message", "The run was stopped", "bytes/op", "q quit");
+            assertShows(terminal, "Next: Send less often", "The run was stopped", "bytes/op", "q quit");
         }
     }
 
