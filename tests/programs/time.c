@@ -150,7 +150,7 @@ static void loopForTime(void) {
 static void startProgram(void) {
     char word[16] = "";
     double begin = seconds(CLOCK_MONOTONIC);
-    FILE *child = popen("sleep 0.1; echo done", "r");
+    FILE *child = popen("sleep 0.02; echo done", "r"); // the simulator waits at least 50 ms for an idle child
     CHECK("the output of another program", fgets(word, sizeof word, child) && !strcmp(word, "done\n"));
     CHECK("its status", pclose(child) == 0);
     CHECK("time while it runs", passed(begin, 0));
