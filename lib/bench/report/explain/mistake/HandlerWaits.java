@@ -47,7 +47,7 @@ record HandlerWaits(PeerCalls calls, long handler, Map<Long, Turn> lastTurns) {
             case Wait.Children _ -> peerAwaitedByChildOf(turn);
             case Wait.Other _ when wait.call().equals("node.gather") -> peerAwaitedByChildOf(turn);
             case Wait.Other _, Wait.BlockingSleep _ ->
-                    calls.unconfirmedCall().filter(_ -> isPolling(turn, wait)).map(LinkedMessage::dest);
+                    isPolling(turn, wait) ? calls.unconfirmedCall().map(LinkedMessage::dest) : Optional.empty();
             case Wait.Lock _, Wait.Stalled _ -> Optional.empty();
         };
     }
