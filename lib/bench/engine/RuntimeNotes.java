@@ -10,6 +10,7 @@ import bench.engine.sim.NodeRuntime.ThreadedJvm;
 import bench.engine.sim.NodeRuntime.Unsupported;
 import bench.engine.sim.StartScript;
 import bench.finding.Code;
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.node.jvm.JavaOptions;
 
@@ -61,7 +62,10 @@ record RuntimeNotes(SimEngine engine, Request request) {
         if (!reasons.isEmpty()) {
             boolean failsOnlyAsProcess = request.difference().filter(ProcessDifference::isOfProcess).isPresent();
             Finding note = Finding.of(Code.PROCESSES).with("obstacles", reasons);
-            notes.add(failsOnlyAsProcess ? note.with("fails-as-process", true) : note);
+            if (failsOnlyAsProcess) {
+                note = note.with("fails-as-process", true).with(Detail.Plain.FAILS_ONLY_AS_PROCESS);
+            }
+            notes.add(note);
         }
         if (process.whyUnpatched().isPresent()) {
             Finding note = Finding.of(Code.PRELOADED_LIBRARY).with("program", SimEngine.programName(request));

@@ -19,7 +19,9 @@ public interface Detail {
          */
         HANDLER_WARNING,
         /** The exception has ended a thread or a periodic task of the node. */
-        ENDED_THREAD
+        ENDED_THREAD,
+        /** The nodes run as processes, because the program has a problem there that it does not have in-process. */
+        FAILS_ONLY_AS_PROCESS
     }
 
     /**

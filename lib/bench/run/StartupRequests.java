@@ -37,7 +37,8 @@ final class StartupRequests implements Journal {
     public void record(long nanos, Event event) {
         if (event instanceof Event.Send send && watchedNodes.contains(send.src()) && !Message.isClient(send.dest())) {
             Header header = Header.of(send.body());
-            if (!header.isReply()) {
+            boolean expectsReply = !header.isReply() && !header.msgId().isEmpty();
+            if (expectsReply) {
                 latestByNode.put(send.src(), new Request(header.type(), send.dest()));
             }
         }

@@ -101,7 +101,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         String text = output.toString(StandardCharsets.UTF_8);
 
         Explanation firstError = result.findings().errors().getFirst();
-        Optional<String> direction = spec.level().flatMap(level -> Directions.after(firstError, level));
+        Optional<String> direction = spec.level().flatMap(level -> Directions.after(firstError, fallbacks, level));
         output.reset();
         failure.printExplanation(FindingPrinter.brief(explanationOut, Medium.SCREEN, direction));
         out.println();

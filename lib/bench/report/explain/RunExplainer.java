@@ -85,15 +85,24 @@ public final class RunExplainer {
 
     /** Adds the steps that led to a finding of any kind. */
     public Explanation trace(Explanation explanation) {
-        Finding finding = explanation.finding();
+        Finding finding = withEndOfWay(explanation.finding());
         Trace trace = trace(finding, Replay.NONE);
-        Explanation traced = withClientNamesOfTrace(explanation.with(trace), explanation.trace());
+        Explanation traced = withClientNamesOfTrace(explanation.with(finding).with(trace), explanation.trace());
 
         if (finding.detail() instanceof ViolationDetail detail && detail.isStaleRead()) {
             return traced.withMoreLines(
                     List.of("The key-value service returned stale data, which accounts for the difference."));
         }
         return traced;
+    }
+
+    /** Records how far a value got, if the finding is that a read has missed it. */
+    private Finding withEndOfWay(Finding finding) {
+        if (!(finding.detail() instanceof ViolationDetail detail)) {
+            return finding;
+        }
+        Optional<MissedValue.End> end = MissedValue.endOfWay(detail.violation(), run);
+        return end.isPresent() ? finding.with(detail.withEndOfWay(end.get())) : finding;
     }
 
     /** Returns the steps that led to a finding, with the details that a replay of the run has recorded. */

@@ -20,6 +20,7 @@ import bench.history.Op;
  * @param isStaleRead         whether a wrong number would have been correct with the newest values of a key-value
  *                            store. Only the first finding of a run is checked for that
  * @param hasAdvice           whether the explanation names the mistake behind the violation, and says what to change
+ * @param endOfWay            how far a value got that a read has missed. Only a finding with a trace has this
  */
 public record ViolationDetail(
         Violation violation,
@@ -29,7 +30,8 @@ public record ViolationDetail(
         Optional<Verdict> workloadVerdict,
         boolean isFirstLatencyLimit,
         boolean isStaleRead,
-        boolean hasAdvice)
+        boolean hasAdvice,
+        Optional<MissedValue.End> endOfWay)
         implements Detail {
 
     /**
@@ -42,13 +44,28 @@ public record ViolationDetail(
 
     /** Returns this detail with {@link #isStaleRead} set. */
     ViolationDetail asStaleRead() {
-        return new ViolationDetail(
-                violation, failedOp, retries, needsOtherNodes, workloadVerdict, isFirstLatencyLimit, true, hasAdvice);
+        return with(/* isStale= */ true, hasAdvice, endOfWay);
     }
 
     /** Returns this detail with {@link #hasAdvice} set. */
     public ViolationDetail asAdvised() {
+        return with(isStaleRead, /* isAdvised= */ true, endOfWay);
+    }
+
+    ViolationDetail withEndOfWay(MissedValue.End end) {
+        return with(isStaleRead, hasAdvice, Optional.of(end));
+    }
+
+    private ViolationDetail with(boolean isStale, boolean isAdvised, Optional<MissedValue.End> end) {
         return new ViolationDetail(
-                violation, failedOp, retries, needsOtherNodes, workloadVerdict, isFirstLatencyLimit, isStaleRead, true);
+                violation,
+                failedOp,
+                retries,
+                needsOtherNodes,
+                workloadVerdict,
+                isFirstLatencyLimit,
+                isStale,
+                isAdvised,
+                end);
     }
 }

@@ -59,7 +59,8 @@ record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
                         citable,
                         isFirstLatencyLimit,
                         isStaleRead,
-                        /* hasAdvice= */ false);
+                        /* hasAdvice= */ false,
+                        /* endOfWay= */ Optional.empty());
 
         Finding.Kind kind = isHang ? Finding.Kind.HANG : Finding.Kind.VIOLATION;
         return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR)

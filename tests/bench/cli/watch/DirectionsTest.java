@@ -1,6 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import module java.base;
 import bench.base.Context;
@@ -9,12 +10,19 @@ import bench.cli.watch.ScreenJob;
 import bench.cli.watch.ScreenJob.Account;
 import bench.course.Catalogue;
 import bench.course.Directions;
+import bench.finding.Code;
+import bench.finding.Detail;
+import bench.finding.Finding;
+import bench.report.explain.Explanation;
+import bench.report.explain.FindingText;
 import bench.verify.TestSpec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Which sentence of {@code directions.txt} a failure gets in {@code watch}. */
 @Tag("slow")
@@ -64,13 +72,95 @@ class DirectionsTest {
             }
             """;
 
+    /** A node of broadcast. The placeholder stands for the statements that pass values on. */
+    private static final String BROADCAST =
+            """
+            record Broadcast(long message) {}
+            record BroadcastOk() {}
+            record Read() {}
+            record ReadOk(Set<Long> messages) {}
+            record Topology() {}
+            record TopologyOk() {}
+            record Gossip(Set<Long> values) {}
+            record Boxes(List<Box> boxes) {}
+            static class Box { long value; Box(long value) { this.value = value; } }
+            Set<Long> seen = new HashSet<>();
+            Set<Long> other = new HashSet<>();
+            Runnable beforeRead = () -> {};
+            void main() {
+                Maelstrom.serve(node -> {
+                    node.on(Broadcast.class, request -> { seen.add(request.message()); return new BroadcastOk(); });
+                    node.on(Read.class, _ -> { beforeRead.run(); return new ReadOk(seen); });
+                    node.on(Topology.class, _ -> new TopologyOk());
+                    Runnable toAll = () -> node.sendAll(node.peers(), new Gossip(seen));
+                    Runnable merge = () -> node.hear(Gossip.class, (gossip, _) -> seen.addAll(gossip.values()));
+                    %s
+                });
+            }
+            """;
+
+    /** A correct node of level 5a, to be broken by a replacement. */
+    private static final String LOG =
+            """
+            record Send(String key, long msg) {}
+            record SendOk(long offset) {}
+            record Poll(Map<String, Long> offsets) {}
+            record PollOk(Map<String, List<List<Long>>> msgs) {}
+            record CommitOffsets(Map<String, Long> offsets) {}
+            record CommitOffsetsOk() {}
+            record ListCommittedOffsets(List<String> keys) {}
+            record ListCommittedOffsetsOk(Map<String, Long> offsets) {}
+            Map<String, List<List<Long>>> logs = new HashMap<>();
+            Map<String, Long> commits = new HashMap<>();
+            List<List<Long>> log(String key) { return logs.computeIfAbsent(key, _ -> new ArrayList<>()); }
+            void main() {
+                Maelstrom.serve(node -> {
+                    node.on(Send.class, send -> {
+                        long offset = log(send.key()).size();
+                        log(send.key()).add(List.of(offset, send.msg()));
+                        return new SendOk(offset);
+                    });
+                    node.on(Poll.class, poll -> {
+                        Map<String, List<List<Long>>> msgs = new HashMap<>();
+                        poll.offsets().forEach((key, from) -> msgs.put(key, log(key).stream().skip(from).toList()));
+                        return new PollOk(msgs);
+                    });
+                    node.on(CommitOffsets.class, commit -> {
+                        commit.offsets().forEach((key, offset) -> commits.merge(key, offset, Math::max));
+                        return new CommitOffsetsOk();
+                    });
+                    node.on(ListCommittedOffsets.class, list -> {
+                        Map<String, Long> listed = new HashMap<>(commits);
+                        listed.keySet().retainAll(list.keys());
+                        return new ListCommittedOffsetsOk(listed);
+                    });
+                });
+            }
+            """;
+
+    /** A node of the levels 1 and 2. The placeholder stands for the value that it replies with. */
+    private static final String ONE_REPLY =
+            """
+            record Echo(Object echo) {}
+            record EchoOk(Object echo) {}
+            record Generate() {}
+            record GenerateOk(Object id) {}
+            Object reply(Maelstrom.Node node) { return %s; }
+            void main() {
+                Maelstrom.serve(node -> {
+                    node.on(Echo.class, _ -> new EchoOk(reply(node)));
+                    node.on(Generate.class, _ -> new GenerateOk(reply(node)));
+                });
+            }
+            """;
+
     @TempDir private Path folder;
 
     @ParameterizedTest
     @CsvSource({
         "2, counter_ids, two parts",
         "3c, flooding, can be lost",
-        "3b, one_set, all other nodes",
+        "3b, one_set, sent its peers nothing",
         "5b, one_log, the same place",
         "3e, retry, many values",
         "4, overwriting_counter, compare-and-set",
@@ -98,10 +188,58 @@ class DirectionsTest {
         assertTrue(account.direction().orElse("").contains(technique), account::toString);
     }
 
+    static Stream<Arguments> mistakes() {
+        String store = UNVERSIONED_STORE.formatted("Integer");
+        String toItself = "node.every(200, () -> node.send(node.id(), new Gossip(seen)));";
+        String withoutValues = "node.every(200, () -> node.sendAll(node.peers(), new Gossip(other)));";
+        String toOnePeer = "node.every(200, () -> node.send(node.peers().getFirst(), new Gossip(seen)));";
+        String intoOtherField = "node.hear(Gossip.class, (gossip, _) -> other.addAll(gossip.values()));";
+        String boxes =
+                "node.hear(Boxes.class, (_, _) -> {}); node.every(200, () -> "
+                        + "node.sendAll(node.peers(), new Boxes(seen.stream().map(Box::new).toList())));";
+        String waitInLoop = "beforeRead = () -> seen.forEach(_ -> node.sleep(500));";
+        String changeInLoop = "beforeRead = () -> seen.forEach(_ -> seen.add(-1L - seen.size()));";
+        String readOnce = "while (true) try { node.seqKv().casOrCreate(\"sum\", 0L, add.delta()); break; } ";
+        return Stream.of(
+                arguments("1", ONE_REPLY.formatted("\"hello\""), "request.echo()"),
+                arguments("1", ONE_REPLY.formatted("(Long) (Object) 1"), "longValue()"),
+                arguments("1", ONE_REPLY.formatted("List.of().add(1)"), "Change a copy"),
+                arguments("1", ONE_REPLY.formatted("new HashMap<Long, Long>().get(1L) + 1"), "getOrDefault"),
+                arguments("2", ONE_REPLY.formatted("node.id() + node.now() / 1000"), "One node has used"),
+                arguments("3a", BROADCAST.formatted("node.every(200, seen::clear);"), "has had the value"),
+                arguments("3b", BROADCAST.formatted("merge.run(); node.after(1, toAll::run);"), "runs once"),
+                arguments("3b", BROADCAST.formatted("merge.run();" + toItself), "only to itself"),
+                arguments("3b", BROADCAST.formatted("merge.run();" + withoutValues), "none shows it"),
+                arguments("3b", BROADCAST.formatted("merge.run();" + toOnePeer), "never to the node"),
+                arguments("3b", BROADCAST.formatted(intoOtherField + "node.every(200, toAll::run);"), "has reached"),
+                arguments("3b", BROADCAST.formatted(boxes), "make that class a record"),
+                arguments("3a", BROADCAST.formatted(waitInLoop), "loops and waits end"),
+                arguments("3a", BROADCAST.formatted(changeInLoop), "Loop over a copy"),
+                arguments("3b", BROADCAST.formatted("while (true) { node.sleep(500); toAll.run(); }"), "has returned"),
+                arguments("4", COUNTER.formatted(readOnce + "catch (RuntimeException _) {}"), "inside the loop"),
+                arguments("4", COUNTER.formatted("node.seqKv().read(\"sum\", Long.class);"), "readOr"),
+                arguments("5a", LOG.replace("log(send.key()).size()", "0"), "higher than all before"),
+                arguments("5a", LOG.replace(".skip(from)", ""), "begins at the requested offset"),
+                arguments("5a", LOG.replace("Math::max", "Math::min"), "highest committed offset"),
+                arguments("6a", store.replace("store.put(", "store.putIfAbsent("), "last write"),
+                arguments("6b", store.replace("node.every", "node.after"), "runs once"),
+                arguments("6b", store.replace("store.putAll(gossip.all())", "{}"), "The receiver must store"));
+    }
+
+    @ParameterizedTest(name = "{0}: {2}")
+    @MethodSource("mistakes")
+    void aBeginnersMistakeGetsAnAction(String level, String code, String action) throws Exception {
+        Account account = failure(level, script(code));
+        List<String> hints = account.findings().errors().stream().limit(1).flatMap(e -> e.hint().stream()).toList();
+        String advice = account.direction().orElse("") + hints;
+        assertTrue(advice.contains(action), account::toString);
+        assertFalse(account.toString().contains("still waiting for the"), account::briefText);
+    }
+
     @Test
     void aCasThatIsRepeatedIsNotBlamedForAWrongSum() throws Exception {
         Account account = failure("4", script(COUNTER.formatted("while (!tryAdd(node, 2 * add.delta())) {}")));
-        assertEquals(Optional.empty(), account.direction());
+        assertTrue(account.direction().orElse("").contains("exactly once"), account::toString);
     }
 
     @Test
@@ -162,9 +300,17 @@ class DirectionsTest {
     }
 
     @Test
+    void aFailureThatOnlyAProcessHasIsToldAboutEqualsFirst() throws Exception {
+        Account account = failure("2", Shell.home().resolve("lib/examples/counter_ids.java"));
+        Explanation note = FindingText.of(Finding.of(Code.PROCESSES).with(Detail.Plain.FAILS_ONLY_AS_PROCESS));
+        Optional<String> direction = Directions.after(account.findings().errors().getFirst(), List.of(note), "2");
+        assertTrue(direction.orElse("").contains("use equals"), direction::toString);
+    }
+
+    @Test
     void aLevelBeyondFlyIoGetsNone() throws Exception {
         Account account = failure("3c", Shell.home().resolve("lib/examples/flooding.java"));
-        assertEquals(Optional.empty(), Directions.after(account.findings().errors().getFirst(), "8"));
+        assertEquals(Optional.empty(), Directions.after(account.findings().errors().getFirst(), List.of(), "8"));
     }
 
     @Test
@@ -196,7 +342,8 @@ class DirectionsTest {
         Context context = Contexts.in(folder);
         TestSpec spec = Catalogue.require(level).benchSpec(context, script.toString(), 1);
         List<Object> updates = Collections.synchronizedList(new ArrayList<>());
-        assertTrue(new ScreenJob(spec, new Tty.Size(35, 100)).run(context, updates::add).ending().isFailure());
+        boolean hasFailed = new ScreenJob(spec, new Tty.Size(35, 100)).run(context, updates::add).ending().isFailure();
+        assertTrue(hasFailed, () -> updates.getLast().toString());
         return (Account) updates.getLast();
     }
 }
