@@ -5,9 +5,12 @@ import bench.base.UsageException;
 import bench.engine.EngineKind;
 import bench.engine.ProcessDifference;
 import bench.engine.RunFlag;
+import bench.program.ShellWords;
 import bench.rules.Rule;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import bench.scenario.CommandWriter;
+import bench.scenario.SeedText;
 import bench.search.pool.NodeProgram;
 
 /**
@@ -114,6 +117,12 @@ public record TestSpec(
     /** Returns what a worker process needs to know to start the nodes. */
     public NodeProgram program() {
         return new NodeProgram(bin, args, difference);
+    }
+
+    /** Returns the {@code maelstrom test} command that makes one run of this program, with the run's seed if any. */
+    public String commandFor(TestOptions run) {
+        List<String> arguments = CommandWriter.write(run, /* hasSeed= */ true, List.of("--bin", bin), args);
+        return SeedText.shorten("maelstrom " + ShellWords.join(arguments));
     }
 
     /**

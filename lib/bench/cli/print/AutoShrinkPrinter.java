@@ -42,7 +42,7 @@ record AutoShrinkPrinter(Context context, TestSpec spec) {
     String repeatLine(Counterexample counterexample) {
         boolean isScenario = counterexample.smallestOptions().hasPlan();
         String label = isScenario ? "Before it was shrunk:  " : "Repeat      ";
-        return label + RepeatLine.command(spec, counterexample.original().test());
+        return label + spec.commandFor(counterexample.original().test());
     }
 
     /** Prints what the reader must know about a counterexample, and what its trace does not show. */

@@ -216,6 +216,6 @@ public final class FailurePrinter {
         if (run.limitStop().isEmpty()) {
             return repeatLine;
         }
-        return repeatLine + "\n" + "Whole run   " + RepeatLine.command(spec, run.test());
+        return repeatLine + "\n" + "Whole run   " + spec.commandFor(run.test());
     }
 }

@@ -1,10 +1,6 @@
 package bench.cli.print;
 
-import module java.base;
-import bench.program.ShellWords;
 import bench.run.TestOptions;
-import bench.scenario.CommandWriter;
-import bench.scenario.SeedText;
 import bench.verify.TestSpec;
 
 /** Builds the line of output that tells the user how to repeat one run with {@code maelstrom test}. */
@@ -19,14 +15,6 @@ final class RepeatLine {
      * @param options those of the run, which may differ from those of the test
      */
     static String of(TestSpec spec, TestOptions options) {
-        return "Repeat      " + command(spec, options);
-    }
-
-    /** Returns the command without a label. It includes the run's seed, if the options have one. */
-    static String command(TestSpec spec, TestOptions options) {
-        List<String> program = List.of("--bin", spec.bin());
-        boolean hasSeed = true;
-        List<String> arguments = CommandWriter.write(options, hasSeed, program, spec.args());
-        return SeedText.shorten("maelstrom " + ShellWords.join(arguments));
+        return "Repeat      " + spec.commandFor(options);
     }
 }

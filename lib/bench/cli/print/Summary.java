@@ -122,6 +122,7 @@ public final class Summary {
         if (!findings.warning().isEmpty()) {
             out.println(out.doubtful(out.fitted("Warning     " + Printable.text(findings.warning()), LABEL)));
         }
+        findings.warningCommands().forEach(command -> out.println("Repeat      " + command));
     }
 
     /** Prints in one line what a verdict says nothing about. */

@@ -78,7 +78,9 @@ final class MarkdownGradeTable implements GradeTable {
             return "valid";
         }
         if (result.isValid()) {
-            return "valid, with a warning: " + GradeText.reason(result);
+            List<String> repeats =
+                    result.findings().warningCommands().stream().map(". Repeat: `%s`"::formatted).toList();
+            return "valid, with a warning: " + GradeText.reason(result) + String.join("", repeats);
         }
         String sentence = GradeText.reason(result).replaceFirst("(?<![.!?])$", "."); // adds a missing full stop
         return "%s: %s Repeat: `%s`".formatted(result.ending(), sentence, commands.repeatCommand(grade));

@@ -100,7 +100,18 @@ final class TerminalGradeTable implements GradeTable {
         while (line.find()) {
             details.append("\n" + DETAILS_INDENT + line.group("words"));
         }
-        details.append("\n" + DETAILS_INDENT + "Repeat: " + commands.repeatCommand(grade));
+        for (String command : repeatCommands(grade)) {
+            details.append("\n" + DETAILS_INDENT + "Repeat: " + command);
+        }
         return details.toString();
+    }
+
+    /** Returns the commands of the runs that a pass warns about, or else the command that repeats the whole test. */
+    private List<String> repeatCommands(Grade grade) throws IOException {
+        List<String> ofWarnings = grade.result().findings().warningCommands();
+        if (grade.result().isValid() && !ofWarnings.isEmpty()) {
+            return ofWarnings;
+        }
+        return List.of(commands.repeatCommand(grade));
     }
 }

@@ -59,6 +59,9 @@ record PassPrinter(TerminalStream out) {
     void printWarnings(Explanations findings) {
         for (Explanation warning : findings.with(Finding.Severity.WARNING)) {
             out.println(out.fitted("Warning     " + Printable.text(warning.title()), Summary.LABEL));
+            if (!warning.repeat().isEmpty()) {
+                out.println("Repeat      " + warning.repeat());
+            }
         }
     }
 

@@ -17,6 +17,7 @@ import bench.report.explain.trace.Trace;
  * @param log    the last lines that a node logged before it aborted the run; empty for other findings
  * @param source the lines of the user's program that the finding points to
  * @param trace  the steps that led to the finding. Only the first finding of a run has any
+ * @param repeat the command that shows the finding, if it comes from a run that the test does not show; else empty
  */
 public record Explanation(
         Finding finding,
@@ -26,11 +27,12 @@ public record Explanation(
         String value,
         List<String> log,
         List<SourceExcerpt> source,
-        Trace trace) {
+        Trace trace,
+        String repeat) {
 
     /** Creates an explanation that has only sentences: no value, log, source or trace. */
     public Explanation(Finding finding, String label, List<String> text, List<String> hint) {
-        this(finding, label, text, hint, "", List.of(), List.of(), Trace.NONE);
+        this(finding, label, text, hint, "", List.of(), List.of(), Trace.NONE, "");
     }
 
     /** Returns the first line of the text, which says what is wrong. */
@@ -71,27 +73,31 @@ public record Explanation(
     }
 
     public Explanation withText(List<String> newText) {
-        return new Explanation(finding, label, newText, hint, value, log, source, trace);
+        return new Explanation(finding, label, newText, hint, value, log, source, trace, repeat);
     }
 
     public Explanation withHint(List<String> newHint) {
-        return new Explanation(finding, label, text, newHint, value, log, source, trace);
+        return new Explanation(finding, label, text, newHint, value, log, source, trace, repeat);
     }
 
     public Explanation withLog(List<String> newLog) {
-        return new Explanation(finding, label, text, hint, value, newLog, source, trace);
+        return new Explanation(finding, label, text, hint, value, newLog, source, trace, repeat);
     }
 
     public Explanation withValue(String newValue) {
-        return new Explanation(finding, label, text, hint, newValue, log, source, trace);
+        return new Explanation(finding, label, text, hint, newValue, log, source, trace, repeat);
     }
 
     public Explanation with(Finding newFinding) {
-        return new Explanation(newFinding, label, text, hint, value, log, source, trace);
+        return new Explanation(newFinding, label, text, hint, value, log, source, trace, repeat);
     }
 
     public Explanation with(Trace newTrace) {
-        return new Explanation(finding, label, text, hint, value, log, source, newTrace);
+        return new Explanation(finding, label, text, hint, value, log, source, newTrace, repeat);
+    }
+
+    public Explanation withRepeat(String command) {
+        return new Explanation(finding, label, text, hint, value, log, source, trace, command);
     }
 
     /** Replaces the operations that prove the finding. */
@@ -107,6 +113,6 @@ public record Explanation(
     /** Replaces the excerpts, and makes their lines the finding's stack, so that both agree. */
     public Explanation withSource(List<SourceExcerpt> excerpts) {
         List<Frame> stack = excerpts.stream().map(SourceExcerpt::frame).toList();
-        return new Explanation(finding.withStack(stack), label, text, hint, value, log, excerpts, trace);
+        return new Explanation(finding.withStack(stack), label, text, hint, value, log, excerpts, trace, repeat);
     }
 }

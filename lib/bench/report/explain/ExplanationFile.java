@@ -89,6 +89,7 @@ public final class ExplanationFile {
         putUnlessEmpty(map, "severity", Finding.nameOf(finding.severity()));
         putUnlessEmpty(map, "label", explanation.label());
         putUnlessEmpty(map, "code", finding.code());
+        putUnlessEmpty(map, "repeat", explanation.repeat());
         putUnlessEmpty(map, "nodes", finding.nodes());
         finding.nanos().ifPresent(nanos -> map.put(Keyword.of("nanos"), nanos));
         if (!explanation.trace().steps().isEmpty()) {
@@ -118,6 +119,7 @@ public final class ExplanationFile {
         return new Explanation(finding, label, text, map.list("hint", String.class))
                 .withValue(map.get("value", String.class).orElse(""))
                 .withLog(map.list("log", String.class))
+                .withRepeat(map.get("repeat", String.class).orElse(""))
                 .with(readTrace(map))
                 .withSource(readSource(map));
     }

@@ -95,6 +95,11 @@ public record Explanations(List<Explanation> ranked) {
         return with(Severity.WARNING).stream().map(Explanation::label).distinct().collect(Collectors.joining(", "));
     }
 
+    /** Returns the commands that show the warnings of randomized runs, in the order of {@link #warning}. */
+    public List<String> warningCommands() {
+        return with(Severity.WARNING).stream().map(Explanation::repeat).filter(command -> !command.isEmpty()).toList();
+    }
+
     private List<Explanation> select(Predicate<Finding> condition) {
         return ranked.stream().filter(explanation -> condition.test(explanation.finding())).toList();
     }

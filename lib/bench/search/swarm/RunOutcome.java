@@ -49,19 +49,12 @@ record RunOutcome(
     }
 
     private static boolean hasSomethingToReport(RunResult validRun) {
-        return hasExcusedException(validRun) || !raftFindings(validRun).isEmpty() || hasTestedTornWrites(validRun);
+        return hasExcusedException(validRun) || !RunFinding.of(validRun).isEmpty() || hasTestedTornWrites(validRun);
     }
 
     /** Whether a run is valid although a node threw an exception, because the exception's text suggests a timeout. */
     static boolean hasExcusedException(RunResult validRun) {
         return !validRun.findings(Finding.Kind.EXCEPTION).isEmpty();
-    }
-
-    /** Returns the notes on rules of Raft that the run has stopped checking, and on needless elections. */
-    static List<Finding> raftFindings(RunResult run) {
-        return run.findings().stream()
-                .filter(finding -> finding.is(Code.RAFT_RULES_SUSPENDED) || finding.is(Code.NEEDLESS_ELECTIONS))
-                .toList();
     }
 
     /** Whether a run has tested torn writes. A run with power failures that has not done so has a note on them. */

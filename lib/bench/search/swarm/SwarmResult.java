@@ -23,7 +23,7 @@ import bench.workload.larger.Sizes;
  * @param warnings the {@link LargerRuns} that failed in a test without {@code --require}, which they cannot fail
  * @param runWithToleratedException the first valid run in which an exception left a request unanswered, and was
  *     tolerated only because its text suggests a timeout
- * @param raftFindings the notes of valid runs about Raft: rules that were no longer checked, and needless elections
+ * @param runFindings the warnings and notes of valid runs that the test reports, without repetitions
  * @param hasTestedTornWrites whether a valid run with {@code --power-loss} has tested torn writes
  * @param mayBeChance whether the only failure is one that a correct node can have by chance: a single duplicate id
  * @param shortIds the evidence that the node's random ids are too short, which needs no failing run
@@ -39,7 +39,7 @@ public record SwarmResult(
         List<Failure> failures,
         List<Failure> warnings,
         Optional<RunResult> runWithToleratedException,
-        List<Finding> raftFindings,
+        List<RunFinding> runFindings,
         boolean hasTestedTornWrites,
         boolean mayBeChance,
         Optional<IdEntropyEstimator> shortIds) {

@@ -2,7 +2,6 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.check.Status;
-import bench.finding.Finding;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.swarm.SwarmResult.Failure;
@@ -20,7 +19,7 @@ final class SwarmTally {
 
     private final List<Failure> failures = new ArrayList<>();
     private final List<Failure> warnings = new ArrayList<>();
-    private final Set<Finding> raftFindings = new LinkedHashSet<>();
+    private final List<RunFinding> runFindings = new ArrayList<>();
     private int endedRuns;
     private int unjudged;
     private int givenUp;
@@ -68,8 +67,14 @@ final class SwarmTally {
         if (runWithToleratedException.isEmpty() && RunOutcome.hasExcusedException(run)) {
             runWithToleratedException = Optional.of(run);
         }
-        raftFindings.addAll(RunOutcome.raftFindings(run));
+        RunFinding.of(run).forEach(this::addUnlessRepeated);
         hasTornWrites |= RunOutcome.hasTestedTornWrites(run);
+    }
+
+    private void addUnlessRepeated(RunFinding found) {
+        if (runFindings.stream().noneMatch(found::repeats)) {
+            runFindings.add(found);
+        }
     }
 
     private void addUnjudged(RunOutcome outcome) {
@@ -104,7 +109,7 @@ final class SwarmTally {
                 List.copyOf(failures),
                 List.copyOf(warnings),
                 runWithToleratedException,
-                List.copyOf(raftFindings),
+                List.copyOf(runFindings),
                 hasTornWrites,
                 mayBeChance(),
                 shortIds);

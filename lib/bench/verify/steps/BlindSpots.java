@@ -13,6 +13,7 @@ import bench.run.result.RaftCheck;
 import bench.run.result.RunResult;
 import bench.search.swarm.ChaosRuns;
 import bench.search.swarm.LargerRuns;
+import bench.search.swarm.RunFinding;
 import bench.search.swarm.SwarmResult;
 import bench.verify.SearchResult;
 import bench.verify.TestResult;
@@ -83,7 +84,7 @@ final class BlindSpots {
                 // The search has tested what the official run has not.
                 notes.removeIf(note -> note.is(Code.TORN_WRITES));
             }
-            notes.addAll(onlyUnchecked(swarm.raftFindings()));
+            notes.addAll(onlyUnchecked(swarm.runFindings().stream().map(RunFinding::finding).toList()));
         }
 
         missingInvariants().ifPresent(notes::add);

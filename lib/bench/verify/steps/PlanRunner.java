@@ -105,7 +105,7 @@ public final class PlanRunner {
     private TestResult finalResult(TestState state) {
         TestResult verdict = state.result();
         RetainedRuns retained = verdict.runs().withFinalState(state.official(), state.search());
-        TestResult withWarnings = verdict.with(retained).withFindings(state.raftWarningsOfOtherRuns());
+        TestResult withWarnings = verdict.with(retained).withFindings(OtherRunWarnings.of(runs.plan.spec(), state));
         return runs.finish(withWarnings.withFindings(BlindSpots.of(runs, state)), state.search());
     }
 }

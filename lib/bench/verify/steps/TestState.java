@@ -1,10 +1,7 @@
 package bench.verify.steps;
 
 import module java.base;
-import bench.check.raft.checklist.ElectionGrader;
 import bench.engine.EngineKind;
-import bench.finding.Code;
-import bench.finding.Finding;
 import bench.report.RunReport;
 import bench.verify.SearchResult;
 import bench.verify.TestResult;
@@ -51,32 +48,5 @@ record TestState(TestResult result, SearchResult search, Optional<RunReport> qui
             return this;
         }
         return new TestState(result, search, quietRun, run.runs().deciding());
-    }
-
-    /** Returns the warnings on Raft that the result lacks, because they come from other runs than the deciding one. */
-    List<Finding> raftWarningsOfOtherRuns() {
-        List<Finding> warnings = new ArrayList<>();
-        missingFromResult(Code.RAFT_HALF_READ).ifPresent(warnings::add);
-
-        boolean reportsFailedElection =
-                result.findings().errors().stream()
-                        .anyMatch(error -> error.finding().code().equals(ElectionGrader.ANOMALY));
-        if (!reportsFailedElection) { // that error would make a warning on elections redundant
-            missingFromResult(Code.NEEDLESS_ELECTIONS).ifPresent(warnings::add);
-        }
-        return warnings;
-    }
-
-    /** Returns the first finding with this code in any run, unless the result has such a finding already. */
-    private Optional<Finding> missingFromResult(Code code) {
-        boolean isInResult = result.findings().ranked().stream().anyMatch(known -> known.finding().is(code));
-        if (isInResult) {
-            return Optional.empty();
-        }
-        List<Finding> ofAllRuns = new ArrayList<>();
-        official.ifPresent(report -> ofAllRuns.addAll(report.run().findings()));
-        quietRun.ifPresent(report -> ofAllRuns.addAll(report.run().findings()));
-        search.swarm().ifPresent(swarm -> ofAllRuns.addAll(swarm.raftFindings()));
-        return ofAllRuns.stream().filter(finding -> finding.is(code)).findFirst();
     }
 }
