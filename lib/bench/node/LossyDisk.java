@@ -3,6 +3,7 @@ package bench.node;
 import module java.base;
 import bench.base.io.FileTree;
 import bench.history.Event;
+import bench.node.LossModel.UnsyncedFile;
 
 /**
  * Simulates what a power failure does to a node's disk. Under {@code --power-loss}, each kill is a power failure.
@@ -17,6 +18,8 @@ import bench.history.Event;
  *   <li>A file keeps the length that it had at its last sync, and a fraction of the bytes that were appended since.
  *   <li>That fraction depends only on the seed and the file's name. It is zero for half of all names. A tenth of all
  *       names are <i>spared</i> and keep everything. The JUnit test kit spares none, since a test has only one seed.
+ *   <li>If all files with unsynced bytes are spared, one of them loses those bytes, so a power failure always loses
+ *       something. Versions 1 to 5 of the simulator lose nothing then.
  *   <li>Creating, renaming, truncating and overwriting are durable at once.
  *   <li>A file that was opened with {@code O_SYNC} or {@code O_DSYNC} loses nothing.
  *   <li>If it is unknown which file a call syncs, it syncs all files.
@@ -74,16 +77,15 @@ public final class LossyDisk {
     }
 
     /**
-     * @param folder      the node's disk
-     * @param sparesNames whether a file may keep all its unsynced bytes. If false, such a file loses them all
-     * @param clock       the simulation's time in nanoseconds
-     * @param coverage    shared by all disks of a run
+     * @param folder   the node's disk
+     * @param clock    the simulation's time in nanoseconds
+     * @param coverage shared by all disks of a run
      */
-    public LossyDisk(Path folder, long seed, boolean sparesNames, LongSupplier clock, PowerLossCoverage coverage) {
+    public LossyDisk(Path folder, LossModel lossModel, LongSupplier clock, PowerLossCoverage coverage) {
         Path bookkeeping = folder.resolveSibling(BOOKKEEPING_FOLDER).resolve(folder.getFileName());
         this.folder = folder;
         this.syncReportFolder = bookkeeping.resolve("reports");
-        this.lossModel = new LossModel(seed, sparesNames);
+        this.lossModel = lossModel;
         this.clock = clock;
         this.coverage = coverage;
         try {
@@ -216,8 +218,11 @@ public final class LossyDisk {
         applySyncReports();
         runUnchecked(() -> {
             if (areAllSyncsReported) {
-                for (Path file : regularFiles()) {
-                    dropUnsyncedBytes(node, file).ifPresent(losses::add);
+                List<UnsyncedFile> files = unsyncedFiles();
+                Optional<UnsyncedFile> mustLose = lossModel.fileThatMustLose(files);
+                for (UnsyncedFile file : files) {
+                    long kept = lossModel.survivingLength(file, mustLose);
+                    dropUnsyncedBytes(node, file, kept).ifPresent(losses::add);
                 }
             }
             links.releaseAll();
@@ -229,32 +234,38 @@ public final class LossyDisk {
         return losses;
     }
 
-    /** Truncates a file to what survives the power failure. Returns the loss, or empty if the file keeps everything. */
-    private Optional<Event.PowerLoss> dropUnsyncedBytes(String node, Path file) throws IOException {
-        Path link = links.getOrCreate(file);
-        Sync lastSync = lastSyncs.getOrDefault(link, Sync.NEVER);
-        String name = folder.relativize(file).toString();
+    /**
+     * Returns the files that have unsynced bytes. If the node has hard-linked "log" to "backup", that file is listed
+     * only under the first of its names, so that it is not truncated twice.
+     */
+    private List<UnsyncedFile> unsyncedFiles() throws IOException {
+        List<UnsyncedFile> files = new ArrayList<>();
+        Set<Path> seenLinks = new HashSet<>();
+        for (Path file : regularFiles()) {
+            Path link = links.getOrCreate(file);
+            boolean isFirstName = seenLinks.add(link);
+            long syncedLength = lastSyncs.getOrDefault(link, Sync.NEVER).length;
+            long length = Files.size(file);
+            if (isFirstName && syncedLength < length) {
+                files.add(new UnsyncedFile(folder.relativize(file), syncedLength, length));
+            }
+        }
+        return files;
+    }
 
-        long size = Files.size(file);
-        long synced = Math.min(size, lastSync.length);
-        long kept = lossModel.survivingLength(name, synced, size);
-
-        // If the node has hard-linked "log" to "backup", this method sees the same file twice. What has survived under
-        // the first name counts as synced, so that the file is not truncated again under the second.
-        lastSyncs.put(link, new Sync(kept, lastSync.nanos));
-
-        if (synced == size) {
+    /** Truncates a file to the length that it keeps. Returns the loss, or empty if the file keeps everything. */
+    private Optional<Event.PowerLoss> dropUnsyncedBytes(String node, UnsyncedFile file, long kept) throws IOException {
+        if (kept == file.length()) {
+            coverage.noteSparedFile(file.name());
             return Optional.empty();
         }
-        if (kept == size) {
-            coverage.noteSparedFile(name);
-            return Optional.empty();
-        }
-        if (kept > synced) {
+        Path path = folder.resolve(file.path());
+        Sync lastSync = lastSyncs.getOrDefault(links.getOrCreate(path), Sync.NEVER);
+        if (kept > file.syncedLength()) {
             coverage.noteTornFile(lastSync.nanos.isPresent());
         }
-        truncate(file, kept);
-        return Optional.of(new Event.PowerLoss(node, name, size - kept, kept, lastSync.nanos));
+        truncate(path, kept);
+        return Optional.of(new Event.PowerLoss(node, file.name(), file.length() - kept, kept, lastSync.nanos));
     }
 
     /** Truncates a file even if it is read-only. */

@@ -44,6 +44,12 @@ public enum Rule {
      */
     SPARE_SOME_FILE_NAMES,
 
+    /**
+     * If {@link #SPARE_SOME_FILE_NAMES} spares all files that have unsynced data, one of them loses that data anyway. A
+     * node that never syncs its only file would otherwise pass with a tenth of all seeds.
+     */
+    ALWAYS_LOSE_UNSYNCED_DATA,
+
     // ---- Java programs that run in-process with their own threads ----
     // OF_THREADED_JVM is the range from the first to the last rule of this section.
 

@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.finding.Code;
 import bench.history.Event;
+import bench.node.LossModel;
+import bench.node.LossModel.Sparing;
 import bench.node.LossyDisk;
 import bench.node.PowerLossCoverage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The model of a power failure. */
 class LossyDiskTest {
@@ -18,7 +22,7 @@ class LossyDiskTest {
 
     @TempDir private Path root;
     private Path folder;
-    private boolean sparesNames = true;
+    private Sparing sparing = Sparing.ALWAYS;
 
     /** For each seed of the last {@link #lengthsAfter}, the length of the file and what the run has covered. */
     private final List<Outcome> outcomes = new ArrayList<>();
@@ -45,7 +49,7 @@ class LossyDiskTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             folder = Files.createTempDirectory(root, "n");
             PowerLossCoverage coverage = new PowerLossCoverage();
-            LossyDisk disk = new LossyDisk(folder, seed, sparesNames, () -> 0, coverage);
+            LossyDisk disk = new LossyDisk(folder, new LossModel(seed, sparing), () -> 0, coverage);
             life.live(disk);
             disk.powerOn("n0");
             outcomes.add(new Outcome(Files.size(folder.resolve("log")), coverage));
@@ -104,7 +108,7 @@ class LossyDiskTest {
     void aFileLosesItsEndOnceWhateverItsNamesAndRights() throws IOException {
         folder = Files.createDirectory(root.resolve("n0"));
         PowerLossCoverage coverage = new PowerLossCoverage();
-        LossyDisk disk = new LossyDisk(folder, 1, true, () -> 7, coverage);
+        LossyDisk disk = new LossyDisk(folder, new LossModel(1, sparing), () -> 7, coverage);
         disk.sync(disk.trackFile(append("n1", 10)).orElseThrow());
         Path log = Files.createLink(folder.resolve("other"), append("n1", 90));
         Files.setPosixFilePermissions(log, Set.of(PosixFilePermission.OWNER_READ));
@@ -122,13 +126,73 @@ class LossyDiskTest {
         }
     }
 
-    @Test
-    void withoutSparingOnlyTheSparedNamesChange() throws IOException {
-        assertEquals(100, lengthsAfter(_ -> append("log", 100)).last());
+    @ParameterizedTest
+    @EnumSource(names = {"NEVER", "IF_ANOTHER_FILE_LOSES"})
+    void theOnlyUnsyncedFileIsNotSparedAndOtherDrawsStay(Sparing stricter) throws IOException {
+        Life life =
+                disk -> {
+                    disk.sync(disk.trackFile(append("synced", 10)).orElseThrow());
+                    append("empty", 0);
+                    Files.createLink(folder.resolve("second name"), append("log", 100));
+                };
+        assertEquals(100, lengthsAfter(life).last());
         List<Long> expected = outcomes.stream().map(run -> run.length == 100 ? 0 : run.length).toList();
-        sparesNames = false;
-        lengthsAfter(_ -> append("log", 100));
+        sparing = stricter;
+        lengthsAfter(life);
         assertEquals(expected, outcomes.stream().map(Outcome::length).toList());
+        assertTrue(outcomes.stream().noneMatch(run -> run.hasNote(Code.NOTHING_LOST)));
+    }
+
+    /** Returns the losses of a disk on which each of these files has 10 synced bytes, and some unsynced ones. */
+    private List<Event.PowerLoss> losses(LossModel model, Map<String, Integer> unsyncedBytes) throws IOException {
+        folder = Files.createTempDirectory(root, "n");
+        LossyDisk disk = new LossyDisk(folder, model, () -> 0, new PowerLossCoverage());
+        for (String name : unsyncedBytes.keySet()) {
+            disk.sync(disk.trackFile(append(name, 10)).orElseThrow());
+            append(name, unsyncedBytes.get(name));
+        }
+        return disk.powerOn("n0");
+    }
+
+    @Test
+    void aRandomDiskLosesWhatWasDrawnOrElseTheUnsyncedPartOfOneFile() throws IOException {
+        Random random = new Random(1);
+        int sparedDisks = 0;
+        for (int seed = 0; seed < 200; seed++) {
+            Map<String, Integer> unsyncedBytes = new TreeMap<>();
+            for (int files = random.nextInt(1, 4); files > 0; files--) {
+                unsyncedBytes.put("file" + files, random.nextInt(4));
+            }
+            List<Event.PowerLoss> drawn = losses(new LossModel(seed, Sparing.ALWAYS), unsyncedBytes);
+            List<Event.PowerLoss> lost = losses(new LossModel(seed, Sparing.IF_ANOTHER_FILE_LOSES), unsyncedBytes);
+
+            boolean hasUnsyncedBytes = unsyncedBytes.values().stream().anyMatch(bytes -> bytes > 0);
+            if (hasUnsyncedBytes && drawn.isEmpty()) {
+                sparedDisks++;
+                assertEquals(List.of(10L), lost.stream().map(Event.PowerLoss::keptBytes).toList(), "seed " + seed);
+            } else {
+                assertEquals(drawn, lost, "seed " + seed);
+            }
+        }
+        assertTrue(sparedDisks > 0);
+    }
+
+    @Test
+    void theSameSparedFileLosesItsDataWhenShrinkingRemovesOthers() throws IOException {
+        Map<String, Integer> spared = new TreeMap<>();
+        IntStream.range(0, 60).forEach(number -> spared.put("file" + number, 5));
+        losses(new LossModel(1, Sparing.ALWAYS), spared).forEach(loss -> spared.remove(loss.file()));
+        assertTrue(spared.size() > 2, spared::toString);
+
+        LossModel model = new LossModel(1, Sparing.IF_ANOTHER_FILE_LOSES);
+        List<Event.PowerLoss> original = losses(model, spared);
+        assertEquals(1, original.size());
+        for (String name : List.copyOf(spared.keySet())) {
+            if (!name.equals(original.getFirst().file())) {
+                spared.remove(name);
+                assertEquals(original, losses(model, spared));
+            }
+        }
     }
 
     @Test
@@ -160,7 +224,7 @@ class LossyDiskTest {
     @Test
     void replacedFilesAreReleasedAndMayStillBeSynced() throws IOException {
         folder = Files.createDirectory(root.resolve("n0"));
-        LossyDisk disk = new LossyDisk(folder, 1, true, () -> 0, new PowerLossCoverage());
+        LossyDisk disk = new LossyDisk(folder, new LossModel(1, sparing), () -> 0, new PowerLossCoverage());
         disk.sync(disk.trackFile(append("kept", 10)).orElseThrow());
         List<Path> pins = new ArrayList<>();
         for (int save = 0; save < 100; save++) {

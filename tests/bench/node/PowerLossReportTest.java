@@ -96,10 +96,17 @@ class PowerLossReportTest {
                         + options);
     }
 
+    @Test
+    void aNodeThatNeverSyncsItsOnlyFileFailsEvenIfTheSeedSparesThatName() throws IOException {
+        Shell.Result result = test("--seed 1v6 -- lazy " + SPARED);
+        assertEquals(1, result.status(), result::toString);
+        assertTrue(result.out().contains("power loss: the file " + SPARED), result::toString);
+    }
+
     @ParameterizedTest
-    @CsvSource({"lazy, true", "force, false"})
-    void aPassNotesUnsyncedDataThatItsSeedHasSpared(String way, boolean hasNote) throws IOException {
-        Shell.Result result = test("--seed 1v6 -- " + way + " " + SPARED);
+    @CsvSource({"1v5, lazy, true", "1v6, force, false"})
+    void aPassNotesUnsyncedDataThatItsSeedHasSpared(String seed, String way, boolean hasNote) throws IOException {
+        Shell.Result result = test("--seed " + seed + " -- " + way + " " + SPARED);
         assertEquals(0, result.status(), result::toString);
         assertEquals(hasNote, result.out().contains("nsynced data existed in " + SPARED), result::toString);
     }

@@ -11,6 +11,8 @@ import bench.net.EventLoop;
 import bench.net.Node;
 import bench.net.nemesis.Fates.Dice;
 import bench.net.nemesis.WallClocks;
+import bench.node.LossModel;
+import bench.node.LossModel.Sparing;
 import bench.node.LossyDisk;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
@@ -178,8 +180,15 @@ public final class SimulatedLauncher implements Node.Launcher {
     }
 
     private LossyDisk newLossyDisk(String id) {
-        boolean sparesSomeFiles = options.follows(Rule.SPARE_SOME_FILE_NAMES);
-        return new LossyDisk(disks.apply(id), options.seed(), sparesSomeFiles, loop::now, powerLossCoverage);
+        LossModel lossModel = new LossModel(options.seed(), sparing());
+        return new LossyDisk(disks.apply(id), lossModel, loop::now, powerLossCoverage);
+    }
+
+    private Sparing sparing() {
+        if (!options.follows(Rule.SPARE_SOME_FILE_NAMES)) {
+            return Sparing.NEVER;
+        }
+        return options.follows(Rule.ALWAYS_LOSE_UNSYNCED_DATA) ? Sparing.IF_ANOTHER_FILE_LOSES : Sparing.ALWAYS;
     }
 
     private void log(String id, String line) {
