@@ -191,6 +191,12 @@ public enum Rule {
     LARGER_RUNS,
 
     /**
+     * The search for a set under partitions has runs with only two writes, which leave the two sides with
+     * different sets of the same size. For {@code broadcast}, they replace the tiny runs.
+     */
+    TWO_WRITES_RUNS,
+
+    /**
      * A search replaces some of its runs by runs with {@code --aim}, which begins faults at critical moments, and not
      * at random times.
      */

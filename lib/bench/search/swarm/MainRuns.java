@@ -12,6 +12,7 @@ import bench.run.TestOptions;
 import bench.workload.Broadcast;
 import bench.workload.Counter;
 import bench.workload.Echo;
+import bench.workload.GSet;
 import bench.workload.Kafka;
 import bench.workload.LinKv;
 import bench.workload.Transactions;
@@ -49,6 +50,7 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
             case Echo _ when official.follows(Rule.CAP_STATELESS_RUNS) -> forEcho();
             case UniqueIds _ -> forUniqueIds();
             case Broadcast _ -> forBroadcast();
+            case GSet _ when getsTwoWrites() -> withCommonKinds(List.of(brief(), tiny(), twoWrites()));
             case Counter _ -> forCounter();
             case Kafka _ -> forKafka();
             case LinKv _ -> forRegisters();
@@ -87,10 +89,25 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
         if (hasLimits) {
             RunKind shortened =
                     RunKind.varyingOnlySeed("official, shortened", official.shortened(/* timeLimitSeconds= */ 2));
-            return withCommonKinds(List.of(brief, shortened, tiny.withMaxRuns(0), fullQueues));
+            RunKind smallest = getsTwoWrites() ? twoWrites() : tiny.withMaxRuns(0);
+            return withCommonKinds(List.of(brief, shortened, smallest, fullQueues));
         }
         int maxTinyRuns = hasFaults() ? 80 : 10; // tiny runs find more bugs if there are partitions
-        return withCommonKinds(List.of(brief, brief, tiny.withMaxRuns(maxTinyRuns), fullQueues));
+        RunKind smallest = getsTwoWrites() ? twoWrites() : tiny.withMaxRuns(maxTinyRuns);
+        return withCommonKinds(List.of(brief, brief, smallest, fullQueues));
+    }
+
+    /**
+     * Returns a kind in which a set gets only two values, during one partition. Each side then often has one of them,
+     * and no later write repairs that. A node that compares only the sizes of two sets fails about one run in three.
+     * The runs are stressed because only then is a rare error in a final read tolerated, as a search must.
+     */
+    private RunKind twoWrites() {
+        TestOptions run =
+                official.stressed(/* seconds= */ 2, /* rate= */ 8, ENDLESS_FAULT_SECONDS)
+                        .with(TestOption.WRITES, 2)
+                        .with(TestOption.NEMESIS, List.of(FaultType.PARTITION));
+        return RunKind.varyingOnlySeed("two writes", run).withMaxRuns(30);
     }
 
     private List<RunKind> forCounter() {
@@ -256,6 +273,12 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
         boolean checksWriteOrder =
                 official.follows(Rule.CHECK_FINAL_WRITES) && official.required().contains(Requirement.SAFETY);
         return hasRegisters && isBusy() && checksWriteOrder;
+    }
+
+    /** Whether a test of a set gets the kind {@link #twoWrites}, whose {@code --writes} rules out {@code --aim}. */
+    private boolean getsTwoWrites() {
+        boolean hasPartitions = official.nemesis().contains(FaultType.PARTITION);
+        return official.follows(Rule.TWO_WRITES_RUNS) && hasPartitions && !official.get(TestOption.AIM);
     }
 
     private boolean hasFaults() {

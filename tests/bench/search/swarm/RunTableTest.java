@@ -31,7 +31,8 @@ class RunTableTest {
                     "broadcast_saved_for_clients_only",
                     "txn_refused_and_kept",
                     "txn_stamped_in_milliseconds",
-                    "kafka_skips_a_commit_while_saving");
+                    "kafka_skips_a_commit_while_saving",
+                    "broadcast_compares_sizes");
     private static final int ENOUGH_RUNS = 300;
 
     private Scripts scripts;
@@ -174,6 +175,19 @@ class RunTableTest {
             SwarmResult result =
                     search.runStressedOnly(search.plan().size(), kind -> kind.name().equals("single-use keys"), pool);
             assertEquals(List.of(anomaly), result.failure().orElseThrow().run().result().cause().anomalies());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void twoWritesDetectANodeThatComparesOnlyTheSizesOfSets(int seed) throws InterruptedException {
+        String node = "broadcast_compares_sizes";
+        TestOptions official = Catalogue.require("3c").test().withSeed(seed).withLatestSimVersion();
+        SwarmSearch search = SwarmSearch.of(official, scripts.player(node), CostModel.IN_JVM);
+        try (SimulationPool pool = pool(1, node)) {
+            SwarmResult.Failure failure = playUntil(search, search.plan().size(), pool).failure().orElseThrow();
+            assertEquals("two writes", search.plan().kind(failure.index()).name());
+            assertEquals(List.of("lost"), failure.run().result().cause().anomalies());
         }
     }
 

@@ -49,6 +49,22 @@ class SwarmPlanTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "-w broadcast --nemesis partition, true",
+        "-w broadcast --nemesis partition --max-msgs-per-op 30, true",
+        "-w g-set --nemesis partition, true",
+        "-w broadcast --nemesis partition --stress --aim, false",
+        "-w broadcast, false",
+        "-w g-counter --nemesis partition, false"
+    })
+    void aSetUnderPartitionsGetsRunsWithTwoWrites(String options, boolean getsThem) {
+        TestOptions official =
+                Scripts.parse(List.of((options + " --node-count 3").split(" ")), 1).withLatestSimVersion();
+        SwarmPlan plan = SwarmSearch.of(official, null, CostModel.IN_JVM).plan();
+        assertEquals(getsThem, plan.runs().stream().anyMatch(run -> run.kind().name().equals("two writes")));
+    }
+
     @Test
     void runsVaryAroundTheirTest() {
         TestOptions official = official("6c");
