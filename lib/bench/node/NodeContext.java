@@ -16,6 +16,7 @@ import bench.node.stack.StackListener;
  * @param disk      returns the node's folder, and creates it unless an earlier start of the node has
  * @param wallClockLagNanos returns how far the node's wall clock is currently behind, in nanoseconds
  * @param allowsStalls whether the node's threads or goroutines may stall, as under {@code --stress}
+ * @param hasBulkInput whether one read of stdin may return several messages, as under {@code --bulk-input}
  * @param stuckTimeout  the timeout, in real time, for a node that computes without ever waiting
  * @param stacks    where the node reports its stack traces; empty except in the replay of a failure
  * @param lossyDisk where the node reports its syncs; empty unless its kills are power failures
@@ -29,11 +30,12 @@ public record NodeContext(
         Supplier<Path> disk,
         LongSupplier wallClockLagNanos,
         boolean allowsStalls,
+        boolean hasBulkInput,
         Duration stuckTimeout,
         Optional<StackListener> stacks,
         Optional<LossyDisk> lossyDisk) {
 
-    /** Creates the context of a node that reports neither stack traces nor syncs. */
+    /** Creates the context of a node that has no bulk input, and reports neither stack traces nor syncs. */
     public NodeContext(
             EventLoop loop,
             String id,
@@ -53,6 +55,7 @@ public record NodeContext(
                 disk,
                 wallClockLagNanos,
                 allowsStalls,
+                /* hasBulkInput= */ false,
                 stuckTimeout,
                 Optional.empty(),
                 Optional.empty());
@@ -68,6 +71,7 @@ public record NodeContext(
                 disk,
                 wallClockLagNanos,
                 allowsStalls,
+                hasBulkInput,
                 stuckTimeout,
                 stacks,
                 lossyDisk);
@@ -83,6 +87,7 @@ public record NodeContext(
                 disk,
                 wallClockLagNanos,
                 allowsStalls,
+                hasBulkInput,
                 stuckTimeout,
                 stacks,
                 lossyDisk);
@@ -90,7 +95,18 @@ public record NodeContext(
 
     public NodeContext withoutStalls() {
         return new NodeContext(
-                loop, id, output, log, random, disk, wallClockLagNanos, false, stuckTimeout, stacks, lossyDisk);
+                loop,
+                id,
+                output,
+                log,
+                random,
+                disk,
+                wallClockLagNanos,
+                /* allowsStalls= */ false,
+                hasBulkInput,
+                stuckTimeout,
+                stacks,
+                lossyDisk);
     }
 
     public NodeContext with(StackListener listener) {
@@ -103,6 +119,7 @@ public record NodeContext(
                 disk,
                 wallClockLagNanos,
                 allowsStalls,
+                hasBulkInput,
                 stuckTimeout,
                 Optional.of(listener),
                 lossyDisk);
@@ -118,6 +135,7 @@ public record NodeContext(
                 disk,
                 wallClockLagNanos,
                 allowsStalls,
+                hasBulkInput,
                 stuckTimeout,
                 stacks,
                 Optional.of(newLossyDisk));

@@ -149,6 +149,13 @@ public enum Rule {
      */
     RECOVERY_PHASE,
 
+    /**
+     * Under {@code --bulk-input}, a single request without an answer or an excuse violates liveness, unless the
+     * workload's requests can conflict. A node that loses lines would pass the usual count of failures, because a
+     * client whose request is lost waits for seconds, and the other client's requests then arrive alone.
+     */
+    ANSWER_EVERY_REQUEST,
+
     /** If safety is required, a successful read proves that its key exists, just as an acknowledged write does. */
     READS_PROVE_KEYS,
 
@@ -207,6 +214,9 @@ public enum Rule {
      * it also does so in the {@link #LARGER_RUNS}, because some races appear only with more clients.
      */
     PROVOKE_RACES_IN_LARGER_RUNS,
+
+    /** A search for Java with its own threads includes runs with {@code --bulk-input}. */
+    BULK_INPUT_RUNS,
 
     /** The runs of a soak test that have additional faults use {@code --allow-starvation}. */
     SOAKS_CHECK_RECOVERY,

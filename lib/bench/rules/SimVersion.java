@@ -49,7 +49,11 @@ public enum SimVersion {
             Rule.READS_PROVE_KEYS,
             Rule.CHECK_LISTED_OFFSETS,
             Rule.NULL_IS_NO_REPLY),
-    V6(Rule.STOP_AT_MESSAGE_LIMIT, Rule.ALWAYS_LOSE_UNSYNCED_DATA, Rule.TWO_WRITES_RUNS);
+    V6(
+            Rule.STOP_AT_MESSAGE_LIMIT,
+            Rule.ALWAYS_LOSE_UNSYNCED_DATA,
+            Rule.TWO_WRITES_RUNS,
+            Rule.BULK_INPUT_RUNS);
 
     /** The number of the newest version. A run uses it unless its seed or scenario names another version. */
     public static final int LATEST = values().length;

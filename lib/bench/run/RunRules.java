@@ -70,6 +70,9 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
         if (options.get(TestOption.ALLOW_STARVATION)) {
             rules.add(Rule.TOLERATE_STARVATION);
         }
+        if (options.has(TestOption.BULK_INPUT)) {
+            rules.add(Rule.ANSWER_EVERY_REQUEST);
+        }
         if (options.has(TestOption.POWER_LOSS)) {
             rules.add(Rule.SPARE_SOME_FILE_NAMES);
         }

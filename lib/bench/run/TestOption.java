@@ -226,6 +226,13 @@ public final class TestOption<T> {
                             + "single messages and whole links are also delayed, including those of services, for up "
                             + "to twice the --nemesis-interval.");
 
+    public static final TestOption<Boolean> BULK_INPUT =
+            newSwitch(
+                    "--bulk-input",
+                    "+ Messages that arrive close together are returned by one read of stdin, as from a real pipe. "
+                            + "It affects only in-process Java with its own threads. Where requests cannot conflict, "
+                            + "as in echo and broadcast, liveness then requires an answer to every request (sim).");
+
     public static final TestOption<Integer> ADDED_CLIENTS =
             new TestOption<>(
                     "--added-clients",

@@ -31,6 +31,7 @@ public final class CommandWriter {
     private static final List<TestOption<?>> COMMON_OPTIONS =
             List.of(
                     TestOption.STRESS,
+                    TestOption.BULK_INPUT,
                     TestOption.STALL_AT,
                     TestOption.WITHOUT,
                     TestOption.CONCURRENCY,

@@ -44,6 +44,7 @@ class CommandWriterTest {
             --stress
             --stress --stall-at main.go:7 --stall-at ../store/log.go:12
             --stress --chaos
+            --bulk-input
             --allow-starvation --sim-version 6
             --added-clients 2
             --writes 50

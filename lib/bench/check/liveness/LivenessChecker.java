@@ -94,14 +94,20 @@ public final class LivenessChecker {
                 attempts.stream().filter(attempt -> attempt.isUnintendedError() && !overlapsFault(attempt)).toList();
         List<Violation> warnings = new ArrayList<>(RareFailures.errorReplyWarnings(unintendedErrors));
 
-        List<Attempt> silent = unexcused.stream().filter(Attempt::isTimedOut).toList();
-        if (!silent.isEmpty()) {
-            warnings.add(violationFrom(silent.getFirst(), Nouns.count(silent.size(), "request") + " got no answer."));
-        }
+        findUnansweredRequests().ifPresent(warnings::add);
         if (!hasRecoveryPhase) {
             RareFailures.findStuckKey(accesses, unexcused).ifPresent(warnings::add);
         }
         return warnings;
+    }
+
+    /** Finds that requests have timed out without an excuse, however few they are. */
+    public Optional<Violation> findUnansweredRequests() {
+        List<Attempt> silent = unexcused.stream().filter(Attempt::isTimedOut).toList();
+        if (silent.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(violationFrom(silent.getFirst(), Nouns.count(silent.size(), "request") + " got no answer."));
     }
 
     private boolean overlapsFault(Attempt attempt) {

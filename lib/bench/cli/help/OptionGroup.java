@@ -50,6 +50,7 @@ public enum OptionGroup {
             "--chaos",
             "--aim",
             "--power-loss",
+            "--bulk-input",
             "--stall-at"),
     CHECKS(
             "What is checked",

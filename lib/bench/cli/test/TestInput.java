@@ -103,7 +103,10 @@ final class TestInput {
         if (searchOption.isPresent()) {
             return searchOption;
         }
-        return hasOption(TestOption.STRESS) ? Optional.of("--stress") : Optional.empty();
+        return Stream.of(TestOption.STRESS, TestOption.BULK_INPUT)
+                .filter(this::hasOption)
+                .map(option -> option.flag)
+                .findFirst();
     }
 
     /**

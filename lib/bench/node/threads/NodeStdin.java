@@ -2,17 +2,34 @@ package bench.node.threads;
 
 import module java.base;
 import bench.history.Cause;
+import bench.net.DeliveryCost;
 import bench.net.Message;
 import bench.node.threads.Fiber.WaitReason;
 
 /**
  * The standard input of one node, from which the program reads its messages, one per line.
  *
- * <p>A read returns at most one message, so that the simulator knows which message the program works on. If no message
- * has arrived, the reading thread waits in virtual time.
+ * <p>Usually a read returns at most one message, so that the simulator knows which message the program works on. If no
+ * message has arrived, the reading thread waits in virtual time.
+ *
+ * <p>With {@code --bulk-input}, a read returns all waiting messages that fit into its buffer, as from a real pipe. The
+ * program's work then has no known cause until a call such as {@code readLine} returns one of those messages.
  */
 public final class NodeStdin extends InputStream {
+    /** Begins the line in a node's log that records a read of several messages. */
+    public static final String BULK_READ_PREFIX = "[stdin] ";
+
+    /**
+     * How long a waiting reader takes to wake up, with bulk input. The network hands a node one message at a time, so a
+     * reader that woke at once would never find a second one. This is long enough for two more messages.
+     */
+    private static final long WAKE_UP_NANOS = DeliveryCost.NORMAL_NANOS * 5 / 2;
+
     private final ThreadedNode node;
+    private final boolean hasBulkInput;
+
+    /** The messages that were read together with others, and that no call has been seen to return since. */
+    private final List<Message> bufferedMessages = new ArrayList<>();
 
     /** The threads that wait for a message on stdin, the earliest first. */
     private final Queue<Fiber> blockedReaders = new ArrayDeque<>();
@@ -22,16 +39,17 @@ public final class NodeStdin extends InputStream {
 
     private long messagesRead;
 
-    /** What the program has not yet read of the current message. */
-    private ByteArrayInputStream line = new ByteArrayInputStream(new byte[0]);
+    /** What the program has not yet read of the current messages. */
+    private ByteArrayInputStream unreadBytes = new ByteArrayInputStream(new byte[0]);
 
     /** Whether the program has read from this stream since its last call of {@link #available}. */
     private boolean hasJustRead;
 
     private boolean isClosed;
 
-    NodeStdin(ThreadedNode node) {
+    NodeStdin(ThreadedNode node, boolean hasBulkInput) {
         this.node = node;
+        this.hasBulkInput = hasBulkInput;
     }
 
     // ---- What the simulator sees ----
@@ -52,16 +70,39 @@ public final class NodeStdin extends InputStream {
         return messagesRead;
     }
 
+    /**
+     * Notes what a call such as {@code readLine} has returned to the program. If that is one of several messages that
+     * were read together, the running thread now works for that message.
+     */
+    public void noteInputReturned(Object input) {
+        if (bufferedMessages.isEmpty() || !isTextOrJson(input)) {
+            return;
+        }
+        String text = input.toString();
+        Optional<Message> returned =
+                bufferedMessages.stream().filter(message -> message.line().equals(text)).findFirst();
+        if (returned.isPresent()) {
+            bufferedMessages.remove(returned.get());
+            node.tasks.noteInputRead(new Cause.Arrival(returned.get().id()));
+        }
+    }
+
+    /** Whether this is a string, or an object node of Jackson. Another object's text could run the program's code. */
+    private static boolean isTextOrJson(Object input) {
+        return input instanceof String
+                || (input != null && input.getClass().getName().endsWith(".databind.node.ObjectNode"));
+    }
+
     // ---- What the program sees ----
 
     @Override
     public int read() throws IOException {
-        return awaitLine().read();
+        return awaitInput(/* capacity= */ 1).read();
     }
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-        return length == 0 ? 0 : awaitLine().read(bytes, offset, length);
+        return length == 0 ? 0 : awaitInput(length).read(bytes, offset, length);
     }
 
     /**
@@ -76,8 +117,8 @@ public final class NodeStdin extends InputStream {
         requireOpen();
         boolean followsRead = hasJustRead;
         hasJustRead = false;
-        if (line.available() > 0 || followsRead) {
-            return line.available();
+        if (unreadBytes.available() > 0 || followsRead) {
+            return unreadBytes.available();
         }
         Optional<Message> next = node.unread().findFirst();
         return next.isPresent() ? bytesOf(next.get()).length : 0;
@@ -94,29 +135,78 @@ public final class NodeStdin extends InputStream {
         }
     }
 
-    /** Returns the rest of the current message. If nothing is left of it, waits for the next message. */
-    private ByteArrayInputStream awaitLine() throws IOException {
+    /**
+     * Returns the rest of the current messages. If nothing is left of them, waits for the next message.
+     *
+     * @param capacity how many bytes the program has asked for
+     */
+    private ByteArrayInputStream awaitInput(int capacity) throws IOException {
         requireOpen();
         node.requireSimulatedThread();
-        Fiber reader = node.scheduler.runningFiber();
-        while (line.available() == 0) {
+        while (unreadBytes.available() == 0) {
             Optional<Message> next = node.takeNextMessage();
             if (next.isPresent()) {
-                beginMessage(next.get(), reader);
+                beginMessages(hasBulkInput ? withWaitingMessages(next.get(), capacity) : List.of(next.get()));
             } else {
-                blockedReaders.add(reader);
-                node.scheduler.await(WaitReason.INPUT, Scheduler.NEVER);
+                awaitArrival();
             }
         }
         hasJustRead = true;
-        return line;
+        return unreadBytes;
     }
 
-    private void beginMessage(Message message, Fiber reader) {
-        line = new ByteArrayInputStream(bytesOf(message));
-        lastReader = reader;
-        messagesRead++;
-        node.tasks.noteMessageRead(message);
+    private void awaitArrival() {
+        blockedReaders.add(node.scheduler.runningFiber());
+        node.scheduler.await(WaitReason.INPUT, Scheduler.NEVER);
+        boolean isInit = messagesRead == 0; // a delay of init would only add steps to every trace
+        if (hasBulkInput && !isInit) {
+            node.scheduler.await(WaitReason.INPUT, node.now() + WAKE_UP_NANOS);
+        }
+    }
+
+    /** Takes the messages that wait behind the first one, while all fit into this many bytes. Returns all of them. */
+    private List<Message> withWaitingMessages(Message first, int capacity) {
+        List<Message> messages = new ArrayList<>(List.of(first));
+        int freeBytes = capacity - bytesOf(first).length;
+        while (true) {
+            Optional<Message> next = node.unread().findFirst();
+            if (next.isEmpty() || bytesOf(next.get()).length > freeBytes) {
+                return messages;
+            }
+            freeBytes -= bytesOf(next.get()).length;
+            messages.add(node.takeNextMessage().orElseThrow());
+        }
+    }
+
+    private void beginMessages(List<Message> messages) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        messages.forEach(message -> bytes.writeBytes(bytesOf(message)));
+        unreadBytes = new ByteArrayInputStream(bytes.toByteArray());
+        lastReader = node.scheduler.runningFiber();
+        messagesRead += messages.size();
+
+        bufferedMessages.clear();
+        if (messages.size() == 1) {
+            node.tasks.noteInputRead(new Cause.Arrival(messages.getFirst().id()));
+        } else {
+            bufferedMessages.addAll(messages);
+            node.tasks.noteInputRead(Cause.UNKNOWN);
+            logBulkRead(messages);
+        }
+    }
+
+    /** Logs a line such as {@code [stdin] one read returns 2 lines: broadcast, gossip from n2}. */
+    private void logBulkRead(List<Message> messages) {
+        List<String> names = messages.stream().map(NodeStdin::describe).toList();
+        node.observer.stackIfReplay().stream().findFirst().ifPresent(node.observer::executes); // the line that reads
+        node.streams.log(
+                BULK_READ_PREFIX + "one read returns %d lines: %s".formatted(names.size(), String.join(", ", names)));
+    }
+
+    /** Returns a message's type and its sender. A client is not named, because traces give clients other names. */
+    private static String describe(Message message) {
+        String type = message.body().type();
+        return Message.isClient(message.src()) ? type : type + " from " + message.src();
     }
 
     private static byte[] bytesOf(Message message) {

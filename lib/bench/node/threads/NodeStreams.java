@@ -40,7 +40,7 @@ public final class NodeStreams {
     NodeStreams(ThreadedNode node, NodeContext context) {
         this.node = node;
         this.context = context;
-        this.stdin = new NodeStdin(node);
+        this.stdin = new NodeStdin(node, context.hasBulkInput());
         this.in = stdin;
     }
 

@@ -3,7 +3,6 @@ package bench.node.threads;
 import module java.base;
 import bench.finding.Frame;
 import bench.history.Cause;
-import bench.net.Message;
 import bench.node.stack.Task;
 
 /**
@@ -52,12 +51,12 @@ public final class TaskTracker {
         node.attributeTo(fiber);
     }
 
-    /** Notes that the running thread reads a message from stdin. */
-    void noteMessageRead(Message message) {
+    /** Notes that the running thread reads from stdin. The cause is the message, or unknown if there are several. */
+    void noteInputRead(Cause cause) {
         node.observer.noteMessageRead();
 
         Fiber fiber = node.scheduler.runningFiber();
-        fiber.cause = new Cause.Arrival(message.id());
+        fiber.cause = cause;
         assign(fiber, new Task(fiber.number, Task.UNKNOWN.number(), fiber.cause, List.of()));
     }
 

@@ -34,8 +34,8 @@
  * <ul>
  * <li>There are no spurious wakeups. A thread that spins until a field changes can stop virtual time.
  * <li>Each node loads most libraries for itself, so a program with a large library gets fewer randomized runs.
- * <li>A read of stdin returns at most one message, so a program that discards a buffered reader loses no input. Stdin
- *     does not support mark, and stdout is always UTF-8.
+ * <li>Without {@code --bulk-input}, a read of stdin returns at most one message. Stdin does not support mark, and
+ *     stdout is always UTF-8.
  * <li>Threads do not get their stack size, group or inherited priority, and have no CPU time. They always inherit
  *     thread-local values, with two calls of childValue. A name such as Thread-7 may get another number.
  * <li>A call of a method such as Thread.join through an interface of the program is not simulated if a serializable

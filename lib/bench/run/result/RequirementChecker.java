@@ -6,6 +6,7 @@ import bench.check.Requirement;
 import bench.check.SafetyChecker;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.check.liveness.Coordination;
 import bench.check.liveness.LivenessChecker;
 import bench.check.liveness.MajorityChecker;
 import bench.check.liveness.Recovery;
@@ -168,7 +169,14 @@ public final class RequirementChecker {
     }
 
     private Optional<Violation> failedRequestsViolation() {
-        return hasFailuresToCheck() ? newLivenessChecker().violation(options.stress()) : Optional.empty();
+        if (!hasFailuresToCheck()) {
+            return Optional.empty();
+        }
+        LivenessChecker checker = newLivenessChecker();
+        Optional<Violation> violation = checker.violation(options.stress());
+        boolean needsEveryAnswer =
+                options.follows(Rule.ANSWER_EVERY_REQUEST) && workload.coordination() == Coordination.NONE;
+        return needsEveryAnswer ? violation.or(checker::findUnansweredRequests) : violation;
     }
 
     /** Returns a violation if the nodes on the majority side of a partition served nothing, although they should. */

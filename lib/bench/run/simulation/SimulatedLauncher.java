@@ -20,6 +20,7 @@ import bench.node.PowerLossCoverage;
 import bench.node.SimulatedNode;
 import bench.rules.Rule;
 import bench.run.Plan;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.budget.RunBudget;
 import bench.run.monitor.HandlerChecker;
@@ -168,7 +169,10 @@ public final class SimulatedLauncher implements Node.Launcher {
                         () -> disks.apply(id),
                         () -> wallClocks.lagNanos(id),
                         stallsThreads,
-                        patience);
+                        options.get(TestOption.BULK_INPUT),
+                        patience,
+                        /* stacks= */ Optional.empty(),
+                        /* lossyDisk= */ Optional.empty());
         return factory.create(options.losesPower() ? context.with(powerOnDisk(id)) : context);
     }
 

@@ -125,6 +125,7 @@ public final class CounterexampleSearch {
             new NodeRemover(shrunk, this::attempt, this::adoptAsSmallest, this::isBudgetUsedUp).removeIdleNodes();
         }
         shrinkWithPostRecoveryRequests(smallestSoFar.getLast());
+        removeBulkInput(smallestSoFar.getLast());
         return confirmSmallest();
     }
 
@@ -169,6 +170,17 @@ public final class CounterexampleSearch {
         if (failure.isPresent()) {
             Shrinker shrinker = newShrinker(this::attemptWithoutAddingRequests);
             smallestSoFar.addLast(shrinker.shrink(extended, failure.get().evidence()));
+        }
+    }
+
+    /** Removes {@code --bulk-input} if the failure does not need it, so that the explanation does not blame it. */
+    private void removeBulkInput(TestOptions shrunk) {
+        if (!shrunk.has(TestOption.BULK_INPUT)) {
+            return;
+        }
+        TestOptions lineByLine = shrunk.reset(TestOption.BULK_INPUT);
+        if (attempt(lineByLine).isPresent()) {
+            smallestSoFar.addLast(lineByLine);
         }
     }
 

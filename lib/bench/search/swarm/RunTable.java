@@ -49,6 +49,9 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     private static final int SINGLE_USE_KEYS_RUNS = 4;
     private static final int RECOVERY_RUNS = 4;
 
+    /** Few runs with bulk input suffice: each has about eight bursts of requests, and most bursts fill a read. */
+    private static final int BULK_INPUT_RUNS = 2;
+
     /**
      * The runs of each kind in which threads stall. A rare race fails about one run in ten, or one in five if each node
      * has four clients.
@@ -90,7 +93,8 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
                 new BudgetSlice(Position.LAST, Split.IN_ORDER, UNLIMITED_EFFORT, forLiveness()),
                 new BudgetSlice(Position.FIRST, Split.IN_ORDER, UNLIMITED_EFFORT, forMajority()),
                 officialRepeatsOrLongFault(),
-                new BudgetSlice(Position.LAST, Split.IN_ORDER, SINGLE_USE_KEYS_EFFORT, withSingleUseKeys()));
+                new BudgetSlice(Position.LAST, Split.IN_ORDER, SINGLE_USE_KEYS_EFFORT, withSingleUseKeys()),
+                new BudgetSlice(Position.LAST, Split.IN_ORDER, UNLIMITED_EFFORT, withBulkInput()));
     }
 
     /**
@@ -109,17 +113,39 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     }
 
     /**
-     * Returns the runs for races between Java's threads. Handlers overlap only with two clients on a node. Those added
+     * Whether the search has the runs for Java with its own threads, which need two clients on a node. Those added
      * clients must not change the verdict of a test without requirements, so such a test gets none of these runs.
      */
-    private List<RunKind> withThreadStalls() {
-        if (!costs.hasSimulatedThreads() || official.required().isEmpty()) {
-            return List.of();
-        }
+    private boolean hasRunsForThreads() {
+        return costs.hasSimulatedThreads() && !official.required().isEmpty();
+    }
+
+    /** Returns a run with at least two clients on each node, so that requests overlap. */
+    private TestOptions withOverlappingRequests() {
         int clients = Math.max(2 * official.get(TestOption.NODE_COUNT), official.settings().ownClients());
         long seconds = 10; // long enough to ask a node again after a timeout
-        TestOptions run = official.stressed(seconds, /* rate= */ 10, official.nemesisIntervalSeconds());
-        TestOptions overlapping = run.withClients(clients);
+        return official.stressed(seconds, /* rate= */ 10, official.nemesisIntervalSeconds()).withClients(clients);
+    }
+
+    /**
+     * Returns the runs in which one read of stdin returns several messages. They have neither faults nor stalls, which
+     * would only hide the cause of a failure.
+     */
+    private List<RunKind> withBulkInput() {
+        if (!hasRunsForThreads() || !official.follows(Rule.BULK_INPUT_RUNS)) {
+            return List.of();
+        }
+        TestOptions run = withOverlappingRequests().withoutFaults().with(TestOption.BULK_INPUT, true);
+        RunKind kind = RunKind.varyingRateAndInterval("bulk input", run, official);
+        return Collections.nCopies(BULK_INPUT_RUNS, kind.withSeedsWhere(stress -> !stress.stallsThreads()));
+    }
+
+    /** Returns the runs for races between Java's threads. */
+    private List<RunKind> withThreadStalls() {
+        if (!hasRunsForThreads()) {
+            return List.of();
+        }
+        TestOptions overlapping = withOverlappingRequests();
 
         List<RunKind> kinds = new ArrayList<>(stallKinds("stalls", overlapping));
         if (official.follows(Rule.STALL_ANYWHERE)) {

@@ -258,9 +258,10 @@ public final class Planner {
         return Stream.concat(first.stream(), second.stream()).toList();
     }
 
-    /** Whether the test is a scenario, a stress run, or a run to shrink, which only the simulator can make. */
+    /** Whether the test is a scenario, has stress or bulk input, or is to be shrunk. These need the simulator. */
     private static boolean needsSimulator(TestSpec spec) {
-        return spec.options().hasPlan() || spec.options().stress() || spec.asksForShrink();
+        TestOptions options = spec.options();
+        return options.hasPlan() || options.stress() || options.has(TestOption.BULK_INPUT) || spec.asksForShrink();
     }
 
     /** Whether the user has asked for one special run, to which no other runs are added. */

@@ -72,6 +72,7 @@ final class SampleRun {
                                 disk::orElseThrow,
                                 () -> 0,
                                 seed % 4 != 0,
+                                /* hasBulkInput= */ false,
                                 PATIENCE,
                                 replay,
                                 Optional.empty()));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.course.Catalogue;
 import bench.engine.CostModel;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.search.swarm.RunKind;
 import bench.search.swarm.SwarmPlan;
@@ -40,6 +41,7 @@ class SwarmPlanTest {
                             .filter(i -> !plan.kind(i).isLarger())
                             .mapToObj(plan::drawOptions)
                             .filter(run -> run.settings().ownClients() > 1)
+                            .filter(run -> !run.has(TestOption.BULK_INPUT))
                             .toList();
             assertEquals(
                     Map.of(CostModel.THREADED_JVM, 60, CostModel.THREADED_JVM_WITH_LIBRARIES, 28)

@@ -51,6 +51,7 @@ public enum RedirectTable {
     TAKES_MONITOR,
 
     // Methods of the JDK that show which thread works on what.
+    RETURNS_INPUT,
     HANDS_OVER,
     SCHEDULES,
     TAKES_OVER,

@@ -18,6 +18,7 @@ enum Hook {
     POLLED_OBJECT("polled", void.class, Object.class),
     CREATED_CACHE("createdCache", void.class, Object.class),
     PER_NODE("perNode", Object.class, Object.class),
+    INPUT_RETURNED("inputReturned", void.class, Object.class),
     HAND_OVER("handOver", void.class, Object.class),
     SCHEDULE("schedule", void.class, Object.class),
     TAKE_OVER("takeOver", void.class, Object.class),

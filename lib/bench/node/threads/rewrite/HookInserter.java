@@ -125,7 +125,7 @@ final class HookInserter implements CodeTransform {
         }
     }
 
-    /** Reports the result of a call that looks up a method handle, or that polls. */
+    /** Reports the result of a call that looks up a method handle, that polls, or that may return a message. */
     private void reportResult(CodeBuilder code, String callee, ClassDesc resultType) {
         boolean isLookup = callee.startsWith("java.lang.invoke.MethodHandles$Lookup#");
         if (isLookup && resultType.equals(ConstantDescs.CD_MethodHandle)) {
@@ -133,6 +133,8 @@ final class HookInserter implements CodeTransform {
         } else if (origin.isProgram() && isPoll(callee)) {
             Hook polled = resultType.isPrimitive() ? Hook.POLLED_PRIMITIVE : Hook.POLLED_OBJECT;
             polled.emitCall(code.dup());
+        } else if (origin.isProgram() && RedirectTable.RETURNS_INPUT.includes(callee) && !resultType.isPrimitive()) {
+            Hook.INPUT_RETURNED.emitCall(code.dup());
         }
     }
 

@@ -145,6 +145,13 @@ public final class Hooks {
         }
     }
 
+    /** Called with the result of a call such as {@code readLine}, which may be a message from stdin. */
+    public static void inputReturned(Object input) {
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            node.streams.stdin.noteInputReturned(input);
+        }
+    }
+
     /** Called when a thread has taken work from a queue. */
     public static void takeOver(Object work) {
         if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {

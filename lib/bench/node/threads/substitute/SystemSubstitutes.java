@@ -86,7 +86,9 @@ public final class SystemSubstitutes {
 
     public static String readln() {
         try {
-            return streams().lineReader().readLine();
+            String line = streams().lineReader().readLine();
+            Hooks.inputReturned(line);
+            return line;
         } catch (IOException e) {
             throw new IOError(e); // as the JDK specifies
         }
