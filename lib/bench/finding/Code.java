@@ -88,6 +88,8 @@ public enum Code {
     SUSPECT_RUN(Kind.SEARCH, Severity.WARNING),
     /** A randomized run has failed, but it is larger than the test asks for. */
     WIDE_RUN_FAILS(Kind.SEARCH, Severity.WARNING),
+    /** A randomized run breaks a rule of Raft, in a test without {@code --invariants raft}. */
+    RAFT_RULE_BROKEN(Kind.SEARCH, Severity.WARNING),
     /** Simulated runs have failed, in a test whose verdict does not depend on them. */
     FAILS_IN_SIMULATION(Kind.SEARCH, Severity.WARNING),
     DATA_RACE(Kind.DATA_RACE, Severity.WARNING),
@@ -144,6 +146,8 @@ public enum Code {
     BEYOND_FLY_IO(Kind.CAVEAT, Severity.NOTE),
     /** No message broke one of the Raft invariants that were checked. */
     RAFT_RULES_HELD(Kind.CAVEAT, Severity.NOTE),
+    /** The search has checked Raft's invariants without {@code --invariants raft}, and found none broken. */
+    RAFT_CHECKED_IN_SEARCH(Kind.CAVEAT, Severity.NOTE),
     /** A single node sends no messages on which Raft's invariants could be checked. */
     RAFT_ON_ONE_NODE(Kind.CAVEAT, Severity.NOTE),
     SHRUNK_TO_ONE_NODE(Kind.CAVEAT, Severity.NOTE),
@@ -193,6 +197,8 @@ public enum Code {
     COMMITS_UNAUDITED(Kind.UNCHECKED, Severity.NOTE),
     /** The test had no {@code --invariants}, so it may have missed consensus bugs that clients rarely see. */
     NO_INVARIANTS(Kind.UNCHECKED, Severity.NOTE),
+    /** The search has checked Raft's invariants without {@code --invariants raft}, but in no run all of them. */
+    RAFT_PARTLY_CHECKED(Kind.UNCHECKED, Severity.NOTE),
     /** The checks of some Raft invariants had to be suspended. */
     RAFT_RULES_SUSPENDED(Kind.UNCHECKED, Severity.NOTE),
     /** Some Raft invariants are unchecked, because the messages lack a field that they need. */

@@ -176,6 +176,12 @@ public enum Rule {
      */
     STOP_AT_MESSAGE_LIMIT,
 
+    /**
+     * If the nodes must implement consensus, and their messages look like Raft's, the search checks Raft's rules even
+     * without {@code --invariants raft}. A broken rule is then a warning. No run and no verdict depends on this rule.
+     */
+    CHECK_RAFT_UNASKED,
+
     /** A kind of randomized run can have a cap: the maximum number of its runs in one search. */
     CAP_RUNS,
 

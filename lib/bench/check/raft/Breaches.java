@@ -92,10 +92,12 @@ public final class Breaches {
 
     /** Returns the earliest breach that counts. Call this at the end of a run, when all fields are known. */
     Optional<Violation> violation() {
-        return firstByRule.keySet().stream()
-                .filter(rule -> missingField(rule).isEmpty())
-                .findFirst()
-                .map(firstByRule::get);
+        return brokenRule().map(firstByRule::get);
+    }
+
+    /** Returns the rule of the {@link #violation}. */
+    Optional<RaftRule> brokenRule() {
+        return firstByRule.keySet().stream().filter(rule -> missingField(rule).isEmpty()).findFirst();
     }
 
     /** Returns the name of the first field that a rule needs, and that no message has had so far. */

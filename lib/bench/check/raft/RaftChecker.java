@@ -64,6 +64,11 @@ public final class RaftChecker implements Journal {
         return breaches.violation();
     }
 
+    /** Returns the title of the rule that the {@link #violation} breaks, such as "Election Safety". */
+    public Optional<String> brokenRuleTitle() {
+        return breaches.brokenRule().map(rule -> rule.title);
+    }
+
     /** Whether any {@code append_entries} was recognized. Without one, hardly any rule applies. */
     public boolean hasSeenLeader() {
         return replication.hasSeenLeader();
@@ -176,7 +181,8 @@ public final class RaftChecker implements Journal {
         }
     }
 
-    private boolean isBetweenServers(Send send) {
+    /** Whether a message goes from one node to another. The checker reads no other messages. */
+    public boolean isBetweenServers(Send send) {
         return servers.containsKey(send.src()) && servers.containsKey(send.dest()) && !send.src().equals(send.dest());
     }
 

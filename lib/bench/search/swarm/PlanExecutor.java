@@ -32,8 +32,9 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
     }
 
     private RunOutcome runUnmetered(TestOptions options, Player player) {
-        RecordedRun run = RecordedRun.of(options, player);
-        RunOutcome outcome = outcomeOf(run, budget.costOf(run.result()), run.result().sizes());
+        RaftObserver raft = new RaftObserver(plan.official(), options);
+        RecordedRun run = RecordedRun.of(options, player, raft);
+        RunOutcome outcome = outcomeOf(run, raft, budget.costOf(run.result()), run.result().sizes());
         boolean hasFallenBack = ProcessFallback.reasonFor(run.result()).isPresent();
         return hasFallenBack ? outcome.afterFallbackToProcesses() : outcome;
     }
@@ -58,9 +59,10 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
     private RunOutcome runMetered(RunKind kind, TestOptions options, Player player, CostModel nodeCosts) {
         CostMeter meter = budget.newMeter(kind, options, nodeCosts);
         ServiceUseChecker services = new ServiceUseChecker();
+        RaftObserver raft = new RaftObserver(plan.official(), options);
         RecordedRun run;
         try {
-            run = RecordedRun.of(options, player.withoutFallback(), Journal.all(List.of(meter, services)));
+            run = RecordedRun.of(options, player.withoutFallback(), Journal.all(List.of(meter, services, raft)));
         } catch (CostMeter.ExceededException _) {
             return RunOutcome.cutShort(meter.cost());
         }
@@ -76,11 +78,15 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
         // Slow services have only been tested if the nodes use a service.
         Predicate<Dimension> isTested =
                 dimension -> dimension != Dimension.SERVICE_LATENCY || services.hasSeenServiceUse();
-        return outcomeOf(run, meter.cost(), run.result().sizes().filterDimensions(isTested));
+        return outcomeOf(run, raft, meter.cost(), run.result().sizes().filterDimensions(isTested));
     }
 
-    private RunOutcome outcomeOf(RecordedRun run, Cost cost, Sizes sizes) {
+    private RunOutcome outcomeOf(RecordedRun run, RaftObserver raft, Cost cost, Sizes sizes) {
         Status status = SwarmSearch.status(run.result(), plan.official());
-        return RunOutcome.of(run, status, cost, sizes);
+        RunOutcome outcome = RunOutcome.of(run, status, cost, sizes);
+        if (status != Status.VALID) {
+            return outcome;
+        }
+        return raft.check().map(outcome::with).orElse(outcome);
     }
 }

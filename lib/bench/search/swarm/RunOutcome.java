@@ -17,39 +17,58 @@ import bench.workload.larger.Sizes;
  *     status is that of a second attempt with separate processes
  * @param isCutShort whether the run was stopped for its cost
  * @param sizes the sizes that the run has reached
+ * @param findings the warnings and notes that the search reports, if the run is valid
  * @param run the whole run, if it failed, or is valid and has something to report. Other runs are dropped, because
  *     their histories take much memory
  */
 record RunOutcome(
-        Status status, boolean gaveUp, boolean isCutShort, Cost cost, Sizes sizes, Optional<RecordedRun> run) {
+        Status status,
+        boolean gaveUp,
+        boolean isCutShort,
+        Cost cost,
+        Sizes sizes,
+        List<RunFinding> findings,
+        Optional<RecordedRun> run) {
 
     /** Returns the outcome of a run that was not stopped for its cost. */
     static RunOutcome of(RecordedRun run, Status status, Cost cost, Sizes sizes) {
         boolean gaveUp = status == Status.UNKNOWN && run.result().failure().isPresent();
         boolean isNeededLater = status.isFailure() || (status == Status.VALID && hasSomethingToReport(run.result()));
         Optional<RecordedRun> kept = isNeededLater ? Optional.of(run) : Optional.empty();
-        return new RunOutcome(status, gaveUp, /* isCutShort= */ false, cost, sizes, kept);
+        List<RunFinding> findings = status == Status.VALID ? RunFinding.of(run.result()) : List.of();
+        return new RunOutcome(status, gaveUp, /* isCutShort= */ false, cost, sizes, findings, kept);
     }
 
     /** Returns the outcome of a run that was stopped for its cost. */
     static RunOutcome cutShort(Cost cost) {
         return new RunOutcome(
-                Status.UNKNOWN, /* gaveUp= */ false, /* isCutShort= */ true, cost, Sizes.NONE, Optional.empty());
+                Status.UNKNOWN,
+                /* gaveUp= */ false,
+                /* isCutShort= */ true,
+                cost,
+                Sizes.NONE,
+                List.of(),
+                Optional.empty());
     }
 
     /** Returns this outcome of a retry, with the cost of the large messages in the earlier attempt added. */
     RunOutcome afterAttempt(RunOutcome earlier) {
         Cost combined = new Cost(cost.millis(), cost.sizeMillis() + earlier.cost.sizeMillis());
-        return new RunOutcome(status, gaveUp, isCutShort, combined, sizes, run);
+        return new RunOutcome(status, gaveUp, isCutShort, combined, sizes, findings, run);
     }
 
     /** Returns this outcome of a run with separate processes, and notes that an in-process attempt was given up. */
     RunOutcome afterFallbackToProcesses() {
-        return new RunOutcome(status, gaveUp || status == Status.VALID, isCutShort, cost, sizes, run);
+        return new RunOutcome(status, gaveUp || status == Status.VALID, isCutShort, cost, sizes, findings, run);
+    }
+
+    RunOutcome with(RunFinding further) {
+        List<RunFinding> all = Stream.concat(findings.stream(), Stream.of(further)).toList();
+        return new RunOutcome(status, gaveUp, isCutShort, cost, sizes, all, run);
     }
 
     private static boolean hasSomethingToReport(RunResult validRun) {
-        return hasExcusedException(validRun) || !RunFinding.of(validRun).isEmpty() || hasTestedTornWrites(validRun);
+        return hasExcusedException(validRun) || hasTestedTornWrites(validRun);
     }
 
     /** Whether a run is valid although a node threw an exception, because the exception's text suggests a timeout. */

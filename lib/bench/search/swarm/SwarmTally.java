@@ -59,15 +59,15 @@ final class SwarmTally {
             runsRepeatedAsProcesses++;
         }
         reached = reached.max(outcome.sizes());
+        outcome.findings().forEach(this::addUnlessRepeated);
         if (outcome.run().isEmpty()) {
-            return; // the run has nothing to report
+            return; // the run has nothing more to report
         }
 
         RunResult run = outcome.run().get().result();
         if (runWithToleratedException.isEmpty() && RunOutcome.hasExcusedException(run)) {
             runWithToleratedException = Optional.of(run);
         }
-        RunFinding.of(run).forEach(this::addUnlessRepeated);
         hasTornWrites |= RunOutcome.hasTestedTornWrites(run);
     }
 

@@ -84,10 +84,9 @@ final class BlindSpots {
                 // The search has tested what the official run has not.
                 notes.removeIf(note -> note.is(Code.TORN_WRITES));
             }
-            notes.addAll(onlyUnchecked(swarm.runFindings().stream().map(RunFinding::finding).toList()));
         }
 
-        missingInvariants().ifPresent(notes::add);
+        notes.addAll(notesOnInvariants());
         notes.addAll(untestedCrashes());
         return notes;
     }
@@ -177,6 +176,24 @@ final class BlindSpots {
 
     private static boolean hasServedAllRequests(RunResult run) {
         return run.failure().isEmpty() && !run.advice().containsKey(Requirement.LIVENESS.toString());
+    }
+
+    /** Says how far the internal rules of a consensus algorithm were checked, with or without an option for that. */
+    private List<Finding> notesOnInvariants() {
+        List<RunFinding> ofRuns = search.swarm().map(SwarmResult::runFindings).orElse(List.of());
+        List<Finding> found = ofRuns.stream().map(RunFinding::finding).toList();
+        if (found.stream().anyMatch(finding -> finding.is(Code.RAFT_RULE_BROKEN))) {
+            return List.of(); // that warning says more than a note could
+        }
+        if (found.stream().anyMatch(finding -> finding.is(Code.RAFT_CHECKED_IN_SEARCH))) {
+            return List.of(Finding.of(Code.RAFT_CHECKED_IN_SEARCH));
+        }
+
+        List<Finding> notes = new ArrayList<>(onlyUnchecked(found));
+        if (notes.stream().noneMatch(note -> note.is(Code.RAFT_PARTLY_CHECKED))) {
+            missingInvariants().ifPresent(notes::add);
+        }
+        return notes;
     }
 
     /** Notes that the nodes implement consensus themselves, but that nothing has checked its internal rules. */

@@ -48,7 +48,7 @@ class InvariantsOptionTest {
 
         JsonResult without = run("challenge 7c buggy.java --search-seed 1v6 --other-runs 1");
         assertEquals(0, without.status(), without::toString);
-        assertTrue(without.finding("no-invariants").toString().contains("--invariants raft"));
+        assertFalse(without.codes().contains("broken-invariant"), without::toString);
         assertTrue(Files.exists(scenario), "a test without the option does not forget it");
     }
 
@@ -123,6 +123,13 @@ class InvariantsOptionTest {
             assertEquals(2, result.status(), result::toString);
             assertTrue(result.finding("unknown").toString().contains("maelstrom help raft"));
         }
+    }
+
+    @Test
+    void theNoteOnARaftThatNoSearchHasCheckedNamesTheOption() throws IOException {
+        Files.writeString(folder.resolve("edited.java"), PlainRaft.edited().replaceAll("(?m)^// test.*$", "//"));
+        JsonResult result = run("challenge 7c edited.java --seed 1v6");
+        assertTrue(result.finding("no-invariants").toString().contains("--invariants raft"), result::toString);
     }
 
     @Test
