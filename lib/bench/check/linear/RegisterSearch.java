@@ -58,8 +58,9 @@ final class RegisterSearch {
     Finding run() {
         Map<Integer, Integer> slots = new HashMap<>();
         Op previous = null;
+        Set<Op> surplus = surplusWrites();
         for (Op op : ops) {
-            if (op.isInvoke() && matters(op)) {
+            if (op.isInvoke() && matters(op) && !surplus.contains(op)) {
                 if (Long.bitCount(open) == SLOTS) {
                     return unknown(op, previous);
                 }
@@ -86,6 +87,33 @@ final class RegisterSearch {
     private boolean matters(Op invocation) {
         Op end = history.completionOf(invocation);
         return invocation.f().equals("read") ? end.isOk() && RegisterCall.of(end).found() != null : !end.isFail();
+    }
+
+    /**
+     * Returns the writes that never ended, and that no order needs. Such a write is needed only to explain an operation
+     * that sees its value, and an earlier write of that value serves as well as a later one. Leaving the others out
+     * keeps a write that is repeated for minutes from using up the slots.
+     */
+    private Set<Op> surplusWrites() {
+        List<Op> invocations = ops.stream().filter(op -> op.isInvoke() && matters(op)).toList();
+        Map<Object, Integer> unexplainedByValue = new HashMap<>();
+        for (Op invocation : invocations) {
+            RegisterCall call = RegisterCall.of(history, invocation);
+            if (call.isObserver()) {
+                unexplainedByValue.merge(call.found(), 1, Integer::sum);
+            }
+        }
+
+        Set<Op> surplus = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Op invocation : invocations) {
+            if (invocation.f().equals("write") && !history.completionOf(invocation).isOk()) {
+                int stillUnexplained = unexplainedByValue.merge(RegisterCall.of(invocation).left(), -1, Integer::sum);
+                if (stillUnexplained < 0) {
+                    surplus.add(invocation);
+                }
+            }
+        }
+        return surplus;
     }
 
     private int begin(Op invocation) {
