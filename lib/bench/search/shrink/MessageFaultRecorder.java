@@ -40,6 +40,9 @@ final class MessageFaultRecorder implements Journal {
     /** For each link, the highest id of a message that has arrived. Ids grow in the order of sending. */
     private final Map<Link, Long> highestArrivedIds = new HashMap<>();
 
+    /** For each link, the highest id of a message that a partition has dropped, or whose receiver was dead. */
+    private final Map<Link, Long> highestDroppedIds = new HashMap<>();
+
     /**
      * For each link that a partition blocks at the moment, when that began. It stays empty if the latency is fixed:
      * only arrival times that come from a random latency are adjusted for partitions.
@@ -81,6 +84,7 @@ final class MessageFaultRecorder implements Journal {
             case Event.Recv recv -> recordArrival(nanos, recv);
             case Event.Late late -> messages.get(late.id()).recordDelayUntil(late.untilNanos());
             case Event.Lost lost when lost.why() == Event.Loss.LOSS -> messages.get(lost.id()).recordLoss();
+            case Event.Lost lost -> highestDroppedIds.merge(new Link(lost.src(), lost.dest()), lost.id(), Math::max);
             default -> {}
         }
         if (!hasFixedLatency) {
@@ -96,9 +100,10 @@ final class MessageFaultRecorder implements Journal {
         }
         RecordedMessage message = messages.get(recv.id());
         if (message != null) {
-            long highestId = highestArrivedIds.merge(new Link(recv.src(), recv.dest()), recv.id(), Math::max);
-            boolean wasOvertaken = highestId > recv.id();
-            message.recordArrival(nanos, wasOvertaken);
+            Link link = new Link(recv.src(), recv.dest());
+            boolean wasOvertaken = highestArrivedIds.merge(link, recv.id(), Math::max) > recv.id();
+            boolean outlivesLaterMessage = highestDroppedIds.getOrDefault(link, recv.id()) > recv.id();
+            message.recordArrival(nanos, wasOvertaken, outlivesLaterMessage);
         }
     }
 

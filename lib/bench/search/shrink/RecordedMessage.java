@@ -46,13 +46,20 @@ final class RecordedMessage {
     void recordDelayUntil(long nanos) {
         isHeldBack = true;
         plannedNanos = nanos;
+        letsOthersPass = true; // until it arrives, because a partition may still drop it
     }
 
-    /** @param wasOvertaken whether a message that was sent later on the same link has arrived first */
-    void recordArrival(long nanos, boolean wasOvertaken) {
+    /**
+     * Records that the message has arrived.
+     *
+     * @param wasOvertaken whether a message that was sent later on the same link has arrived first
+     * @param outlivesLaterMessage whether such a message was dropped. If that one had waited behind a message that is
+     *     held back, it might have arrived after the partition
+     */
+    void recordArrival(long nanos, boolean wasOvertaken, boolean outlivesLaterMessage) {
         arrivals++;
         plannedNanos = nanos;
-        letsOthersPass = wasOvertaken;
+        letsOthersPass = wasOvertaken || (isHeldBack && outlivesLaterMessage);
     }
 
     /**

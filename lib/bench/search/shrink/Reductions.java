@@ -123,7 +123,9 @@ final class Reductions {
 
     /** Keeps only these faults, which are grouped as by {@link #faults}. */
     static TestOptions withFaults(TestOptions scenario, List<List<Plan.FaultChange>> faults) {
-        Set<Plan.FaultChange> kept = faults.stream().flatMap(List::stream).collect(Collectors.toSet());
+        // Compares by identity, because a partition may end and begin again at the same time, with equal changes.
+        Set<Plan.FaultChange> kept = Collections.newSetFromMap(new IdentityHashMap<>());
+        faults.forEach(kept::addAll);
         Plan plan = scenario.plan();
         return scenario.withPlan(plan.withFaults(plan.faults().stream().filter(kept::contains).toList()));
     }
