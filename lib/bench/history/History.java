@@ -83,6 +83,11 @@ public final class History {
             return ops.getLast();
         }
 
+        /** Returns the latest operation that is not one of the nemesis. */
+        public Op lastOfClient() {
+            return ops.reversed().stream().filter(Op::isClient).findFirst().orElseThrow();
+        }
+
         /** Appends an operation, and returns it with its index. */
         public Op add(long time, Op.Type type, int process, String f, Object value, OpError error,
                       List<String> flags) {

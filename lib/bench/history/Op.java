@@ -23,7 +23,7 @@ public record Op(int index, long time, Type type, int process, String f, Object 
     public static final int NEMESIS = -1;
 
     /** All flags that an operation can have. */
-    public static final List<String> FLAGS = List.of("final?", "seek-to-beginning?");
+    public static final List<String> FLAGS = List.of("final?", "seek-to-beginning?", "probe?", "retry?");
 
     public enum Type {
         INVOKE, OK, FAIL, INFO;
@@ -70,6 +70,16 @@ public record Op(int index, long time, Type type, int process, String f, Object 
     /** Whether this belongs to the final phase, after recovery. */
     public boolean isFinal() {
         return flags.contains("final?");
+    }
+
+    /** Whether this is a try of a probe, which the bench repeats until it is served. */
+    public boolean isProbe() {
+        return flags.contains("probe?");
+    }
+
+    /** Whether this is a try of a probe, but not its first. */
+    public boolean isRetry() {
+        return flags.contains("retry?");
     }
 
     /** Whether this is an {@code assign} after which polls read each log from its beginning. */

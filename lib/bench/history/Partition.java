@@ -13,6 +13,12 @@ import bench.history.format.Keyword;
  */
 public record Partition(String shape, Map<String, Set<String>> drops) implements FaultTarget {
 
+    /** The partition that drops nothing. */
+    public static final Partition NONE = new Partition("", Map.of());
+
+    /** Jepsen's name for the shape that separates a minority from a bare majority. */
+    private static final String MAJORITY_SHAPE = "majority";
+
     /** Jepsen's name for the shape that separates one node from all others. */
     private static final String ISOLATING_SHAPE = "one";
 
@@ -29,6 +35,16 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
         return new Partition(ISOLATING_SHAPE, drops);
     }
 
+    /** Returns the partition that separates a minority of the nodes from the others. */
+    public static Partition separating(List<String> minority, List<String> nodes) {
+        List<String> majority = nodes.stream().filter(node -> !minority.contains(node)).toList();
+        Map<String, Set<String>> drops = new LinkedHashMap<>();
+        for (String node : nodes) {
+            drops.put(node, new LinkedHashSet<>(minority.contains(node) ? majority : minority));
+        }
+        return new Partition(MAJORITY_SHAPE, drops);
+    }
+
     /**
      * Reads a partition's value in a history, such as {@code [:one {"n0" ["n1"], "n1" ["n0"]}]}. A value of another
      * form gives a partition that drops nothing.
@@ -39,7 +55,7 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
             String shapeName = shape instanceof Keyword keyword ? keyword.name() : String.valueOf(shape);
             return new Partition(shapeName, PartitionSyntax.readDrops(drops));
         }
-        return new Partition("", Map.of());
+        return NONE;
     }
 
     @Override
@@ -110,6 +126,11 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
         Comparator<List<String>> bySize = Comparator.comparingInt(List::size);
         Comparator<List<String>> byLastNode = Comparator.comparingInt(side -> nodes.indexOf(side.getLast()));
         return receiversBySenders.keySet().stream().sorted(bySize.thenComparing(byLastNode)).toList();
+    }
+
+    /** Returns the one of the {@link #sides} that has this node, or only the node if the partition has no sides. */
+    public List<String> sideOf(String node, List<String> nodes) {
+        return sides(nodes).stream().filter(side -> side.contains(node)).findFirst().orElse(List.of(node));
     }
 
     /** Returns the nodes whose messages reach the receiver. */

@@ -1,6 +1,7 @@
 package bench.report;
 
 import module java.base;
+import bench.check.liveness.ProbeChecker;
 import bench.check.liveness.Recovery;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -90,7 +91,8 @@ final class CauseRanker {
      * is that the node still fails requests once the partition has healed.
      */
     private boolean isIrrelevantToRecovery(Incident incident) {
-        if (!Recovery.isRecoveryViolation(detail.violation()) || incident.finding().kind() != Finding.Kind.EXCEPTION) {
+        OptionalLong stuckNanos = stuckSinceNanos();
+        if (stuckNanos.isEmpty() || incident.finding().kind() != Finding.Kind.EXCEPTION) {
             return false;
         }
         if (incident.isPermanent() || incident.hasEffect(Effect.ENDED_TASK)) {
@@ -100,9 +102,20 @@ final class CauseRanker {
             return true; // a timeout shows that the node is stuck, but not why
         }
 
-        // Any other exception matters if it comes again in the recovery phase, which follows the last operation.
-        long historyEndNanos = run.history.ops().getLast().time();
-        return incident.occurrences().stream().allMatch(occurrence -> occurrence.nanos() <= historyEndNanos);
+        // Any other exception matters if it comes again while the node is stuck.
+        return incident.occurrences().stream().allMatch(occurrence -> occurrence.nanos() <= stuckNanos.getAsLong());
+    }
+
+    /** If the violation is a request that the bench has repeated in vain, returns when the repetitions began. */
+    private OptionalLong stuckSinceNanos() {
+        if (Recovery.isRecoveryViolation(detail.violation())) {
+            return OptionalLong.of(run.history.ops().getLast().time()); // the recovery phase follows the history
+        }
+        if (ProbeChecker.isProbeViolation(detail.violation())) {
+            Op laterTry = detail.violation().operations().getLast();
+            return OptionalLong.of(run.history.invocationOf(laterTry).time());
+        }
+        return OptionalLong.empty();
     }
 
     /** Whether an incident is permanent, or is a misuse or a blocking sleep that occurred while the request failed. */

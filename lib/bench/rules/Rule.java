@@ -224,6 +224,12 @@ public enum Rule {
     /** A search for Java with its own threads includes runs with {@code --bulk-input}. */
     BULK_INPUT_RUNS,
 
+    /**
+     * A search for bugs in the consensus of {@code lin-kv} has runs with {@code --rounds}, which ask for progress in
+     * the middle of chaos.
+     */
+    PROBE_ROUNDS,
+
     /** The runs of a soak test that have additional faults use {@code --allow-starvation}. */
     SOAKS_CHECK_RECOVERY,
 

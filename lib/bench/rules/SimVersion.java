@@ -54,7 +54,8 @@ public enum SimVersion {
             Rule.ALWAYS_LOSE_UNSYNCED_DATA,
             Rule.TWO_WRITES_RUNS,
             Rule.BULK_INPUT_RUNS,
-            Rule.CHECK_RAFT_UNASKED);
+            Rule.CHECK_RAFT_UNASKED,
+            Rule.PROBE_ROUNDS);
 
     /** The number of the newest version. A run uses it unless its seed or scenario names another version. */
     public static final int LATEST = values().length;

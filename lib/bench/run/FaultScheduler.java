@@ -74,7 +74,10 @@ final class FaultScheduler implements Journal {
         if (options.get(TestOption.AIM)) { // aimed faults follow the nodes' messages instead of the clock
             List<String> nodes = options.settings().nodes();
             List<FaultType> aimedTypes = AimedFaults.AIMABLE.stream().filter(timedTypes::contains).toList();
-            FaultTiming timing = FaultTiming.of(loop.now(), workNanos, intervalNanos, isChaotic);
+            FaultTiming timing =
+                    options.has(TestOption.ROUNDS) // a round leaves the nodes no time to recover before its probes
+                            ? new FaultTiming(intervalNanos, loop.now() + workNanos, isChaotic)
+                            : FaultTiming.of(loop.now(), workNanos, intervalNanos, isChaotic);
             aimedFaults = Optional.of(new AimedFaults(loop, nodes, faults, fates, aimedTypes, timing, random));
             timedTypes.removeAll(AimedFaults.AIMABLE);
         }

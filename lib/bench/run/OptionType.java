@@ -38,6 +38,8 @@ record OptionType<T>(
     static final OptionType<List<FaultType>> FAULTS = of(OptionType::parseFaults, OptionType::writeFaults);
     static final OptionType<Set<Requirement>> REQUIREMENTS = of(OptionType::parseRequirements, Requirement::join);
 
+    static final OptionType<Rounds> ROUNDS = of(OptionType::parseRounds, Rounds::toString);
+
     static final OptionType<Distribution> DISTRIBUTION =
             of(OptionType::parseDistribution, value -> value.name().toLowerCase(Locale.ROOT));
 
@@ -127,6 +129,11 @@ record OptionType<T>(
     private static Distribution parseDistribution(String flag, String text) {
         requireOneOf(flag, text, List.of("constant", "uniform", "exponential"));
         return Distribution.valueOf(text.toUpperCase(Locale.ROOT));
+    }
+
+    private static Rounds parseRounds(String flag, String text) {
+        requireOneOf(flag, text, Stream.of(Rounds.values()).map(Rounds::toString).toList());
+        return Rounds.valueOf(text.toUpperCase(Locale.ROOT));
     }
 
     private static Set<String> parseSet(String text) {

@@ -50,6 +50,9 @@ final class OptionsChecker {
         }
         checkStressOptions(options);
         checkAllowStarvation(options);
+        if (options.has(TestOption.ROUNDS) && !options.hasPlan()) {
+            checkRounds(options);
+        }
         options.hotNode().ifPresent(node -> checkHotNode(options, node));
         checkQuietRun(options);
         checkClients(options);
@@ -86,6 +89,16 @@ final class OptionsChecker {
                     options.follows(Rule.RECOVERY_PHASE),
                     "--allow-starvation needs version 5 of the simulator or later, as with --seed 1v6");
         }
+    }
+
+    private static void checkRounds(TestOptions options) {
+        require(
+                options.follows(Rule.PROBE_ROUNDS),
+                "--rounds needs version 6 of the simulator or later, as with --seed 1v6");
+        require(options.has(TestOption.CHAOS) && options.has(TestOption.AIM), "--rounds needs --stress --chaos --aim");
+        require(options.rate() > 0, "--rounds needs a --rate above 0");
+        Optional<String> missing = options.get(TestOption.ROUNDS).describeMissingCondition(options);
+        require(missing.isEmpty(), "--rounds " + options.get(TestOption.ROUNDS) + " needs " + missing.orElse(""));
     }
 
     private static void checkHotNode(TestOptions options, String node) {

@@ -31,6 +31,16 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
         public boolean isFinal() {
             return invocation.flags().contains("final?");
         }
+
+        /** Whether it is repeated until it is served, while all later steps wait. */
+        public boolean isProbe() {
+            return invocation.flags().contains("probe?");
+        }
+
+        /** Returns this call at another time. */
+        public Call at(long newNanos) {
+            return new Call(newNanos, node, worker, invocation);
+        }
     }
 
     /** A fault begins on this target, or ends. */
@@ -50,6 +60,10 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
     /** When the final phase begins; {@code Long.MAX_VALUE} if there is none. */
     public long finalNanos() {
         return calls.stream().filter(Call::isFinal).mapToLong(Call::nanos).min().orElse(Long.MAX_VALUE);
+    }
+
+    public List<Call> probes() {
+        return calls.stream().filter(Call::isProbe).toList();
     }
 
     public boolean endsWithFinalRead() {
@@ -117,7 +131,10 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
                 mishaps, fork, causalMishaps.stream().map(mishap -> mishap.retimed(newTime)).toList());
     }
 
-    /** Tells which call an invocation of a replay is. It must be given all invocations, in their order. */
+    /**
+     * Tells which call an invocation of a replay is. It must be given all invocations, in their order. All tries of a
+     * probe are the same call.
+     */
     public ToIntFunction<Op> callIndexer(Settings settings) {
         List<String> nodes = settings.nodes();
         Map<Integer, Queue<Integer>> byThread = new HashMap<>();
@@ -125,7 +142,13 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
             int thread = calls.get(i).worker * nodes.size() + nodes.indexOf(calls.get(i).node);
             byThread.computeIfAbsent(thread, _ -> new ArrayDeque<>()).add(i);
         }
-        return invocation -> byThread.get(invocation.process() % settings.concurrency()).remove();
+        AtomicInteger latest = new AtomicInteger();
+        return invocation -> {
+            if (!invocation.isRetry()) {
+                latest.set(byThread.get(invocation.process() % settings.concurrency()).remove());
+            }
+            return latest.get();
+        };
     }
 
     public Plan withCalls(List<Call> others) {

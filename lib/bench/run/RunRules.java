@@ -49,6 +49,8 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
         GENERATOR,
         /** The generator of a larger run, until enough writes are acknowledged. */
         WRITES,
+        /** The workload's generator and probes, in turn; see {@code --rounds}. */
+        ROUNDS,
         /** The model of a quiet run, which waits for each reply. */
         MODEL,
         /** The plan of a scenario, which also has the faults. */
@@ -119,6 +121,9 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
         }
         if (options.isQuietRun()) {
             return Driver.MODEL;
+        }
+        if (options.has(TestOption.ROUNDS)) {
+            return Driver.ROUNDS;
         }
         return options.has(TestOption.WRITES) ? Driver.WRITES : Driver.GENERATOR;
     }

@@ -233,6 +233,15 @@ public final class TestOption<T> {
                             + "It affects only in-process Java with its own threads. Where requests cannot conflict, "
                             + "as in echo and broadcast, liveness then requires an answer to every request (sim).");
 
+    public static final TestOption<Rounds> ROUNDS =
+            new TestOption<>(
+                    "--rounds",
+                    "QUESTION",
+                    OptionType.ROUNDS,
+                    "+ With --chaos and --aim, lin-kv works in rounds: a few faults, and then a question. majority: "
+                            + "each bare majority in turn must serve a write. idle: without faults or writes, each "
+                            + "node must serve a read. The limit is 120 s.");
+
     public static final TestOption<Integer> ADDED_CLIENTS =
             new TestOption<>(
                     "--added-clients",

@@ -3,6 +3,7 @@ package bench.run;
 import module java.base;
 import bench.net.nemesis.Fates;
 import bench.rules.Rule;
+import bench.run.probe.Stage;
 import bench.run.result.RunResult;
 import bench.workload.generator.Generator;
 import bench.workload.generator.Requests;
@@ -79,6 +80,7 @@ public final class TestRun {
             switch (options.rules().driver()) {
                 case GENERATOR -> complete(phases(rounds()));
                 case WRITES -> complete(phases(writes()));
+                case ROUNDS -> complete(phases(List.of(new ProbeRounds(bed)::run)));
                 case PLAN -> complete(phases(List.of(this::replay, this::outlastFaults)));
                 case MODEL -> runQuietly();
             }
@@ -198,12 +200,31 @@ public final class TestRun {
 
     private void replay(Runnable next) {
         bed.phase = "sending requests";
-        bed.scheduleFaults(options.plan());
         if (options.isQuietRun()) {
+            bed.scheduleFaults(options.plan());
             replayOneAtATime(options.plan().calls(), next);
         } else {
-            bed.interpreter.play(options.plan().calls(), next);
+            Iterator<Stage> stages = Stage.allOf(options.plan()).iterator();
+            replay(stages.next(), stages, next);
         }
+    }
+
+    private void replay(Stage stage, Iterator<Stage> laterStages, Runnable next) {
+        bed.scheduleFaults(stage.steps());
+        if (stage.probe().isEmpty()) {
+            bed.interpreter.play(stage.steps().calls(), next);
+            return;
+        }
+        Runnable afterProbe = () -> {
+            if (bed.prober.hasFailed()) {
+                next.run();
+            } else {
+                replay(laterStages.next().notBefore(bed.loop.now()), laterStages, next);
+            }
+        };
+        Plan.Call probe = stage.probe().get();
+        Runnable beginProbe = () -> bed.prober.probe(probe.node(), probe.invocation(), afterProbe);
+        bed.interpreter.play(stage.steps().calls(), () -> bed.loop.at(probe.nanos(), beginProbe));
     }
 
     /** A call of a quiet run waits for the reply to the one before it, also if the node has become slower. */

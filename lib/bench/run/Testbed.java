@@ -34,6 +34,7 @@ import bench.run.client.RpcClient;
 import bench.run.closing.ClosingChecks;
 import bench.run.closing.RecoveryPhase;
 import bench.run.monitor.MessageLimitMonitor;
+import bench.run.probe.Prober;
 import bench.run.result.Judge;
 import bench.run.result.LimitStop;
 import bench.run.result.RaftCheck;
@@ -85,6 +86,7 @@ public final class Testbed {
     public final Cluster cluster;
     public final Faults faults;
     final Interpreter interpreter;
+    final Prober prober;
     public final History.Recorder recorder = new History.Recorder();
 
     /** What the run is doing, for a progress notice. */
@@ -184,6 +186,7 @@ public final class Testbed {
         this.interpreter = newInterpreter(recovery);
 
         this.faults = newFaults(wallClocks);
+        this.prober = new Prober(loop, nodes(), faults, interpreter, recorder);
         this.faultScheduler = new FaultScheduler(options, loop, faults, fates, serviceDice, notes::add);
         faultScheduler.installKillSwitch(launcher);
     }
@@ -496,6 +499,10 @@ public final class Testbed {
     }
 
     void runClosingChecks(Runnable next) {
+        if (prober.hasFailed()) { // the nodes are known to be stuck, and a partition may still be active
+            next.run();
+            return;
+        }
         Runnable finish =
                 () -> {
                     countClosingMessages();
@@ -532,6 +539,11 @@ public final class Testbed {
     }
 
     // ---- the result ----
+
+    /** Adds a finding to the run's result. */
+    void note(Finding finding) {
+        notes.add(finding);
+    }
 
     /** Returns the result of the run so far. */
     public RunResult result() {

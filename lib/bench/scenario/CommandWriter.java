@@ -25,7 +25,8 @@ public final class CommandWriter {
                     TestOption.KEY_COUNT,
                     TestOption.WRITES,
                     TestOption.HOT_NODE,
-                    TestOption.AIM);
+                    TestOption.AIM,
+                    TestOption.ROUNDS);
 
     /** The options that apply to every run, including a scenario. */
     private static final List<TestOption<?>> COMMON_OPTIONS =

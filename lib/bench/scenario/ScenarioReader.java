@@ -4,6 +4,8 @@ import module java.base;
 import bench.base.io.LenientText;
 import bench.base.shell.Arguments;
 import bench.base.shell.Passwords;
+import bench.run.Plan;
+import bench.run.probe.ProbeConditions;
 import bench.run.result.Reason;
 
 /**
@@ -40,11 +42,18 @@ final class ScenarioReader {
         }
     }
 
+    private record Line(int number, String text) {}
+
     private final Object file;
+    private final ScenarioValidator validator;
     private final StepReader steps;
     private final List<String> titleLines = new ArrayList<>();
     private final List<String> command = new ArrayList<>();
     private final List<String> verdictLines = new ArrayList<>();
+
+    /** The line of each probe. A probe can be checked only when all faults are known. */
+    private final Map<Plan.Call, Line> probeLines = new HashMap<>();
+
     private Section section = Section.COMMAND;
 
     /**
@@ -53,6 +62,7 @@ final class ScenarioReader {
      */
     ScenarioReader(Object file, ScenarioValidator validator) {
         this.file = file;
+        this.validator = validator;
         this.steps = new StepReader(validator);
     }
 
@@ -70,8 +80,24 @@ final class ScenarioReader {
             throw new LenientText.Unreadable(file, 1, reason);
         }
 
+        Plan plan = steps.toPlan();
+        if (validator != null) {
+            checkProbes(plan);
+        }
+
         List<String> arguments = Stream.concat(Stream.of("test"), Arguments.options(command).stream()).toList();
-        return new Scenario(String.join("\n", titleLines), arguments, steps.toPlan(), String.join("\n", verdictLines));
+        return new Scenario(String.join("\n", titleLines), arguments, plan, String.join("\n", verdictLines));
+    }
+
+    /** Rejects a probe that even a correct cluster may never serve. */
+    private void checkProbes(Plan plan) {
+        for (Plan.Call probe : plan.probes()) {
+            Optional<String> obstacle = ProbeConditions.describeObstacle(probe, plan, validator.nodes());
+            if (obstacle.isPresent()) {
+                Line line = probeLines.get(probe);
+                throw unreadable(line.number, line.text, obstacle.get());
+            }
+        }
     }
 
     private void readLine(int lineNumber, String rawLine) {
@@ -90,7 +116,7 @@ final class ScenarioReader {
             return;
         }
         try {
-            readContent(content);
+            readContent(content, new Line(lineNumber, line));
         } catch (NumberFormatException e) {
             throw unreadable(lineNumber, line, "a number has only digits");
         } catch (IllegalArgumentException e) {
@@ -107,10 +133,13 @@ final class ScenarioReader {
         return !line.isEmpty() && !line.startsWith(CODE_FENCE) && !LenientText.isHorizontalRule(line);
     }
 
-    private void readContent(String content) {
+    private void readContent(String content, Line line) {
         switch (section) {
             case COMMAND -> command.addAll(Arguments.pasted(content));
-            case STEPS -> steps.read(content);
+            case STEPS ->
+                    steps.read(content).stream()
+                            .filter(Plan.Call::isProbe)
+                            .forEach(probe -> probeLines.put(probe, line));
             case VERDICT -> verdictLines.add(Reason.parse(content).toString());
             case AFTER_VERDICT -> throw new IllegalArgumentException("nothing may follow the verdict");
         }

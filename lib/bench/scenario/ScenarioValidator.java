@@ -25,6 +25,9 @@ public final class ScenarioValidator {
     /** An error message lists this many valid names. If there are more, it gives only the first and the last. */
     private static final int MAX_LISTED_NAMES = 10;
 
+    /** The flags that a scenario may give an operation. Only the bench marks a retry. */
+    private static final List<String> FLAGS = Op.FLAGS.stream().filter(flag -> !flag.equals("retry?")).toList();
+
     private final String workload;
     private final Settings settings;
 
@@ -55,8 +58,22 @@ public final class ScenarioValidator {
         if (type == null) {
             throw unknownOperation(call.node(), invocation.f());
         }
-        invocation.flags().forEach(flag -> requireOneOf("flag", flag, Op.FLAGS));
+        invocation.flags().forEach(flag -> requireOneOf("flag", flag, FLAGS));
+        if (call.isProbe()) {
+            checkProbe(call);
+        }
         checkValue(type, invocation.value());
+    }
+
+    /** Allows only the operations that may be repeated without harm, on the client that makes the retries. */
+    private void checkProbe(Plan.Call probe) {
+        boolean isRepeatable = workload.equals("lin-kv") && List.of("read", "write").contains(probe.invocation().f());
+        if (!isRepeatable) {
+            throw new IllegalArgumentException("only a read or a write of lin-kv can be a probe");
+        }
+        if (probe.worker() > 0) {
+            throw new IllegalArgumentException("a probe names only its node, as in " + probe.node());
+        }
     }
 
     void check(Plan.FaultChange change) {

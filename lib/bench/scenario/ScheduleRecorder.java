@@ -82,7 +82,8 @@ public final class ScheduleRecorder implements Journal {
     /** Returns the plan of the run, which must have ended with this history. */
     public Plan plan(TestOptions options, History history) {
         Settings settings = options.settings();
-        List<Plan.Call> calls = history.invocations().map(invocation -> toCall(invocation, settings)).toList();
+        Stream<Op> planned = history.invocations().filter(op -> !op.isRetry()); // a probe makes its retries again
+        List<Plan.Call> calls = planned.map(invocation -> toCall(invocation, settings)).toList();
         Plan.Fork noFork = null;
         return new Plan(calls, faultChanges, messageFaults, noFork);
     }

@@ -61,11 +61,17 @@ final class StepReader {
     }
 
     /**
-     * Reads one step.
+     * Reads one step, and returns the calls that it has added to the plan.
      *
      * @throws IllegalArgumentException if the step is malformed or does not fit the test, with a message for the user
      */
-    void read(String line) {
+    List<Plan.Call> read(String line) {
+        int callsBefore = calls.size();
+        readStep(line);
+        return List.copyOf(calls.subList(callsBefore, calls.size()));
+    }
+
+    private void readStep(String line) {
         Matcher messageFault = MESSAGE_FAULT.matcher(line);
         if (messageFault.matches()) {
             addMessageFault(parseMessageFault(messageFault));

@@ -35,12 +35,13 @@ record Attempt(String node, Op begin, Op end) {
     /**
      * Returns the attempts of a history, in the order of their completions. Skips the types of operation that never
      * succeeded, because {@link Stats} reports those. Also skips a Kafka client's seek to the beginning, which sends no
-     * request.
+     * request, and the tries of probes, which only {@link ProbeChecker} judges.
      */
     static List<Attempt> allIn(History history, Function<Op, String> nodeOf) {
         Set<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).collect(Collectors.toSet());
         return history.clientOps()
-                .filter(op -> !op.isInvoke() && succeeded.contains(op.f()) && !op.seeksToBeginning())
+                .filter(op -> !op.isInvoke() && succeeded.contains(op.f()))
+                .filter(op -> !op.seeksToBeginning() && !op.isProbe())
                 .map(end -> new Attempt(nodeOf.apply(end), history.invocationOf(end), end))
                 .toList();
     }

@@ -16,6 +16,8 @@
  * node's last 30 requests fail over 5 s, or it is silent for the last 10 s. The recovery phase alone would pass such a
  * node if it came back.
  * <li><b>Does a majority serve during a partition?</b> {@link MajorityChecker}.
+ * <li><b>Does a bare majority or an idle cluster serve right after chaos?</b> {@link ProbeChecker}. No other check in
+ * this list judges the tries of a probe.
  * <li><b>Does each kind of request succeed once, and do enough requests succeed overall?</b> {@link bench.check.Stats},
  * as in upstream Maelstrom. With {@code --allow-starvation}, the recovery phase replaces the first of these conditions.
  * With {@code --allow-slow}, it also replaces the counts and the outage rule.

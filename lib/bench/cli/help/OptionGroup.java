@@ -49,6 +49,7 @@ public enum OptionGroup {
             "--stress",
             "--chaos",
             "--aim",
+            "--rounds",
             "--power-loss",
             "--bulk-input",
             "--stall-at"),

@@ -131,6 +131,12 @@ public final class Faults {
         return active.containsKey(fault);
     }
 
+    /** Returns the active partition, of which there must be at most one. */
+    public Partition partition() {
+        return active.getOrDefault(FaultType.PARTITION, Set.of()).stream().map(Partition.class::cast).findFirst()
+                .orElse(Partition.NONE);
+    }
+
     /** Whether a fault has killed this node, and has not ended. */
     boolean isDown(String node) {
         return active.keySet().stream().filter(fault -> fault.has(Property.LOSES_MEMORY))

@@ -76,9 +76,12 @@ public final class RecoveryPhase {
         this.isOldVersion = !options.follows(Rule.RECOVERY_PHASE);
     }
 
-    /** Remembers a request that has failed during the run, unless its error is an answer, such as "no such key". */
+    /**
+     * Remembers a request that has failed during the run, unless its error is an answer, such as "no such key". A probe
+     * is repeated at once, and needs no further try.
+     */
     public void noteFailedRequest(FailedRequest failed) {
-        if (RegisterCall.isNegativeAnswer(failed.end())) {
+        if (RegisterCall.isNegativeAnswer(failed.end()) || failed.end().isProbe()) {
             return;
         }
         lastFailureByNodeAndType.put(List.of(failed.node(), failed.type()), failed);

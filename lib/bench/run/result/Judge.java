@@ -10,6 +10,7 @@ import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.liveness.FaultPeriod;
+import bench.check.liveness.ProbeChecker;
 import bench.history.FaultType.Property;
 import bench.history.History;
 import bench.history.Op;
@@ -19,6 +20,7 @@ import bench.net.Network;
 import bench.rules.Rule;
 import bench.run.TestOptions;
 import bench.workload.Checkers.Exemptions;
+import bench.workload.Settings;
 import bench.workload.backlog.Backlog;
 
 /** Runs all checkers on a finished test and combines their verdicts. */
@@ -89,6 +91,11 @@ public final class Judge {
         Double availability = options.isQuietRun() ? null : options.availability(); // the model judges each error
         verdicts.put("availability", check(Stats.availability(availability), history));
         verdicts.put("workload", checkWorkload(options, history));
+        if (history.clientOps().anyMatch(Op::isProbe)) {
+            Settings settings = options.settings();
+            ProbeChecker probes = new ProbeChecker(settings.nodes(), op -> settings.nodeOf(op.process()));
+            verdicts.put("probes", check(probes, history));
+        }
         return verdicts;
     }
 
@@ -104,6 +111,7 @@ public final class Judge {
         Exemptions exemptions = options.newWorkload().checkers().mayAlwaysFail();
         Set<String> kinds = new HashSet<>(excused(options, history));
         kinds.addAll(exemptions.inAnyRun());
+        history.clientOps().filter(Op::isProbe).map(Op::f).forEach(kinds::add); // these have a verdict of their own
         kinds.addAll(options.hasPlan() ? exemptions.inScenario().apply(history) : Set.of());
         return kinds;
     }

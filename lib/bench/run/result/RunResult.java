@@ -8,6 +8,7 @@ import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.liveness.FaultPeriod;
+import bench.check.liveness.ProbeChecker;
 import bench.check.liveness.Recovery;
 import bench.finding.Finding;
 import bench.history.History;
@@ -234,6 +235,11 @@ public record RunResult(
     public boolean isStuck() {
         return test.follows(Rule.RECOVERY_PHASE)
                 && violationsIn(cause().shownBy(verdicts())).anyMatch(Recovery::isRecoveryViolation);
+    }
+
+    /** Whether the {@link #cause} is a probe that was never served. */
+    public boolean hasFailedProbe() {
+        return violationsIn(cause().shownBy(verdicts())).anyMatch(ProbeChecker::isProbeViolation);
     }
 
     /** Whether the checkers found nothing wrong, but had nothing to check, as no operation depends on another. */

@@ -5,6 +5,7 @@ import bench.check.Violation;
 import bench.check.linear.FailedCasChecker;
 import bench.check.liveness.LivenessChecker;
 import bench.check.liveness.MajorityChecker;
+import bench.check.liveness.ProbeChecker;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.workload.ReplicaAudit;
@@ -45,6 +46,7 @@ public enum StricterCheck {
             LivenessChecker.FAILED_REQUESTS,
             RequirementChecker.DEAF_NODE,
             MajorityChecker.STALLED_MAJORITY,
+            ProbeChecker.STALLED_WHEN_IDLE,
             ServiceUseChecker.SERVICE_USED,
             ReplicaAudit.INVISIBLE_WRITE,
             FailedCasChecker.WRONG_CAS_FAILURE,

@@ -2,6 +2,7 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.run.TestOptions;
+import bench.run.probe.ProbeConditions;
 import bench.search.RecordedRun;
 
 /**
@@ -30,7 +31,7 @@ final class CandidateCompleter {
         this.cluster = originalScenario.settings().nodes();
         this.repairsCandidates = !wasScenario || ScenarioRepair.isFair(originalScenario, cluster);
         this.postRecoveryRequests =
-                PostRecoveryRequests.forFailure(originalScenario, original.result().cause(), repairsCandidates);
+                PostRecoveryRequests.forFailure(originalScenario, original.result(), repairsCandidates);
     }
 
     boolean addsPostRecoveryRequests() {
@@ -44,6 +45,9 @@ final class CandidateCompleter {
 
     /** Returns the test to run for a candidate, or empty if the candidate cannot be made fair. */
     Optional<TestOptions> complete(TestOptions candidate) {
+        if (!ProbeConditions.areMet(candidate.plan(), candidate.settings().nodes())) {
+            return Optional.empty();
+        }
         if (!repairsCandidates) {
             return withPostRecoveryRequests(candidate);
         }

@@ -63,6 +63,15 @@ final class CandidateRunner {
         return failure;
     }
 
+    /** Runs a test that draws its own steps. Returns the run as a scenario, or empty unless it shows the same bug. */
+    Optional<TestOptions> runAndRecord(TestOptions test) {
+        beforeRun.accept(triedCount() + 1);
+        RecordedRun run = RecordedRun.of(test, player);
+        budget.charge(run.result());
+        results.put(test, Optional.empty()); // only to count the run, because it is no candidate
+        return showsSameBug(run) ? Optional.of(run.scenario()) : Optional.empty();
+    }
+
     /** Whether the checkers report the same anomaly as in the original run, and the nodes misbehave in the same way. */
     private boolean showsSameBug(RecordedRun run) {
         return originalRun.failsLike(run.result()) && originalSymptoms.areKeptBy(Symptoms.of(run));

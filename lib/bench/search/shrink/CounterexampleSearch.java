@@ -18,7 +18,8 @@ import bench.search.RecordedRun;
  *
  * <ol>
  * <li>Replay the original run if necessary, to learn what caused each of its messages.
- * <li>Remove operations, faults and pauses, with a {@link Shrinker}, or with an {@link ElectionBugShrinker}.
+ * <li>Remove operations, faults and pauses, with a {@link Shrinker}, or with an {@link ElectionBugShrinker}. A run with
+ *     {@code --rounds} is first replaced by one of {@link FewRounds}, if one of those fails, too.
  * <li>Remove idle nodes, with a {@link NodeRemover}.
  * <li>For a failure of liveness, shrink once more together with the {@link PostRecoveryRequests}.
  * <li>Confirm that the smallest candidate also fails in the form in which it is stored.
@@ -87,8 +88,15 @@ public final class CounterexampleSearch {
         this.fewestOperations = ShrinkResult.countOperations(originalScenario);
         this.completer = new CandidateCompleter(original, originalScenario);
         this.dependsOnElections = ElectionBugShrinker.appliesTo(originalScenario, originalRun, completer);
-        this.budget = dependsOnElections ? usualBudget.enlargedForElections() : usualBudget;
+        this.budget = enlargeIfNeeded(usualBudget);
         this.runner = new CandidateRunner(original, player, budget, this::announceRun);
+    }
+
+    private ShrinkBudget enlargeIfNeeded(ShrinkBudget usual) {
+        if (originalRun.hasFailedProbe()) {
+            return usual.enlargedForProbes();
+        }
+        return dependsOnElections ? usual.enlargedForElections() : usual;
     }
 
     /**
@@ -119,9 +127,11 @@ public final class CounterexampleSearch {
             }
         }
 
-        TestOptions shrunk = removeSteps(recorder);
+        TestOptions shrunk = shrinkFewRounds().orElseGet(() -> removeSteps(recorder));
         smallestSoFar.addLast(shrunk);
-        if (!Shrinker.keepsAllRequests(originalScenario)) {
+        // What a probe asks of a majority depends on the size of the cluster.
+        boolean needsAllNodes = Shrinker.keepsAllRequests(originalScenario) || originalRun.hasFailedProbe();
+        if (!needsAllNodes) {
             new NodeRemover(shrunk, this::attempt, this::adoptAsSmallest, this::isBudgetUsedUp).removeIdleNodes();
         }
         shrinkWithPostRecoveryRequests(smallestSoFar.getLast());
@@ -134,16 +144,48 @@ public final class CounterexampleSearch {
         return !originalScenario.plan().mishaps().isEmpty() || !originalScenario.hasFixedLatency();
     }
 
+    /** Shrinks a run of {@link FewRounds} in place of the original run. Returns empty if none of them fails. */
+    private Optional<TestOptions> shrinkFewRounds() {
+        for (TestOptions test : FewRounds.toReplace(originalRun)) {
+            if (isOutOfTime() || budget.spentFraction() > FewRounds.BUDGET_FRACTION) {
+                break;
+            }
+            Optional<TestOptions> shrunk = runner.runAndRecord(test).flatMap(this::shrinkInstead);
+            if (shrunk.isPresent()) {
+                return shrunk;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Shrinks the scenario of another failing run. Returns empty if its fingerprints do not repeat the failure. */
+    private Optional<TestOptions> shrinkInstead(TestOptions scenario) {
+        MessageFaultRecorder recorder = new MessageFaultRecorder(scenario);
+        runner.run(scenario, recorder); // fills the recorder
+        TestOptions fingerprinted = withFingerprints(scenario, recorder);
+        Optional<Failure> failure = attempt(fingerprinted);
+        if (failure.isEmpty()) {
+            return Optional.empty();
+        }
+        adoptAsSmallest(fingerprinted);
+        return Optional.of(newShrinker(this::attempt).shrink(fingerprinted, failure.get().evidence()));
+    }
+
+    /**
+     * Returns a scenario that identifies each faulty message by its fingerprint, which says what caused it. A stored
+     * scenario has the message's number instead, which shifts when operations are removed.
+     */
+    private static TestOptions withFingerprints(TestOptions scenario, MessageFaultRecorder recorder) {
+        return scenario.withPlan(scenario.plan().withMishaps(List.of()).withCausalMishaps(recorder.messageFaults()));
+    }
+
     /**
      * Removes operations, faults and pauses from the original scenario, and returns the result.
      *
      * @param recorder has seen a replay of the original scenario, if that {@linkplain #needsFingerprints was needed}
      */
     private TestOptions removeSteps(MessageFaultRecorder recorder) {
-        // A stored scenario identifies a faulty message by its number, which shifts when operations are removed. So
-        // candidates identify the message by its fingerprint, which says what caused it.
-        Plan plan = originalScenario.plan().withMishaps(List.of()).withCausalMishaps(recorder.messageFaults());
-        TestOptions fingerprinted = originalScenario.withPlan(plan);
+        TestOptions fingerprinted = withFingerprints(originalScenario, recorder);
         Evidence evidence = Evidence.of(originalScenario, originalRun, originalRun.cause(), recorder::deliveryTimes);
 
         if (dependsOnElections) {

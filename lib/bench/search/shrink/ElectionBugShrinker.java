@@ -38,7 +38,7 @@ final class ElectionBugShrinker {
         this.budget = budget;
     }
 
-    /** Whether a failure is a wrong answer that may depend on elections, and that a short run could show as well. */
+    /** Whether a failure is a wrong answer or a failed probe that may depend on elections, and need no long run. */
     static boolean appliesTo(TestOptions scenario, RunResult run, CandidateCompleter completer) {
         if (scenario.newWorkload().coordination() != Coordination.CONSENSUS || scenario.availability() != null) {
             return false; // the nodes need not reach consensus, so they need no leader
@@ -50,7 +50,7 @@ final class ElectionBugShrinker {
             return false; // a node has ended the run early, which is no wrong answer
         }
         if (completer.addsPostRecoveryRequests() || run.isStuck()) {
-            return false; // a failure of liveness is no wrong answer either
+            return false; // other failures of liveness are judged at the end of the run
         }
         // A few seconds from the middle of the run cannot replace the whole run if the expected replies depend on
         // earlier requests, or if the bug may need a certain amount of data.

@@ -11,8 +11,8 @@ import bench.net.nemesis.MessageFault;
 import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
-import bench.run.result.Reason;
 import bench.run.result.RequirementChecker;
+import bench.run.result.RunResult;
 import bench.workload.Workload;
 import bench.workload.generator.Invocation;
 
@@ -65,8 +65,11 @@ final class PostRecoveryRequests {
      * @param original the failing run as a scenario
      * @param getsFinalPhase whether {@link ScenarioRepair} adds a final phase to the candidates afterwards
      */
-    static Optional<PostRecoveryRequests> forFailure(TestOptions original, Reason cause, boolean getsFinalPhase) {
-        List<String> anomalies = cause.anomalies();
+    static Optional<PostRecoveryRequests> forFailure(TestOptions original, RunResult run, boolean getsFinalPhase) {
+        if (run.hasFailedProbe()) {
+            return Optional.empty(); // a correct cluster serves any probe
+        }
+        List<String> anomalies = run.cause().anomalies();
         boolean isLivenessFailure = !anomalies.isEmpty() && LIVENESS_ANOMALIES.contains(anomalies.getFirst());
         if (!isLivenessFailure || mustServeEveryRequest(original) || repeatsFailedRequests(original)) {
             return Optional.empty();

@@ -30,6 +30,9 @@ final class ShrinkBudget {
     /** Most candidates miss a bug that depends on elections, so its search gets this many times the usual budget. */
     private static final int ELECTIONS_FACTOR = 3;
 
+    /** A failed probe depends on elections, too, and each candidate that fails again runs for two minutes. */
+    private static final int PROBES_FACTOR = 6;
+
     /** Gives the cost of a run, as a fraction of the budget before it is enlarged. */
     private final ToDoubleFunction<RunResult> costOfRun;
 
@@ -71,6 +74,11 @@ final class ShrinkBudget {
     /** Returns a new budget with more work and the same deadline, for a bug that depends on elections. */
     ShrinkBudget enlargedForElections() {
         return new ShrinkBudget(costOfRun, isOutOfTime, ELECTIONS_FACTOR);
+    }
+
+    /** Returns a new budget with more work and the same deadline, for a probe that was never served. */
+    ShrinkBudget enlargedForProbes() {
+        return new ShrinkBudget(costOfRun, isOutOfTime, PROBES_FACTOR);
     }
 
     void charge(RunResult run) {

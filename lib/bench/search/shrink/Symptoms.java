@@ -25,7 +25,8 @@ import bench.search.RecordedRun;
  * @param protocolViolations the codes of the findings about the client protocol, such as a missing reply
  * @param earlyEnd how a node ended the run early; empty if none did
  * @param exceededLimits the names of the limits that the run exceeded; empty if anything else is wrong with the run
- * @param isStuck whether the run fails because a request was never served, although it was repeated
+ * @param isStuck whether the run fails because a request was never served, although it was repeated in the recovery
+ *     phase or as a probe
  */
 record Symptoms(
         Set<Object> nodeErrors,
@@ -46,7 +47,8 @@ record Symptoms(
                 run.findings(Finding.Kind.PROTOCOL).stream().map(Finding::code).collect(Collectors.toSet());
         Optional<NodeFailure.Kind> earlyEnd = run.failure().map(NodeFailure::kind);
         Set<String> exceededLimits = run.cause().isOnlyLimits() ? exceededLimitsOf(run) : Set.of();
-        return new Symptoms(nodeErrorsOf(recorded), protocolViolations, earlyEnd, exceededLimits, run.isStuck());
+        boolean isStuck = run.isStuck() || run.hasFailedProbe();
+        return new Symptoms(nodeErrorsOf(recorded), protocolViolations, earlyEnd, exceededLimits, isStuck);
     }
 
     /** Whether a smaller run, which has the given symptoms, still shows the bug that has these symptoms. */

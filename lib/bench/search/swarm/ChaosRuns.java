@@ -6,6 +6,7 @@ import bench.check.liveness.Coordination;
 import bench.engine.sim.Player;
 import bench.net.nemesis.Fates.Latency;
 import bench.rules.Rule;
+import bench.run.Rounds;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 
@@ -14,7 +15,8 @@ import bench.run.TestOptions;
  *
  * <p>Such bugs need faults that interrupt an election or a commit. So faults follow each other at the pace of the
  * nodes' own timeouts, and latencies come close to those timeouts. Even correct nodes may then make no progress. These
- * runs therefore check only safety, and that the nodes recover afterwards.
+ * runs therefore check only safety, and that the nodes recover afterwards. Runs with {@code --rounds} interrupt the
+ * chaos every few seconds, to ask for progress.
  */
 public final class ChaosRuns {
 
@@ -41,6 +43,23 @@ public final class ChaosRuns {
 
     private static final double MILLIS_PER_SECOND = 1e3;
 
+    /**
+     * The latency of runs with {@code --rounds}. It is low, because their probes must be served. It is not zero, or an
+     * endless exchange between two nodes would stop the clock, and count as a message storm.
+     */
+    private static final Latency LATENCY_OF_ROUNDS = new Latency(Latency.Distribution.CONSTANT, 2);
+
+    /** Idle rounds get this many times the work of majority rounds, because the states that they look for are rarer. */
+    private static final int IDLE_BUDGET_PARTS = 3;
+
+    /**
+     * The kinds of chaos runs for one test.
+     *
+     * @param continuous the runs whose faults go on until shortly before their end. They find more bugs in safety
+     * @param inRounds the runs with {@code --rounds}
+     */
+    record Kinds(List<RunKind> continuous, List<RunKind> inRounds) {}
+
     private ChaosRuns() {}
 
     /** Whether a test asks its nodes to agree on an order of operations in spite of faults. */
@@ -60,13 +79,42 @@ public final class ChaosRuns {
     }
 
     /** Returns the kinds of chaos runs for a test, if it needs any. Runs the nodes once, to measure their timeout. */
-    static List<RunKind> planKinds(TestOptions official, Player player) {
+    static Kinds planKinds(TestOptions official, Player player) {
         if (!needsConsensus(official) && !needsDurability(official)) {
-            return List.of();
+            return new Kinds(List.of(), List.of());
         }
         long timeoutMillis = TimeoutEstimator.measureTimeoutMillis(official, player);
         TestOptions chaos = withChaos(official, timeoutMillis);
-        return needsConsensus(official) ? forConsensus(official, chaos, timeoutMillis) : forDurability(official, chaos);
+        if (!needsConsensus(official)) {
+            return new Kinds(forDurability(official, chaos), List.of());
+        }
+        return new Kinds(forConsensus(official, chaos, timeoutMillis), inRounds(official, chaos));
+    }
+
+    /** Returns the kinds with {@code --rounds} that the test's requirements and faults allow. */
+    private static List<RunKind> inRounds(TestOptions official, TestOptions chaos) {
+        List<RunKind> kinds = new ArrayList<>();
+        if (mayAsk(Rounds.MAJORITY, Requirement.MAJORITY, official)) {
+            // Each of these rounds asks several majorities, so shorter runs are enough.
+            TestOptions shorter = chaos.with(TestOption.TIME_LIMIT, chaos.timeLimitSeconds() / 2);
+            kinds.add(roundsKind(Rounds.MAJORITY, shorter, official));
+        }
+        if (mayAsk(Rounds.IDLE, Requirement.LIVENESS, official)) {
+            kinds.addAll(Collections.nCopies(IDLE_BUDGET_PARTS, roundsKind(Rounds.IDLE, chaos, official)));
+        }
+        return kinds;
+    }
+
+    private static boolean mayAsk(Rounds question, Requirement requirement, TestOptions official) {
+        return official.follows(Rule.PROBE_ROUNDS)
+                && official.canAim()
+                && official.required().contains(requirement)
+                && question.describeMissingCondition(official).isEmpty();
+    }
+
+    private static RunKind roundsKind(Rounds question, TestOptions chaos, TestOptions official) {
+        TestOptions run = chaos.with(TestOption.ROUNDS, question).withLatency(LATENCY_OF_ROUNDS);
+        return RunKind.varyingRateAndInterval(question + " rounds", run, official).withAimedFaults();
     }
 
     /** Returns the official test with faults at the pace of this timeout, and without the checks of liveness. */

@@ -34,6 +34,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     private static final double MAIN_EFFORT_FOR_CONSENSUS = 0.25;
     private static final double CHAOS_EFFORT = 0.5;
     private static final double CHAOS_EFFORT_FOR_CONSENSUS = 1.8;
+    private static final double ROUNDS_EFFORT = 0.8;
     private static final double STALLS_EFFORT = 0.5;
     private static final double MAXIMUM_SIZES_EFFORT = 0.6;
     private static final double DRAWN_SIZES_EFFORT = 0.09;
@@ -79,7 +80,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     /** Returns the slices of the search's budget. Slices with the same position keep this order in the plan. */
     List<BudgetSlice> slices() {
         List<RunKind> mainKinds = new MainRuns(official, hasShortIds).kinds();
-        List<RunKind> chaosKinds = ChaosRuns.planKinds(official, player);
+        ChaosRuns.Kinds chaosKinds = ChaosRuns.planKinds(official, player);
         double chaosEffort = favoursChaos() ? CHAOS_EFFORT_FOR_CONSENSUS : CHAOS_EFFORT;
         LargerRuns larger = new LargerRuns(official);
         List<RunKind> drawnSizes = larger.withDrawnSizes(DRAWN_SIZES_RUNS);
@@ -89,12 +90,13 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
                 new BudgetSlice(Position.EARLY, Split.IN_ORDER, STALLS_EFFORT, withThreadStalls()),
                 new BudgetSlice(Position.EARLY, Split.IN_ORDER, MAXIMUM_SIZES_EFFORT, larger.atMaximumSizes()),
                 new BudgetSlice(Position.LAST, Split.IN_ORDER, DRAWN_SIZES_EFFORT, drawnSizes),
-                new BudgetSlice(Position.LAST, Split.EVENLY, chaosEffort, chaosKinds),
+                new BudgetSlice(Position.LAST, Split.EVENLY, chaosEffort, chaosKinds.continuous()),
                 new BudgetSlice(Position.LAST, Split.IN_ORDER, UNLIMITED_EFFORT, forLiveness()),
                 new BudgetSlice(Position.FIRST, Split.IN_ORDER, UNLIMITED_EFFORT, forMajority()),
                 officialRepeatsOrLongFault(),
                 new BudgetSlice(Position.LAST, Split.IN_ORDER, SINGLE_USE_KEYS_EFFORT, withSingleUseKeys()),
-                new BudgetSlice(Position.LAST, Split.IN_ORDER, UNLIMITED_EFFORT, withBulkInput()));
+                new BudgetSlice(Position.LAST, Split.IN_ORDER, UNLIMITED_EFFORT, withBulkInput()),
+                new BudgetSlice(Position.LAST, Split.EVENLY, ROUNDS_EFFORT, chaosKinds.inRounds()));
     }
 
     /**

@@ -28,4 +28,14 @@ public record Invocation(String f, Object value, List<String> flags) {
     public Invocation asFinal() {
         return new Invocation(f, value, FINAL_FLAGS);
     }
+
+    /** Returns a copy that is the first try of a probe, which the bench repeats until it is served. */
+    public Invocation asProbe() {
+        return new Invocation(f, value, List.of("probe?"));
+    }
+
+    /** Returns a copy that is a later try of a probe. */
+    public Invocation asRetry() {
+        return new Invocation(f, value, List.of("probe?", "retry?"));
+    }
 }

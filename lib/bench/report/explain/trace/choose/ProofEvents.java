@@ -2,6 +2,7 @@ package bench.report.explain.trace.choose;
 
 import module java.base;
 import bench.check.Violation;
+import bench.check.liveness.ProbeChecker;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Op;
@@ -78,7 +79,11 @@ public final class ProofEvents {
 
         this.audit = showsAtEnd ? Audit.chooseFor(timeline, values) : Audit.none(timeline);
         tryLabels.putAll(audit.tryLabels);
-        QuietRun.firstTryOfRepeatedRequest(operations).ifPresent(this::skipTriesAfter);
+        QuietRun.firstTryOfRepeatedRequest(operations).ifPresent(this::skipQuietTries);
+        if (operations.size() > 1 && violationOf(finding).filter(ProbeChecker::isProbeViolation).isPresent()) {
+            skipTriesAfter(operations.getFirst());
+            labelLastTry("another try; all later ones fail, too");
+        }
     }
 
     /**
@@ -147,9 +152,16 @@ public final class ProofEvents {
     }
 
     /**
-     * Leaves out the tries between the first and the last of a request. The quiet run, which has no faults, repeats a
-     * request as long as the reply is out of date. The first and the last try stand for all tries.
+     * Lets the first and the last try stand for all tries of a request. The quiet run, which has no faults, repeats a
+     * request as long as the reply is out of date.
      */
+    private void skipQuietTries(Op firstTry) {
+        skipTriesAfter(firstTry);
+        int tryCount = skippedTries.size() + 2; // with the first and the last
+        labelLastTry("the last of " + tryCount + " tries");
+    }
+
+    /** Leaves out the operations between this one and the last of the proof. */
     private void skipTriesAfter(Op firstTry) {
         Op lastTry = operations.getLast();
         for (Op operation : entriesByOperation.keySet()) {
@@ -157,10 +169,11 @@ public final class ProofEvents {
                 skippedTries.add(operation);
             }
         }
-
-        int tryCount = skippedTries.size() + 2; // with the first and the last
-        tryLabels.put(exchangeOf(lastTry).getFirst(), "the last of " + tryCount + " tries");
         entriesByOperation.keySet().removeAll(skippedTries);
+    }
+
+    private void labelLastTry(String label) {
+        tryLabels.put(exchangeOf(operations.getLast()).getFirst(), label);
     }
 
     /** Whether there is nothing to prove, because the finding is that a scenario passes. */

@@ -1,0 +1,97 @@
+package bench.run.probe;
+
+import module java.base;
+import bench.base.text.Times;
+import bench.finding.Code;
+import bench.finding.Finding;
+import bench.net.EventLoop;
+import bench.net.Network;
+
+/**
+ * Waits until the traffic of an idle cluster has come to rest, and warns if it never does. For example, a leader may
+ * send a follower the same entries again and again, until a write ends the exchange.
+ *
+ * <p>Traffic is at rest if it is not much higher than before the first fault. Only the number of messages counts, and
+ * not their size, because a correct node's heartbeats may grow with its data.
+ */
+public final class RestMonitor {
+
+    /** How long traffic may stay high. That is ample time to repair a few seconds of chaos. */
+    private static final long MAX_WAIT_SECONDS = 30;
+
+    /** Traffic is at rest up to this multiple of its level before the faults. */
+    private static final int MAX_FACTOR = 3;
+
+    /** The level counts as this many messages per second higher, so that nodes which were silent may send a few. */
+    private static final int EXTRA_MESSAGES_PER_SECOND = 10;
+
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final EventLoop loop;
+    private final Network network;
+    private final long windowNanos;
+    private final Consumer<Finding> warnings;
+    private double messagesPerSecondAtRest;
+    private boolean hasWarned;
+
+    /** @param windowNanos how long one measurement lasts. It must also be enough for an election */
+    public RestMonitor(EventLoop loop, Network network, long windowNanos, Consumer<Finding> warnings) {
+        this.loop = loop;
+        this.network = network;
+        this.windowNanos = windowNanos;
+        this.warnings = warnings;
+    }
+
+    /** Measures the traffic of a cluster that is idle and has had no fault, and then calls {@code done}. */
+    public void calibrate(Runnable done) {
+        measure(messagesPerSecond -> {
+            messagesPerSecondAtRest = messagesPerSecond;
+            done.run();
+        });
+    }
+
+    /**
+     * Calls {@code done} when the traffic is at rest, or when the time for that is over. The first measurement begins
+     * one window from now, because nodes that have no leader yet send little.
+     */
+    public void awaitRest(Runnable done) {
+        long idleSinceNanos = loop.now();
+        loop.after(windowNanos, () -> measureUntilAtRest(idleSinceNanos, done));
+    }
+
+    private void measureUntilAtRest(long idleSinceNanos, Runnable done) {
+        measure(messagesPerSecond -> {
+            boolean isAtRest = messagesPerSecond <= MAX_FACTOR * (messagesPerSecondAtRest + EXTRA_MESSAGES_PER_SECOND);
+            boolean isTimeOver = loop.now() - idleSinceNanos >= TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
+            if (isAtRest || hasWarned) { // a run has one warning, so another long wait would only cost time
+                done.run();
+            } else if (isTimeOver) {
+                warn(idleSinceNanos, messagesPerSecond);
+                done.run();
+            } else {
+                measureUntilAtRest(idleSinceNanos, done);
+            }
+        });
+    }
+
+    /** Counts the messages of the next window, and passes on their number per second. */
+    private void measure(DoubleConsumer done) {
+        long sentBefore = network.stats().sent();
+        loop.after(
+                windowNanos,
+                () -> {
+                    long messages = network.stats().sent() - sentBefore;
+                    done.accept(messages * NANOS_PER_SECOND / windowNanos);
+                });
+    }
+
+    private void warn(long idleSinceNanos, double messagesPerSecond) {
+        hasWarned = true;
+        warnings.accept(
+                Finding.of(Code.NEVER_AT_REST)
+                        .with("since", Times.seconds(idleSinceNanos))
+                        .with("seconds", MAX_WAIT_SECONDS)
+                        .with("busy", Math.round(messagesPerSecond))
+                        .with("rest", Math.round(messagesPerSecondAtRest)));
+    }
+}
