@@ -71,6 +71,9 @@ public final class ScenarioValidator {
         if (!isRepeatable) {
             throw new IllegalArgumentException("only a read or a write of lin-kv can be a probe");
         }
+        if (probe.invocation().flags().size() > 1) {
+            throw new IllegalArgumentException("a probe can have no other flag");
+        }
         if (probe.worker() > 0) {
             throw new IllegalArgumentException("a probe names only its node, as in " + probe.node());
         }

@@ -130,6 +130,7 @@ class ProberTest {
                     kill n1;         n0 read [0 nil] :probe?;   all faults must have ended
                     heal;            n0 cas [0 [1 2]] :probe?;  only a read or a write
                     heal;            n0/1 read [0 nil] :probe?; names only its node
+                    heal;            n0 read [0 nil] :probe? :final?; no other flag
                     heal;            n0 read [0 nil] :retry?;   there is no flag retry?
                     """)
     void aProbeThatACorrectClusterMayFailIsRejectedWithItsLine(String fault, String probe, String reason) {
