@@ -8,6 +8,7 @@ import bench.base.text.Printable;
 import bench.check.Anomaly;
 import bench.check.Status;
 import bench.engine.sim.ProcessFallback;
+import bench.finding.Code;
 import bench.finding.Finding;
 import bench.node.NodeFailure;
 import bench.run.log.LogHead;
@@ -123,7 +124,8 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
         if (run.failure().isPresent()) {
             return "the simulator gave up";
         }
-        return Stream.concat(Stream.of(run.warning()),
+        boolean isRestless = run.findings().stream().anyMatch(finding -> finding.is(Code.NEVER_AT_REST));
+        return Stream.concat(Stream.of(run.warning(), isRestless ? "traffic that does not come to rest" : ""),
                         ProcessFallback.reasonFor(run).map("made on processes, because a node "::concat).stream())
                 .filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
     }
