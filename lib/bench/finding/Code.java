@@ -154,7 +154,7 @@ public enum Code {
     /** Some fields of Raft's messages cannot be read, so some invariants are unchecked. */
     RAFT_HALF_READ(Kind.CAVEAT, Severity.WARNING),
     NEEDLESS_ELECTIONS(Kind.CAVEAT, Severity.WARNING),
-    /** The traffic of an idle cluster stayed far above its level before the faults. */
+    /** The traffic of an idle cluster stayed far above its usual level. */
     NEVER_AT_REST(Kind.CAVEAT, Severity.WARNING),
     /** Upstream Maelstrom would not have reported this failure. */
     STRICTER_THAN_UPSTREAM(Kind.CAVEAT, Severity.NOTE),

@@ -53,8 +53,7 @@ final class ProbeRounds {
     void run(Runnable done) {
         bed.phase = "sending requests";
         if (question == Rounds.IDLE) {
-            // The usual traffic is that of a cluster which has served a write, and so has a leader if it needs one.
-            bed.prober.probe(nodes.getFirst(), draw("write"), () -> traffic.calibrate(() -> nextRound(done)));
+            warmUp(() -> traffic.calibrate(() -> nextRound(done)));
         } else {
             nextRound(done);
         }
@@ -89,8 +88,13 @@ final class ProbeRounds {
                     atEnd.run();
                 });
 
+        work(chaosNanos + 2 * STEP_NANOS, done);
+    }
+
+    /** Lets clients work for this long, and calls {@code done} when their last operation has ended. */
+    private void work(long nanos, Runnable done) {
         long pauseNanos = (long) (1e9 / options.rate());
-        bed.interpreter.run(generator, bed.stress.stagger(bed.random, pauseNanos), chaosNanos + 2 * STEP_NANOS, done);
+        bed.interpreter.run(generator, bed.stress.stagger(bed.random, pauseNanos), nanos, done);
     }
 
     // ---- a bare majority ----
@@ -141,6 +145,19 @@ final class ProbeRounds {
     }
 
     // ---- an idle cluster ----
+
+    /** Gives the cluster a leader, if it needs one, and a round's amount of data. Traffic may depend on both. */
+    private void warmUp(Runnable done) {
+        Runnable addData =
+                () -> {
+                    if (bed.prober.hasFailed()) {
+                        done.run();
+                    } else {
+                        work(MAX_INTERVALS_OF_CHAOS * intervalNanos, done);
+                    }
+                };
+        bed.prober.probe(nodes.getFirst(), draw("write"), () -> afterStep(addData));
+    }
 
     private void idleRound(Runnable done) {
         Runnable nothing = () -> {};

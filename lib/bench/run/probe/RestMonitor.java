@@ -2,6 +2,7 @@ package bench.run.probe;
 
 import module java.base;
 import bench.base.text.Times;
+import bench.check.liveness.ProbeChecker;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.net.EventLoop;
@@ -11,15 +12,16 @@ import bench.net.Network;
  * Waits until the traffic of an idle cluster has come to rest, and warns if it never does. For example, a leader may
  * send a follower the same entries again and again, until a write ends the exchange.
  *
- * <p>Traffic is at rest if it is not much higher than before the first fault. Only the number of messages counts, and
- * not their size, because a correct node's heartbeats may grow with its data.
+ * <p>Traffic is at rest if it is not much higher than the last time that it was. That level may rise from round to
+ * round, because a correct node may send a heartbeat for each key. For the same reason, the size of messages does not
+ * count.
  */
 public final class RestMonitor {
 
-    /** How long traffic may stay high. That is ample time to repair a few seconds of chaos. */
-    private static final long MAX_WAIT_SECONDS = 30;
+    /** How long traffic may stay high: as long as a probe may take, because nodes may poll until a lease expires. */
+    private static final long MAX_WAIT_SECONDS = TimeUnit.NANOSECONDS.toSeconds(ProbeChecker.LIMIT_NANOS);
 
-    /** Traffic is at rest up to this multiple of its level before the faults. */
+    /** Traffic is at rest up to this multiple of its last level at rest. */
     private static final int MAX_FACTOR = 3;
 
     /** The level counts as this many messages per second higher, so that nodes which were silent may send a few. */
@@ -63,7 +65,10 @@ public final class RestMonitor {
         measure(messagesPerSecond -> {
             boolean isAtRest = messagesPerSecond <= MAX_FACTOR * (messagesPerSecondAtRest + EXTRA_MESSAGES_PER_SECOND);
             boolean isTimeOver = loop.now() - idleSinceNanos >= TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
-            if (isAtRest || hasWarned) { // a run has one warning, so another long wait would only cost time
+            if (isAtRest) {
+                messagesPerSecondAtRest = messagesPerSecond;
+                done.run();
+            } else if (hasWarned) { // a run has one warning, so another long wait would only cost time
                 done.run();
             } else if (isTimeOver) {
                 warn(idleSinceNanos, messagesPerSecond);

@@ -49,16 +49,12 @@ public final class ChaosRuns {
      */
     private static final Latency LATENCY_OF_ROUNDS = new Latency(Latency.Distribution.CONSTANT, 2);
 
-    /** Idle rounds get this many times the work of majority rounds, because the states that they look for are rarer. */
-    private static final int IDLE_BUDGET_PARTS = 3;
-
     /**
      * The kinds of chaos runs for one test.
      *
      * @param continuous the runs whose faults go on until shortly before their end. They find more bugs in safety
-     * @param inRounds the runs with {@code --rounds}
      */
-    record Kinds(List<RunKind> continuous, List<RunKind> inRounds) {}
+    record Kinds(List<RunKind> continuous, List<RunKind> majorityRounds, List<RunKind> idleRounds) {}
 
     private ChaosRuns() {}
 
@@ -81,40 +77,34 @@ public final class ChaosRuns {
     /** Returns the kinds of chaos runs for a test, if it needs any. Runs the nodes once, to measure their timeout. */
     static Kinds planKinds(TestOptions official, Player player) {
         if (!needsConsensus(official) && !needsDurability(official)) {
-            return new Kinds(List.of(), List.of());
+            return new Kinds(List.of(), List.of(), List.of());
         }
         long timeoutMillis = TimeoutEstimator.measureTimeoutMillis(official, player);
         TestOptions chaos = withChaos(official, timeoutMillis);
         if (!needsConsensus(official)) {
-            return new Kinds(forDurability(official, chaos), List.of());
+            return new Kinds(forDurability(official, chaos), List.of(), List.of());
         }
-        return new Kinds(forConsensus(official, chaos, timeoutMillis), inRounds(official, chaos));
+        // A majority round asks several majorities, so shorter runs are enough.
+        TestOptions shorter = chaos.with(TestOption.TIME_LIMIT, chaos.timeLimitSeconds() / 2);
+        return new Kinds(
+                forConsensus(official, chaos, timeoutMillis),
+                inRounds(Rounds.MAJORITY, Requirement.MAJORITY, shorter, official),
+                inRounds(Rounds.IDLE, Requirement.LIVENESS, chaos, official));
     }
 
-    /** Returns the kinds with {@code --rounds} that the test's requirements and faults allow. */
-    private static List<RunKind> inRounds(TestOptions official, TestOptions chaos) {
-        List<RunKind> kinds = new ArrayList<>();
-        if (mayAsk(Rounds.MAJORITY, Requirement.MAJORITY, official)) {
-            // Each of these rounds asks several majorities, so shorter runs are enough.
-            TestOptions shorter = chaos.with(TestOption.TIME_LIMIT, chaos.timeLimitSeconds() / 2);
-            kinds.add(roundsKind(Rounds.MAJORITY, shorter, official));
+    /** Returns the kind of run that asks this question, or none unless the test has this requirement and allows it. */
+    private static List<RunKind> inRounds(
+            Rounds question, Requirement needed, TestOptions chaos, TestOptions official) {
+        boolean mayAsk =
+                official.follows(Rule.PROBE_ROUNDS)
+                        && official.canAim()
+                        && official.required().contains(needed)
+                        && question.describeMissingCondition(official).isEmpty();
+        if (!mayAsk) {
+            return List.of();
         }
-        if (mayAsk(Rounds.IDLE, Requirement.LIVENESS, official)) {
-            kinds.addAll(Collections.nCopies(IDLE_BUDGET_PARTS, roundsKind(Rounds.IDLE, chaos, official)));
-        }
-        return kinds;
-    }
-
-    private static boolean mayAsk(Rounds question, Requirement requirement, TestOptions official) {
-        return official.follows(Rule.PROBE_ROUNDS)
-                && official.canAim()
-                && official.required().contains(requirement)
-                && question.describeMissingCondition(official).isEmpty();
-    }
-
-    private static RunKind roundsKind(Rounds question, TestOptions chaos, TestOptions official) {
         TestOptions run = chaos.with(TestOption.ROUNDS, question).withLatency(LATENCY_OF_ROUNDS);
-        return RunKind.varyingRateAndInterval(question + " rounds", run, official).withAimedFaults();
+        return List.of(RunKind.varyingRateAndInterval(question + " rounds", run, official).withAimedFaults());
     }
 
     /** Returns the official test with faults at the pace of this timeout, and without the checks of liveness. */

@@ -34,7 +34,8 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     private static final double MAIN_EFFORT_FOR_CONSENSUS = 0.25;
     private static final double CHAOS_EFFORT = 0.5;
     private static final double CHAOS_EFFORT_FOR_CONSENSUS = 1.8;
-    private static final double ROUNDS_EFFORT = 0.8;
+    private static final double MAJORITY_ROUNDS_EFFORT = 0.36;
+    private static final double IDLE_ROUNDS_EFFORT = 0.4;
     private static final double STALLS_EFFORT = 0.5;
     private static final double MAXIMUM_SIZES_EFFORT = 0.6;
     private static final double DRAWN_SIZES_EFFORT = 0.09;
@@ -96,7 +97,8 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
                 officialRepeatsOrLongFault(),
                 new BudgetSlice(Position.LAST, Split.IN_ORDER, SINGLE_USE_KEYS_EFFORT, withSingleUseKeys()),
                 new BudgetSlice(Position.LAST, Split.IN_ORDER, UNLIMITED_EFFORT, withBulkInput()),
-                new BudgetSlice(Position.LAST, Split.EVENLY, ROUNDS_EFFORT, chaosKinds.inRounds()));
+                new BudgetSlice(Position.LAST, Split.EVENLY, MAJORITY_ROUNDS_EFFORT, chaosKinds.majorityRounds()),
+                new BudgetSlice(Position.LAST, Split.EVENLY, IDLE_ROUNDS_EFFORT, chaosKinds.idleRounds()));
     }
 
     /**
