@@ -153,6 +153,8 @@ public enum Code {
     SHRUNK_TO_ONE_NODE(Kind.CAVEAT, Severity.NOTE),
     /** Some fields of Raft's messages cannot be read, so some invariants are unchecked. */
     RAFT_HALF_READ(Kind.CAVEAT, Severity.WARNING),
+    /** A restarted Raft candidate has voted for another node in the term in which it had asked for votes. */
+    RAFT_OWN_VOTE_FORGOTTEN(Kind.CAVEAT, Severity.WARNING),
     NEEDLESS_ELECTIONS(Kind.CAVEAT, Severity.WARNING),
     /** The traffic of an idle cluster stayed far above its usual level. */
     NEVER_AT_REST(Kind.CAVEAT, Severity.WARNING),

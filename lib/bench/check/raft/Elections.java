@@ -19,6 +19,8 @@ final class Elections {
     /** By candidate, the votes of all terms that have reached it, in the order of their arrival. */
     private final Map<String, List<ReceivedVote>> receivedVotes = new HashMap<>();
 
+    private Optional<ForgottenVote> firstForgottenVote = Optional.empty();
+
     private record ReceivedVote(long term, Send request, Send reply) {
 
         String voter() {
@@ -47,18 +49,64 @@ final class Elections {
     }
 
     private void checkOneVotePerTerm(Server voter, long term, Vote vote) {
-        voter.votes.add(term, vote);
-        Vote firstVote = voter.votes.firstIn(term);
-        if (firstVote.candidate().equals(vote.candidate())) {
+        Optional<Vote> sameVote = voter.votes.forCandidate(vote.candidate(), term);
+        boolean isRepetition = sameVote.isPresent() && !voter.mayHaveForgotten(sameVote.get(), term);
+        if (isRepetition) {
+            return;
+        }
+
+        for (Vote earlier : voter.votes.in(term)) {
+            if (earlier.candidate().equals(vote.candidate())) {
+                continue;
+            }
+            if (!voter.mayHaveForgotten(earlier, term)) {
+                reportSecondVote(voter, term, earlier, vote);
+            } else if (firstForgottenVote.isEmpty()) {
+                firstForgottenVote = Optional.of(new ForgottenVote(voter.id, term, vote.candidate()));
+            }
+        }
+        voter.votes.put(term, vote);
+    }
+
+    private void reportSecondVote(Server voter, long term, Vote first, Vote second) {
+        String claim =
+                "%s votes for %s in term %d, in which it has already voted for %s."
+                        .formatted(voter.id, candidateName(second, voter), term, candidateName(first, voter));
+        claim += voter.describeRestartSince(first.evidence());
+        List<Send> evidence = new ArrayList<>(first.evidence());
+
+        boolean isOwnVoteBeforeRestart =
+                first.candidate().equals(voter.id) && voter.hasRestartedSince(first.evidence());
+        if (isOwnVoteBeforeRestart) {
+            claim += "\nIt has led that term, so it has counted its own vote, and must remember it.";
+            evidence.add(voter.firstAppendEntriesOf(term));
+        }
+        evidence.add(second.evidence().getFirst());
+        breaches.add(RaftRule.ONE_VOTE, second.evidence().getLast(), evidence, claim);
+    }
+
+    /**
+     * Checks a node's first {@code append_entries} of a term. A leader has counted its vote for itself, so that vote
+     * now binds it, even if it was cast before a restart.
+     */
+    void checkOwnVoteOfLeader(Server leader, Send appendEntries, long term) {
+        Optional<Vote> ownVote = leader.votes.forCandidate(leader.id, term);
+        Optional<Vote> otherVote =
+                leader.votes.in(term).stream().filter(vote -> !vote.candidate().equals(leader.id)).findFirst();
+        if (ownVote.isEmpty() || otherVote.isEmpty()) {
             return;
         }
 
         String claim =
-                "%s votes for %s in term %d, in which it has already voted for %s."
-                        .formatted(voter.id, candidateName(vote, voter), term, candidateName(firstVote, voter));
-        List<Send> evidence = Breaches.concat(firstVote.evidence(), vote.evidence().getFirst());
-        String restart = voter.describeRestartSince(firstVote.evidence());
-        breaches.add(RaftRule.ONE_VOTE, vote.evidence().getLast(), evidence, claim + restart);
+                "%s leads term %d with its own vote, although it has also voted for %s after a restart."
+                        .formatted(leader.id, term, otherVote.get().candidate());
+        List<Send> evidence = new ArrayList<>(ownVote.get().evidence());
+        evidence.addAll(otherVote.get().evidence());
+        breaches.add(RaftRule.ONE_VOTE, appendEntries, evidence, claim);
+    }
+
+    Optional<ForgottenVote> firstForgottenVote() {
+        return firstForgottenVote;
     }
 
     private static String candidateName(Vote vote, Server voter) {

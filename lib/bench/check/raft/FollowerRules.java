@@ -12,10 +12,12 @@ import bench.history.Event.Send;
 final class FollowerRules {
 
     private final Logs logs;
+    private final Bootstrap bootstrap;
     private final Breaches breaches;
 
-    FollowerRules(Logs logs, Breaches breaches) {
+    FollowerRules(Logs logs, Bootstrap bootstrap, Breaches breaches) {
         this.logs = logs;
+        this.bootstrap = bootstrap;
         this.breaches = breaches;
     }
 
@@ -24,8 +26,7 @@ final class FollowerRules {
      */
     void onAcceptance(Server follower, Send reply, Delivery delivery) {
         follower.noteAcknowledgement(delivery, reply);
-        if (delivery.request() instanceof AppendEntries request
-                && !follower.possibleEntries.mayHave(request.previous())) {
+        if (delivery.request() instanceof AppendEntries request && !mayHave(follower, request.previous())) {
             String claim =
                     "%s accepts a request that continues after %s, which it has never received."
                             .formatted(follower.id, request.previous());
@@ -33,6 +34,10 @@ final class FollowerRules {
         } else {
             follower.adoptEntries(delivery.request());
         }
+    }
+
+    private boolean mayHave(Server follower, Position entry) {
+        return bootstrap.includes(entry) || follower.possibleEntries.mayHave(entry);
     }
 
     /**

@@ -9,8 +9,8 @@ import bench.history.Event.Send;
  * Tracks the terms that one Raft node must refuse. A node that takes part in a term, by sending or accepting a request
  * of that term, <i>promises</i> to refuse all requests of earlier terms.
  *
- * <p>A promise is <i>durable</i>, and must survive a restart, only if it comes with a vote or with an entry of its
- * term, because nothing else relies on it. For example:
+ * <p>A promise is <i>durable</i>, and must survive a restart, only if the node has granted a vote in its term, has led
+ * it, or has accepted one of its entries, because nothing else relies on it. For example:
  *
  * <ol>
  * <li>n1, in term 1, accepts a heartbeat of term 2 that names only entries of term 1.
@@ -33,15 +33,28 @@ final class Promises {
         return latest;
     }
 
-    /** Notes that the node has sent or accepted this request. */
-    void add(Request request, List<Send> evidence) {
-        Promise given = new Promise(request.term(), evidence);
-        if (given.term > latest.term) {
-            latest = given;
+    /** Notes that the node has accepted this request. */
+    void noteAccepted(Request request, List<Send> evidence) {
+        boolean isDurable = request instanceof RequestVote || request.end().term() == request.term();
+        if (isDurable) {
+            addDurable(request.term(), evidence);
+        } else {
+            addUntilKill(request.term(), evidence);
         }
-        boolean isDurable = request instanceof RequestVote || request.end().term() == given.term;
-        if (isDurable && given.term > latestDurable.term) {
-            latestDurable = given;
+    }
+
+    /** Adds a promise that the node need not save to disk. */
+    void addUntilKill(long term, List<Send> evidence) {
+        if (term > latest.term) {
+            latest = new Promise(term, evidence);
+        }
+    }
+
+    /** Adds a promise that the node must keep after a restart, too. */
+    void addDurable(long term, List<Send> evidence) {
+        addUntilKill(term, evidence);
+        if (term > latestDurable.term) {
+            latestDurable = new Promise(term, evidence);
         }
     }
 

@@ -35,13 +35,14 @@ public final class RaftChecker implements Journal {
     private final MessageReader reader = new MessageReader();
     private final Breaches breaches = new Breaches(reader, () -> this.nowNanos, this::operationsBehindLogs);
     private final Logs logs = new Logs();
+    private final Bootstrap bootstrap = new Bootstrap();
     private final IndexBaseDetector indexBase = new IndexBaseDetector();
     private final ElectionLog electionLog = new ElectionLog();
     private final FieldCensus census = new FieldCensus();
     private final CensusTaker censusTaker = new CensusTaker(census);
     private final Elections elections;
     private final Replication replication;
-    private final FollowerRules followerRules = new FollowerRules(logs, breaches);
+    private final FollowerRules followerRules = new FollowerRules(logs, bootstrap, breaches);
 
     /** By message id, what to do when the message arrives. Actions stay, because a message can be duplicated. */
     private final Map<Long, Runnable> onArrival = new HashMap<>();
@@ -54,7 +55,7 @@ public final class RaftChecker implements Journal {
     public RaftChecker(List<String> nodes) {
         nodes.forEach(node -> servers.put(node, new Server(node, logs)));
         this.elections = new Elections(nodes.size(), indexBase, breaches);
-        this.replication = new Replication(nodes.size(), logs, indexBase, breaches);
+        this.replication = new Replication(nodes.size(), logs, bootstrap, indexBase, breaches);
     }
 
     // ---- Results ----
@@ -67,6 +68,11 @@ public final class RaftChecker implements Journal {
     /** Returns the title of the rule that the {@link #violation} breaks, such as "Election Safety". */
     public Optional<String> brokenRuleTitle() {
         return breaches.brokenRule().map(rule -> rule.title);
+    }
+
+    /** Returns the first time that a restarted candidate has voted for another node in its own term. */
+    public Optional<ForgottenVote> forgottenVote() {
+        return elections.firstForgottenVote();
     }
 
     /** Whether any {@code append_entries} was recognized. Without one, hardly any rule applies. */
@@ -214,6 +220,7 @@ public final class RaftChecker implements Journal {
     // ---- Requests ----
 
     private void onRequest(Server sender, Send send, Request request, MessageReader.Body body) {
+        bootstrap.noteRequest(request);
         switch (request) {
             case RequestVote vote when !vote.isPreVote() -> onVoteRequest(sender, send, vote);
             case AppendEntries append -> onAppendEntries(sender, send, append, body.get(Field.ENTRIES));
@@ -232,6 +239,9 @@ public final class RaftChecker implements Journal {
     }
 
     private void onAppendEntries(Server leader, Send send, AppendEntries request, JsonNode entries) {
+        if (!leader.hasLed(request.term())) {
+            elections.checkOwnVoteOfLeader(leader, send, request.term());
+        }
         Optional<Term> term = replication.term(request.term());
         if (term.isEmpty()) {
             logs.noteTermBeginning(request.term(), leader.logEnd());
@@ -298,7 +308,7 @@ public final class RaftChecker implements Journal {
         checkStaleTerm(reply, delivery);
         Request request = delivery.request();
         List<Send> evidence = List.of(delivery.send(), reply);
-        sender.promises.add(request, evidence);
+        sender.promises.noteAccepted(request, evidence);
 
         if (request instanceof RequestVote) {
             elections.checkGrantedVote(sender, reply, delivery);

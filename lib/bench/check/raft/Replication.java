@@ -15,6 +15,7 @@ final class Replication {
 
     private final int clusterSize;
     private final Logs logs;
+    private final Bootstrap bootstrap;
     private final IndexBaseDetector indexBase;
     private final Breaches breaches;
     private final LogMatching logMatching;
@@ -31,9 +32,10 @@ final class Replication {
     /** A committed entry, the term of the leader that committed it, and the message that announced the commit. */
     private record Commit(Position entry, long leaderTerm, Send send) {}
 
-    Replication(int clusterSize, Logs logs, IndexBaseDetector indexBase, Breaches breaches) {
+    Replication(int clusterSize, Logs logs, Bootstrap bootstrap, IndexBaseDetector indexBase, Breaches breaches) {
         this.clusterSize = clusterSize;
         this.logs = logs;
+        this.bootstrap = bootstrap;
         this.indexBase = indexBase;
         this.breaches = breaches;
         this.logMatching = new LogMatching(logs, breaches);
@@ -116,7 +118,8 @@ final class Replication {
      * </ol>
      */
     private void checkCommitment(Term term, Send send, long index) {
-        long allowedIndex = Math.max(highestCommittable, logs.baseIndex());
+        long committedFromStart = Math.max(logs.baseIndex(), bootstrap.lastIndex());
+        long allowedIndex = Math.max(highestCommittable, committedFromStart);
         if (index > allowedIndex) {
             List<Send> evidence = term.acks().values().stream().flatMap(ack -> ack.evidence().stream()).toList();
             String claim = describeEarlyCommit(term, send.src(), index, allowedIndex);

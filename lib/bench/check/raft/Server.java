@@ -4,6 +4,7 @@ import module java.base;
 import bench.check.raft.RaftMessage.AppendEntries;
 import bench.check.raft.RaftMessage.Request;
 import bench.check.raft.RaftMessage.RequestVote;
+import bench.check.raft.Votes.Vote;
 import bench.history.Event.Send;
 import tools.jackson.databind.JsonNode;
 
@@ -26,6 +27,9 @@ final class Server {
     final Votes votes = new Votes();
     final Promises promises = new Promises();
     private AcknowledgedPrefix acknowledgedPrefix = AcknowledgedPrefix.NONE;
+
+    /** By term, the first {@code append_entries} that the node has sent as its leader. */
+    private final Map<Long, Send> firstAppendEntries = new HashMap<>();
 
     // What the node may have.
 
@@ -82,18 +86,20 @@ final class Server {
     /** Notes that the node asks for a vote. Call this before noting its vote for itself. */
     void noteVoteRequest(RequestVote request, Send send) {
         noteTerm(request.term());
-        boolean beginsCampaign = request.term() == term && !votes.hasVotedIn(term);
+        boolean isBoundByVote = votes.in(term).stream().anyMatch(vote -> !mayHaveForgotten(vote, term));
+        boolean beginsCampaign = request.term() == term && !isBoundByVote;
         if (beginsCampaign) {
             role = Role.CANDIDATE;
             logEnd = request.end();
             isLogEndClaimed = true;
         }
-        promises.add(request, List.of(send));
+        promises.addUntilKill(request.term(), List.of(send));
     }
 
     /** Notes that the node, as a leader, sends entries or a heartbeat. */
     void noteAppendEntries(AppendEntries request, Send send) {
-        promises.add(request, List.of(send));
+        firstAppendEntries.putIfAbsent(request.term(), send);
+        promises.addDurable(request.term(), List.of(send));
         possibleEntries.noteSent(request);
         noteTerm(request.term());
         if (request.term() != term) {
@@ -215,10 +221,30 @@ final class Server {
         return isKnown ? Optional.of(logEnd) : Optional.empty();
     }
 
+    boolean hasLed(long term) {
+        return firstAppendEntries.containsKey(term);
+    }
+
+    /** Returns the node's first {@code append_entries} of a term that it has led. */
+    Send firstAppendEntriesOf(long term) {
+        return firstAppendEntries.get(term);
+    }
+
+    /**
+     * Whether a correct node may have forgotten this vote. A candidate may ask for votes before it has saved its own,
+     * if it counts its own only afterwards. So a kill can erase its vote for itself, unless it has led that term.
+     */
+    boolean mayHaveForgotten(Vote vote, long term) {
+        return vote.candidate().equals(id) && hasRestartedSince(vote.evidence()) && !hasLed(term);
+    }
+
     /** Returns a sentence to append if the node was killed after it had sent one of these messages, or else "". */
     String describeRestartSince(List<Send> evidence) {
-        boolean hasRestarted =
-                evidence.stream().anyMatch(send -> send.src().equals(id) && send.id() <= lastMessageIdBeforeKill);
-        return hasRestarted ? " It has restarted in between." : "";
+        return hasRestartedSince(evidence) ? " It has restarted in between." : "";
+    }
+
+    /** Whether the node was killed after it had sent one of these messages. */
+    boolean hasRestartedSince(List<Send> evidence) {
+        return evidence.stream().anyMatch(send -> send.src().equals(id) && send.id() <= lastMessageIdBeforeKill);
     }
 }

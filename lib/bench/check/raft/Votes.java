@@ -9,34 +9,26 @@ final class Votes {
     /** A vote, with the messages that show it. */
     record Vote(String candidate, List<Send> evidence) {}
 
-    private final Map<Long, Vote> firstVotes = new HashMap<>();
+    /** By term and then by candidate, in the order of the votes. A correct node has one candidate in each term. */
+    private final Map<Long, SequencedMap<String, Vote>> votesByTerm = new HashMap<>();
 
-    /** By term, another candidate for which the node has also voted. It is only shown to the user. */
-    private final Map<Long, String> secondCandidates = new HashMap<>();
-
-    void add(long term, Vote vote) {
-        Vote first = firstVotes.computeIfAbsent(term, _ -> vote);
-        if (!first.candidate.equals(vote.candidate)) {
-            secondCandidates.put(term, vote.candidate);
-        }
+    /** Notes a vote. It replaces the node's earlier vote for the same candidate in this term. */
+    void put(long term, Vote vote) {
+        votesByTerm.computeIfAbsent(term, _ -> new LinkedHashMap<>()).put(vote.candidate, vote);
     }
 
-    boolean hasVotedIn(long term) {
-        return firstVotes.containsKey(term);
+    /** Returns the node's votes in a term, with one for each candidate. */
+    Collection<Vote> in(long term) {
+        return votesByTerm.getOrDefault(term, Collections.emptyNavigableMap()).values();
     }
 
-    /** Returns the first vote of a term in which the node has voted. */
-    Vote firstIn(long term) {
-        return firstVotes.get(term);
+    /** Returns the node's vote for this candidate in a term, or empty if it has cast none. */
+    Optional<Vote> forCandidate(String candidate, long term) {
+        return in(term).stream().filter(vote -> vote.candidate.equals(candidate)).findFirst();
     }
 
     /** Returns whom the node has voted for in this term: "", "n1", or "n1,n2" if it has voted twice. */
     String describe(long term) {
-        Vote first = firstVotes.get(term);
-        if (first == null) {
-            return "";
-        }
-        String second = secondCandidates.get(term);
-        return second == null ? first.candidate : first.candidate + "," + second;
+        return in(term).stream().map(Vote::candidate).collect(Collectors.joining(","));
     }
 }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.check.Verdict;
+import bench.check.raft.ForgottenVote;
 import bench.check.raft.RaftChecker;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -107,11 +108,21 @@ public final class RaftCheck {
         if (!unreadFields.isEmpty()) {
             warnings.add(Finding.of(Code.RAFT_HALF_READ).with("fields", String.join("; ", unreadFields)));
         }
+        if (raft.violation().isEmpty() && raft.forgottenVote().isPresent()) {
+            warnings.add(warningOf(raft.forgottenVote().get()));
+        }
         if (expectsStableLeader) {
             Optional<String> needlessElections = raft.electionLog().describeNeedlessElections();
             needlessElections.ifPresent(why -> warnings.add(Finding.of(Code.NEEDLESS_ELECTIONS).with("why", why)));
         }
         return warnings.toArray(Finding[]::new);
+    }
+
+    public static Finding warningOf(ForgottenVote vote) {
+        return Finding.of(Code.RAFT_OWN_VOTE_FORGOTTEN)
+                .with("voter", vote.voter())
+                .with("term", vote.term())
+                .with("candidate", vote.otherCandidate());
     }
 
     /** Returns the notes for a run without a violation: how much was checked, and which rules were not. */

@@ -124,10 +124,19 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
         if (run.failure().isPresent()) {
             return "the simulator gave up";
         }
-        boolean isRestless = run.findings().stream().anyMatch(finding -> finding.is(Code.NEVER_AT_REST));
-        return Stream.concat(Stream.of(run.warning(), isRestless ? "traffic that does not come to rest" : ""),
-                        ProcessFallback.reasonFor(run).map("made on processes, because a node "::concat).stream())
-                .filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
+        List<String> warnings = new ArrayList<>();
+        if (!run.warning().isEmpty()) {
+            warnings.add(run.warning());
+        }
+        for (Finding finding : run.findings()) {
+            if (finding.is(Code.NEVER_AT_REST)) {
+                warnings.add("traffic that does not come to rest");
+            } else if (finding.is(Code.RAFT_OWN_VOTE_FORGOTTEN)) {
+                warnings.add("a candidate forgets its own vote");
+            }
+        }
+        ProcessFallback.reasonFor(run).ifPresent(reason -> warnings.add("made on processes, because a node " + reason));
+        return String.join(", ", warnings);
     }
 
     private static String cause(RunResult run) {

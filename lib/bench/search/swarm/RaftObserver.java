@@ -10,6 +10,7 @@ import bench.history.Journal;
 import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.run.result.RaftCheck;
 
 /**
  * Checks Raft's rules in one randomized run of a test without {@code --invariants raft}, if the run's messages look
@@ -65,8 +66,8 @@ public final class RaftObserver implements Journal {
     }
 
     /**
-     * Checks the run, once it has ended. Returns a warning if it breaks a rule, and otherwise a note on how much was
-     * checked. Returns empty if its messages cannot be read as Raft's.
+     * Checks the run, once it has ended. Returns a warning if it breaks a rule or has a forgotten vote, and otherwise a
+     * note on how much was checked. Returns empty if its messages cannot be read as Raft's.
      */
     public Optional<RunFinding> check() {
         if (!hasSeenTerm) {
@@ -104,6 +105,9 @@ public final class RaftObserver implements Journal {
         Optional<String> brokenRule = checker.brokenRuleTitle();
         if (brokenRule.isPresent()) {
             return Finding.of(Code.RAFT_RULE_BROKEN).with("rule", brokenRule.get());
+        }
+        if (checker.forgottenVote().isPresent()) {
+            return RaftCheck.warningOf(checker.forgottenVote().get());
         }
         boolean hasCheckedAllRules =
                 checker.suspendedRulesByReason().isEmpty() && checker.uncheckedRulesByMissingField().isEmpty();

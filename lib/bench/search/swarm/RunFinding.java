@@ -15,7 +15,11 @@ public record RunFinding(Finding finding, TestOptions shownBy) {
 
     /** The codes that a search takes over from its valid runs. A warning is reported once, with its run's command. */
     private static final List<Code> REPORTED_CODES =
-            List.of(Code.RAFT_RULES_SUSPENDED, Code.NEEDLESS_ELECTIONS, Code.NEVER_AT_REST);
+            List.of(
+                    Code.RAFT_RULES_SUSPENDED,
+                    Code.RAFT_OWN_VOTE_FORGOTTEN,
+                    Code.NEEDLESS_ELECTIONS,
+                    Code.NEVER_AT_REST);
 
     /** Returns the findings of a valid run that the search reports. */
     static List<RunFinding> of(RunResult validRun) {

@@ -19,7 +19,8 @@ final class OtherRunWarnings {
      * The warnings of {@code --invariants raft}. They count in any run, and may help to understand a failure. Other
      * warnings would only distract from a failure, so they are reported after a pass.
      */
-    private static final List<Code> ABOUT_RAFT_CHECK = List.of(Code.RAFT_HALF_READ, Code.NEEDLESS_ELECTIONS);
+    private static final List<Code> ABOUT_RAFT_CHECK =
+            List.of(Code.RAFT_HALF_READ, Code.RAFT_OWN_VOTE_FORGOTTEN, Code.NEEDLESS_ELECTIONS);
 
     private OtherRunWarnings() {}
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Violation;
+import bench.check.raft.ForgottenVote;
 import bench.check.raft.RaftChecker;
 import bench.check.raft.RaftTable;
 import bench.history.Event;
@@ -23,6 +24,12 @@ class RaftCheckerTest {
 
     /** The same, and then n2 leads term 2 by the vote of n0, whose entries may not have reached its disk. */
     private static final String REPLACED = REPLICATED + "2>0 ask 2 0@0; 0>2 vote 2 yes;";
+
+    /** Each log begins with three entries of term 1, and n0 wins term 2. */
+    private static final String BOOTSTRAP = "0>1 ask 2 3@1; 1>0 vote 2 yes;";
+
+    private static final Map<String, String> STARTS =
+            Map.of("-", "", "elected", ELECTED, "replicated", REPLICATED, "replaced", REPLACED, "bootstrap", BOOTSTRAP);
 
     /**
      * Plays steps such as {@code 0>1 append TERM INDEX@TERM COMMIT TERM…}, {@code 1>0 ack TERM yes}, {@code 0>1 JSON}
@@ -77,8 +84,7 @@ class RaftCheckerTest {
     }
 
     private static RaftChecker after(String start, String steps) {
-        return play(
-                Map.of("-", "", "elected", ELECTED, "replicated", REPLICATED, "replaced", REPLACED).get(start) + steps);
+        return play(STARTS.get(start) + steps);
     }
 
     private static String headline(RaftChecker checker) {
@@ -92,15 +98,29 @@ class RaftCheckerTest {
             textBlock =
 """
 Election Safety      | -          | 0>1 append 1 0@0 0; 2>1 append 1 0@0 0
-stale terms          | replicated | 1>2 ask 2 2@1; kill 1; 0>1 append 1 2@1 0; 1>0 ack 1 yes
+stale terms          | replicated | 1>2 ask 2 2@1; 0>1 append 1 2@1 0; 1>0 ack 1 yes
+stale terms          | replicated | 2>1 ask 2 2@1; 1>2 vote 2 yes; kill 1; 0>1 append 1 2@1 0; 1>0 ack 1 yes
+stale terms          | replicated | 1>2 ask 2 2@1; 2>1 vote 2 yes; 1>2 append 2 2@1 0; kill 1; \
+                                    0>1 append 1 2@1 0; 1>0 ack 1 yes
 one vote per term    | elected    | kill 1; 2>1 ask 1 0@0; 1>2 vote 1 yes
 one vote per term    | elected    | 2>0 ask 1 0@0; 0>2 vote 1 yes
+one vote per term    | elected    | kill 1; 1>2 ask 1 0@0
+one vote per term    | elected    | 0>1 append 1 0@0 0; kill 0; 2>0 ask 1 0@0; 0>2 vote 1 yes
+one vote per term    | elected    | kill 0; 2>0 ask 1 0@0; 0>2 vote 1 yes; 0>1 append 1 0@0 0
+one vote per term    | elected    | kill 0; 0>1 ask 1 0@0; 2>0 ask 1 0@0; 0>2 vote 1 yes
+one vote per term    | elected    | kill 0; 2>0 ask 1 0@0; 0>2 vote 1 yes; 0>1 ask 1 0@0
+one vote per term    | -          | 0>1 ask 1 0@0; kill 0; 2>0 ask 1 0@0; 0>2 vote 1 yes; \
+                                    1>0 ask 1 0@0; 0>1 vote 1 yes
 majority of votes    | -          | 0>1 ask 1 0@0; 1-0 vote 1 yes; 0-1 ask 2 0@0; arrive; 0>1 append 2 0@0 0
 majority of votes    | -          | 0>1 ask 1 0@0; 1-0 vote 1 yes; 0>1 append 1 0@0 0
 election restriction | replicated | 2>1 ask 2 1@1; 1>2 vote 2 yes
 election restriction | replaced   | 2>1 append 2 0@0 0 2; 1>2 ack 2 yes; 0>1 ask 3 2@1; 1>0 vote 3 yes
 Log Matching         | replicated | 0>2 {'type':'append_entries','term':1,'entries':[{'term':1,'x':2}]}
 consistency check    | replicated | 0>2 append 1 2@1 0; 2>0 ack 1 yes
+consistency check    | -          | 2-1 ask 1 0@0; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
+                                    0>1 append 2 1@1 0 2; 1>0 ack 2 yes
+consistency check    | bootstrap  | 0>1 append 2 4@2 0 2; 1>0 ack 2 yes
+commitment           | bootstrap  | 0>1 append 2 3@1 0 2; 1>0 ack 2 no; 0>1 append 2 3@1 4 2
 persistent log       | replicated | 0>1 append 1 0@0 0 1; 1>0 ack 1 yes; 0>1 append 1 2@1 2; 1>0 ack 1 no
 commitment           | replicated | 0>1 append 1 2@1 0 1; 1-0 ack 1 yes; 0>2 append 1 0@0 3
 commitment           | elected    | 0-2 append 1 0@0 0 1; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
@@ -134,6 +154,14 @@ a silent leader is killed    | elected    | kill 0; 0>1 ask 2 1@1; 1>0 vote 2 ye
                                             1>0 append 3 1@1 0; 0>1 ack 3 yes
 a term is saved lazily       | replaced   | 2>1 append 2 0@0 0; 1>2 ack 2 yes; kill 1; \
                                             0>1 append 1 2@1 0; 1>0 ack 1 yes
+a candidate's term is lost   | replicated | 1>2 ask 2 2@1; kill 1; 0>1 append 1 2@1 0; 1>0 ack 1 yes
+its own vote is lost         | elected    | kill 0; 2>0 ask 1 0@0; 0>2 vote 1 yes
+it asks again, and wins      | elected    | kill 0; 0>2 ask 1 0@0; 2>0 vote 1 yes; 0>2 append 1 0@0 0
+all logs are bootstrapped    | bootstrap  | 0>1 append 2 3@1 3 2; 1>0 ack 2 yes; 0>2 append 2 2@1 4 1 2; \
+                                            2>0 ack 2 yes
+a heartbeat commits them     | bootstrap  | 0>1 append 2 0@0 3; 1>0 ack 2 yes; 0>1 append 2 3@1 3 2
+a pre-vote names their term  | -          | 2>1 poll 1 1@1; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
+                                            0>1 append 2 1@1 0 2; 1>0 ack 2 yes
 a commit is inherited        | replicated | 1>2 ask 2 2@1; 2>1 vote 2 yes; 1>2 append 2 2@1 2
 an old entry is on all nodes | elected    | 0-2 append 1 0@0 0 1; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
                                             0>1 append 2 0@0 0 1; 1>0 ack 2 yes; 0>2 append 2 0@0 0 1; \
@@ -154,6 +182,15 @@ keys have another order      | elected    | 0>1 {'type':'AppendEntries','Term':1
         RaftChecker checker = after(start, steps);
         assertEquals("none", headline(checker));
         assertEquals(Map.of(), checker.suspendedRulesByReason());
+    }
+
+    @Test
+    void aSecondVoteIsNotedIfAKillMayHaveErasedTheFirst() {
+        RaftChecker secondVote = after("elected", "kill 0; 2>0 ask 1 0@0; 0>2 vote 1 yes");
+        assertEquals(Optional.of(new ForgottenVote("n0", 1, "n2")), secondVote.forgottenVote());
+
+        RaftChecker laterTerm = after("elected", "kill 0; 2>0 ask 2 0@0; 0>2 vote 2 yes");
+        assertEquals(Optional.empty(), laterTerm.forgottenVote());
     }
 
     @Test
