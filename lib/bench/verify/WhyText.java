@@ -6,6 +6,8 @@ import bench.base.text.Times;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Json;
+import bench.history.format.ValueText;
+import bench.net.Header;
 import bench.net.Message;
 import bench.scenario.Steps;
 import bench.search.why.NoReturn;
@@ -112,6 +114,10 @@ public final class WhyText {
 
     private static String body(long id, Steps steps) {
         String body = steps.body(id);
-        return body.length() <= LONGEST_BODY ? body : body.substring(0, LONGEST_BODY) + "…";
+        if (body.length() <= LONGEST_BODY) {
+            return body;
+        }
+        List<Object> mustStayVisible = List.of(Header.of(body).type());
+        return new ValueText(mustStayVisible).shorten(Json.tree(body), LONGEST_BODY);
     }
 }

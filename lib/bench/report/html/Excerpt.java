@@ -6,11 +6,15 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Json;
+import bench.history.format.ValueText;
+import bench.net.Header;
 import bench.net.Message;
 import bench.report.explain.Explanations;
 import bench.report.explain.Run;
 import bench.report.graph.MessageGraph;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Selects what the page shows of a journal that is too large. Log lines get a tenth of the page, and long values of
@@ -167,8 +171,25 @@ public final class Excerpt {
         } else {
             longBodies++;
         }
-        return send.withBody(JSON.createObjectNode().put("type", type(send))
-                .put("left out", "%,d characters".formatted(send.body().length())).toString());
+        return send.withBody(outlineOf(send));
+    }
+
+    /** Returns a body with only the type of a message, its length, and the numbers and booleans that fit. */
+    private String outlineOf(Event.Send send) {
+        ObjectNode outline = JSON.createObjectNode().put("type", type(send))
+                .put("left out", "%,d characters".formatted(send.body().length()));
+        for (Map.Entry<String, JsonNode> field : Json.tree(send.body()).properties()) {
+            String name = field.getKey();
+            if (!ValueText.isNumberOrBoolean(field.getValue()) || Header.NAMES.contains(name) || outline.has(name)) {
+                continue;
+            }
+            outline.set(name, field.getValue());
+            if (outline.toString().length() > LONG_BODY) {
+                outline.remove(name);
+                break;
+            }
+        }
+        return outline.toString();
     }
 
     private String type(Event.Send send) {

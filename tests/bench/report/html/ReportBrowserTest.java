@@ -284,6 +284,23 @@ class ReportBrowserTest {
     }
 
     @Test
+    void aShortenedMessageKeepsItsNumbers() throws IOException {
+        open();
+        String shorten = "return shortenJson(arguments[0], 80)";
+        String fits = "{\"data\":\"a,]\\\"\",\"list\":[[1],2]}";
+        assertEquals(fits, browser.executeScript(shorten, fits));
+        String longText = "{\"data\":\"%s\",\"id\":9007199254740993}".formatted("😀".repeat(99));
+        assertEquals("{\"data\":\"%s…\",\"id\":9007199254740993}".formatted("😀".repeat(17)),
+                browser.executeScript(shorten, longText));
+        String longList = "{\"a\":{\"list\":[%s[0]],\"ok\":true},\"term\":3}".formatted("[1234567],".repeat(99));
+        assertEquals("{\"a\":{\"list\":[[1234567],[1234567],[1234567],[1234567],…],\"ok\":true},\"term\":3}",
+                browser.executeScript(shorten, longList));
+        String manyNumbers = "{%s\"z\":0}".formatted("\"key\":1234567890,".repeat(99));
+        assertEquals("{%s\"key\":…".formatted("\"key\":1234567890,".repeat(4)),
+                browser.executeScript(shorten, manyNumbers));
+    }
+
+    @Test
     void noTextOfAStepBecomesMarkup() throws IOException {
         String markup = "\"></svg></script><img src=x onerror=document.title='taken'>";
         open(new Trace(List.of(stepWithText(Trace.Kind.MESSAGE, "n0 → <img>", markup)), 10, Extent.WHOLE, List.of(),

@@ -90,7 +90,7 @@ class ReportTest {
                         ? new Event.Lost(i, "n0", "n1", Event.Loss.CUT) : new Event.Recv(i, "n0", "n1"));
             }
             journal.record(1000, new Event.Send(1000, "n0", "c0",
-                    "{\"type\":\"read_ok\",\"messages\":[" + "1,".repeat(500) + "1]}"));
+                    "{\"type\":\"read_ok\",\"messages\":[" + "1,".repeat(500) + "1],\"term\":3}"));
         }
         String page = page(ReportSample.run("7 is lost").write(Optional.empty(), folder, 20_000));
         JsonNode head = headOf(page);
@@ -101,7 +101,7 @@ class ReportTest {
         assertTrue(shown < 200, shown + " messages are shown");
         assertEquals(1000, shown + head.path("omitted").path(0).path("count").asInt());
         assertTrue(journal.contains("\"event\":\"lost\",\"id\":501") && journal.contains("\"message\":501"));
-        assertTrue(journal.contains("{\"type\":\"read_ok\",\"left out\":\"1,033 characters\"}"));
+        assertTrue(journal.contains("{\"type\":\"read_ok\",\"left out\":\"1,042 characters\",\"term\":3}"));
     }
 
     @Test

@@ -211,7 +211,7 @@ class Diagram {
     if (of !== null) {
       this.tip.replaceChildren(
           element("strong", {}, describe(of)),
-          element("pre", {}, ...breakable(shorten(jsonOf(of, this.run), 600))));
+          element("pre", {}, ...breakable(shortenJson(jsonOf(of, this.run), 600))));
       const right = this.layout.width - this.tip.offsetWidth - 8;
       const above = y + 18 + this.tip.offsetHeight > this.layout.height && y > this.tip.offsetHeight + 18;
       this.tip.style.left = `${Math.max(4, Math.min(x + 14, right))}px`;

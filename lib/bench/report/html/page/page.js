@@ -180,7 +180,7 @@ class Page {
     byId("now-text").textContent = visible(describeEvent(event));
     const json = this.run.raw(event.kind === "receive" || event.kind === "lose" ? event.of.line : event.line);
     byId("now-json").hidden = json === "";
-    byId("now-json").replaceChildren(...breakable(shorten(json, MAX_JSON_LENGTH)));
+    byId("now-json").replaceChildren(...breakable(shortenJson(json, MAX_JSON_LENGTH)));
     byId("now-source").replaceChildren(...HEAD.stories.flatMap(story => story.source ?? [])
         .filter(excerpt => isSourceOf(excerpt, event.of, this.run)).map(excerpt => sourceFigure(excerpt)));
     this.views.show(event.time, this.filter);

@@ -115,12 +115,12 @@ class Stepper {
   /** The step's text abridges a message or a log line. This has them as the journal does. */
   messages({kind, messages, nanos, from}) {
     const logs = this.run.logs.filter(log => kind === "LOG" && log.time === nanos && from.includes(log.node));
-    const entry = (title, text) => [element("dt", {}, title), element("dd", {}, shorten(text, MAX_JSON_LENGTH))];
+    const entry = (title, text) => [element("dt", {}, title), element("dd", {}, text)];
     if (logs.length > 0) {
-      return entry(`${from[0]} logged`, logs.map(log => log.text).join("\n"));
+      return entry(`${from[0]} logged`, shorten(logs.map(log => log.text).join("\n"), MAX_JSON_LENGTH));
     }
     return messages.map(id => this.run.messagesById.get(id)).filter(message => message !== undefined)
-        .flatMap(message => entry(describe(message), jsonOf(message, this.run)));
+        .flatMap(message => entry(describe(message), shortenJson(jsonOf(message, this.run), MAX_JSON_LENGTH)));
   }
 }
 

@@ -37,6 +37,72 @@ function shorten(text, length) {
   return text.length <= length ? text : `${text.slice(0, length)}…`;
 }
 
+/** A string, a number or a word, or a single other character. */
+const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[\w.+-]+|[^]/g;
+
+/** Less than this leaves nothing to recognize a string or a list by. */
+const MIN_PART_LENGTH = 16;
+
+/**
+ * Shortens a JSON text. It cuts strings and lists first, so that numbers and booleans stay, and it never cuts a number.
+ * It works on tokens, because JSON.parse would round large integers.
+ */
+function shortenJson(json, length) {
+  if (json.length <= length) {
+    return json;
+  }
+  const tokens = json.match(JSON_TOKEN);
+  let kept = tokens;
+  for (const objectRoom of [Infinity, length / 2]) { // inner objects are cut only if strings and lists are not enough
+    for (let room = Math.floor(length * 0.9); room >= MIN_PART_LENGTH; room = Math.floor(room / 2)) {
+      kept = cutParts(tokens, room, objectRoom);
+      if (kept.join("").length <= length) {
+        return kept.join("");
+      }
+    }
+  }
+  let text = "";
+  for (const token of kept) {
+    if (text.length + token.length > length) {
+      break;
+    }
+    text += token;
+  }
+  return `${text}…`;
+}
+
+/** Returns the tokens with each string and list cut to about room characters, and each inner object to objectRoom. */
+function cutParts(tokens, room, objectRoom) {
+  const kept = [];
+  let length = 0;
+  const limits = []; // for each open list or object, the length at which the rest of it is left out
+  let skippedDepth = 0; // how many lists and objects must end before tokens are kept again
+  for (const token of tokens) {
+    const opens = token === "[" || token === "{";
+    const closes = token === "]" || token === "}";
+    if (skippedDepth > 0) {
+      skippedDepth += Number(opens) - Number(closes);
+      if (skippedDepth > 0) {
+        continue;
+      }
+    }
+    let text = token;
+    if (opens) {
+      limits.push(limits.length === 0 ? Infinity : length + (token === "[" ? room : objectRoom));
+    } else if (closes) {
+      limits.pop();
+    } else if (token === "," && length > limits.at(-1)) {
+      text = ",…";
+      skippedDepth = 1;
+    } else if (token.startsWith('"') && token.length > room) {
+      text = `${token.slice(0, room).replace(/[\uD800-\uDBFF]$/, "")}…"`; // without half of a surrogate pair
+    }
+    kept.push(text);
+    length += text.length;
+  }
+  return kept;
+}
+
 /** n2 before n10. */
 function byName(a, b) {
   return a.localeCompare(b, "en", {numeric: true});

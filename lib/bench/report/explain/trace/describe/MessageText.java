@@ -2,6 +2,7 @@ package bench.report.explain.trace.describe;
 
 import module java.base;
 import bench.base.text.Printable;
+import bench.history.format.ValueText;
 import bench.net.Header;
 import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.Timeline;
@@ -16,8 +17,11 @@ final class MessageText {
     /** A list or a map of records gets more characters, so that a few of the records are shown whole. */
     private static final int MAX_NESTED_LENGTH = 300;
 
-    /** Further fields are replaced with an ellipsis. */
-    private static final int MAX_FIELDS = 10;
+    /** Further fields are replaced with an ellipsis. This many numbers with their names fill about six lines. */
+    private static final int MAX_FIELDS = 24;
+
+    /** How many of the shown fields may be strings, lists or objects, each of which can take a line or more. */
+    private static final int MAX_LONG_FIELDS = 10;
 
     private final ValueText values;
     private final Timeline timeline;
@@ -51,23 +55,60 @@ final class MessageText {
     private String describeFields(MessageEntry message, String shownType) {
         JsonNode body = message.body();
         List<String> names = payloadNames(body).toList();
+        List<String> shownNames = chooseFields(body, names);
 
         StringBuilder text = new StringBuilder(Printable.shortened(shownType, MAX_VALUE_LENGTH));
-        for (String name : names.subList(0, Math.min(names.size(), MAX_FIELDS))) {
+        for (String name : shownNames) {
             // A field that is named like the type needs no label: echo "hi", and not echo echo="hi".
             boolean repeatsType = message.type().replace("_ok", "").equals(name);
             String label = repeatsType ? "" : Printable.shortened(name, MAX_VALUE_LENGTH) + "=";
             text.append(' ').append(label).append(describeValue(body.get(name)));
         }
-        if (names.size() > MAX_FIELDS) {
+        if (shownNames.size() < names.size()) {
             text.append(" …");
         }
         return text.toString();
     }
 
+    /**
+     * Returns the names of the fields to show, in the order of the message. If there are too many, it prefers fields
+     * with a value of the finding, then numbers and booleans, and then objects that have some.
+     */
+    private List<String> chooseFields(JsonNode body, List<String> names) {
+        if (names.size() <= MAX_LONG_FIELDS) {
+            return names;
+        }
+        Comparator<JsonNode> importantFirst =
+                Comparator.comparing(values::mentionsFinding)
+                        .thenComparing(ValueText::isNumberOrBoolean)
+                        .thenComparing(value -> ValueText.numbersOf(value).isPresent())
+                        .reversed();
+
+        Set<String> chosen = new HashSet<>();
+        int longFields = 0;
+        for (String name : names.stream().sorted(Comparator.comparing(body::get, importantFirst)).toList()) {
+            boolean isLong = !ValueText.isNumberOrBoolean(body.get(name));
+            if (isLong) {
+                longFields++;
+            }
+            if (chosen.size() < MAX_FIELDS && (!isLong || longFields <= MAX_LONG_FIELDS)) {
+                chosen.add(name);
+            }
+        }
+        return names.stream().filter(chosen::contains).toList();
+    }
+
     private String describeValue(JsonNode value) {
         boolean hasRecords = value.valueStream().anyMatch(JsonNode::isObject);
-        return values.shorten(value, hasRecords ? MAX_NESTED_LENGTH : MAX_VALUE_LENGTH);
+        if (hasRecords) {
+            return values.shorten(value, MAX_NESTED_LENGTH);
+        }
+
+        // An object, such as a library's message in an envelope, gets room for its numbers, unless it is a large map.
+        int numbersLength = ValueText.numbersOf(value).orElse("").length();
+        boolean isLargeMap = numbersLength > MAX_NESTED_LENGTH;
+        int length = isLargeMap ? MAX_VALUE_LENGTH : Math.min(MAX_VALUE_LENGTH + numbersLength, MAX_NESTED_LENGTH);
+        return values.shorten(value, length);
     }
 
     /** Shows the id of a request or a reply only if two open requests share it, which can mix up their replies. */

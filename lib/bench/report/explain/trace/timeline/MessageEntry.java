@@ -1,9 +1,9 @@
 package bench.report.explain.trace.timeline;
 
 import module java.base;
-import bench.base.text.Printable;
 import bench.history.Event;
 import bench.history.format.Json;
+import bench.history.format.ValueText;
 import bench.net.Header;
 import bench.net.Message;
 import bench.net.Service;
@@ -214,7 +214,7 @@ public final class MessageEntry extends Entry {
 
     /** Returns a value of a message as JSON text, shortened for a remark. */
     public static String abbreviate(JsonNode value) {
-        return Printable.shortened(value.toString(), MAX_BRIEF_LENGTH);
+        return ValueText.abbreviate(value, MAX_BRIEF_LENGTH);
     }
 
     /** Whether the body has nothing but a type and ids, as a plain acknowledgement does. */
