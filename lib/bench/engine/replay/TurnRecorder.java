@@ -110,7 +110,7 @@ final class TurnRecorder implements LineListener {
     private Optional<Frame> innermostUserFrame(Throwable exception) {
         Set<Frame> userFrames = new HashSet<>(lines);
         trigger.endedWait().ifPresent(wait -> userFrames.addAll(wait.stack()));
-        for (StackTraceElement element : exception.getStackTrace()) {
+        for (StackTraceElement element : HelperInternals.framesOfTask(exception.getStackTrace())) {
             Frame frame = Frame.of(element);
             if (userFrames.contains(frame) || isScriptClass(element.getClassName())) {
                 return Optional.of(frame);

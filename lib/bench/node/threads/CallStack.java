@@ -3,6 +3,8 @@ package bench.node.threads;
 import module java.base;
 import bench.finding.Frame;
 import bench.node.threads.classpath.JdkCopyNames;
+import bench.program.java.HelperClasses;
+import bench.program.java.HelperInternals;
 
 /**
  * Inspects the stacks of a simulated program's threads. Above all, it tells the program's own frames from those of the
@@ -75,6 +77,26 @@ public record CallStack(ThreadedProgram program) {
     /** Returns a suffix such as " at Node.java:12" for an exception, or "" if its stack has no line of the program. */
     String locationSuffix(Throwable thrown) {
         return innermostLine(thrown.getStackTrace()).map(line -> " at " + line).orElse("");
+    }
+
+    /**
+     * Whether the current thread runs a task of the helper's event loop that has only a library's code, such as {@code
+     * node.after(0, libraryTask::run)}. False if the helper itself is the caller, as when it logs a task's exception.
+     */
+    boolean isInLibraryTaskOfHelper() {
+        StackTraceElement[] trace = new Throwable().getStackTrace();
+        List<StackTraceElement> task = HelperInternals.framesOfTask(trace);
+        boolean isInEventLoop = task.size() < trace.length;
+        if (!isInEventLoop || task.stream().anyMatch(this::isInProgram)) {
+            return false;
+        }
+        Optional<StackTraceElement> caller = task.stream().filter(frame -> !isInJdkOrBench(frame)).findFirst();
+        return caller.isPresent() && !HelperClasses.contains(caller.get().getClassName());
+    }
+
+    private static boolean isInJdkOrBench(StackTraceElement frame) {
+        String className = JdkCopyNames.originalName(frame.getClassName());
+        return frame.getModuleName() != null || className.startsWith("java.") || className.startsWith("bench.");
     }
 
     /** Returns the name of a logging library's configuration file, if the current thread is inside such a library. */

@@ -152,9 +152,11 @@ public final class HiddenExceptions {
 
         Thrown thrown = describe(cause, fate);
         String fateName = fate.name().toLowerCase(Locale.ROOT);
-        node.observer.executes(frames.getFirst()); // so that a trace shows the log line at the line that threw
+        String text = "[hidden %s %s] %s: %s".formatted(fateName, thrown.type(), thrown.place(), thrown.text());
+        node.observer.executes(frames.getFirst());
+        node.observer.reportLog(text, frames.getFirst()); // so that a trace shows the text at the line that threw
         node.announce(thrown);
-        node.streams.log("[hidden %s %s] %s: %s".formatted(fateName, thrown.type(), thrown.place(), thrown.text()));
+        node.streams.log(text);
     }
 
     private Thrown describe(Throwable cause, Fate fate) {

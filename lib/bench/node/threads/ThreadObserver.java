@@ -122,12 +122,23 @@ public final class ThreadObserver implements LineListener {
         }
     }
 
-    /** Reports that the last executed line has added this text to the log. */
+    /**
+     * Reports that the last executed line has added this text to the log. The helper's event loop runs one task after
+     * another on the same thread. So if a task has only a library's code, the last line is that of an earlier task, and
+     * nothing is reported.
+     */
     void reportLog(String text) {
-        if (lastLine.isPresent()) {
-            Frame line = lastLine.get();
-            report(listener -> listener.logged(text, line));
+        if (replayListener.isEmpty() || lastLine.isEmpty()) {
+            return;
         }
+        if (!node.stack.isInLibraryTaskOfHelper()) {
+            reportLog(text, lastLine.get());
+        }
+    }
+
+    /** Reports that this line of the program is the reason for a text in the log. */
+    void reportLog(String text, Frame line) {
+        report(listener -> listener.logged(text, line));
     }
 
     @Override

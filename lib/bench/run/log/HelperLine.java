@@ -73,6 +73,9 @@ public record HelperLine(String code, List<String> arguments, String place, Stri
         if (!parts.matches()) {
             return Optional.empty();
         }
+        if (LoggerLines.hasHeader(line) && parts.group("place") == null) {
+            return Optional.empty(); // what looks like a tag is the name of a thread, as in "[handler] WARN …"
+        }
         List<String> tag = List.of(parts.group("tag").split(" "));
         List<String> arguments = tag.subList(1, tag.size());
         return Optional.of(new HelperLine(tag.getFirst(), arguments, parts.group("place"), parts.group("text")));

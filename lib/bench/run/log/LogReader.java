@@ -116,12 +116,18 @@ public final class LogReader {
      * Takes the next line of a Java node, and returns the exception that it reports, even if the line only mentions the
      * exception, without a stack trace. An exception that the node has printed itself gets its class but no frames, so
      * that the result is the same whether the node runs in-process or as a separate process.
+     *
+     * <p>A mention in the line of a logging library does not count; see {@link LoggerLines}.
      */
     public Optional<Thrown> readJava(long nanos, Event.Log log) {
         Optional<Thrown> recognized = read(nanos, log, _ -> {}).map(Supplier::get);
         Optional<Thrown> fromHelperOrSimulator = exceptionIn(log);
         if (fromHelperOrSimulator.isPresent() || HelperLine.parse(log.line()).isPresent()) {
             return fromHelperOrSimulator;
+        }
+
+        if (recognized.isEmpty() && LoggerLines.hasHeader(log.line())) {
+            return Optional.empty();
         }
 
         boolean isRecognizedInText = recognized.isPresent() && log.thrown().isEmpty();

@@ -20,6 +20,9 @@ public final class LoggedExceptions {
     /** A stack frame below an exception, as Java, JavaScript and C# print it, or Tcl's line in that position. */
     private static final Pattern FRAME = Pattern.compile("\\s+at \\S.*| {4}while executing");
 
+    /** What a real frame has, unlike a line such as "at index 5": a method's parentheses, or a line number. */
+    private static final Pattern CALL_OR_LINE_NUMBER = Pattern.compile("\\S\\(|\\S:\\d|<anonymous>|while executing");
+
     /** How an exception begins in those languages, such as {@code java.lang.IllegalStateException: }. */
     private static final Pattern EXCEPTION_CLASS =
             Pattern.compile("(?:Exception in thread \".*\" )?[\\w.$]*(?:Exception|Error)(?:: |$)");
@@ -106,6 +109,8 @@ public final class LoggedExceptions {
             exceptionStart = "";
         } else if (EXCEPTION_CLASS.matcher(line).lookingAt()) {
             exceptionStart = line;
+        } else if (!exceptionStart.isEmpty() && LoggerLines.hasHeader(line)) {
+            exceptionStart = ""; // it had no frames, and those of a later exception are not its own
         }
     }
 
@@ -130,7 +135,7 @@ public final class LoggedExceptions {
 
         // It may show that an earlier line was an exception, or be an exception itself.
         if (FRAME.matcher(line).matches()) {
-            return exceptionAboveFrame();
+            return exceptionAboveFrame(line);
         }
         if (line.strip().equals(RACKET_CONTEXT)) {
             return Optional.of(lastUnindentedLine);
@@ -155,12 +160,18 @@ public final class LoggedExceptions {
     }
 
     /** Returns the exception that the current frame belongs to, if this is the first frame of a new exception. */
-    private Optional<String> exceptionAboveFrame() {
+    private Optional<String> exceptionAboveFrame(String frame) {
         if (lastLine.isBlank() || isIndented(lastLine)) {
             return Optional.empty();
         }
+        boolean continuesLoggedText = LoggerLines.hasHeader(lastLine) && !CALL_OR_LINE_NUMBER.matcher(frame).find();
+        if (continuesLoggedText) {
+            return Optional.empty();
+        }
+
+        // The helper's line has reported the exception that it ends with. A logger's line has not.
+        boolean repeatsEarlierLine = secondLastLine.endsWith(lastLine) && !LoggerLines.hasHeader(secondLastLine);
         boolean isCause = lastLine.startsWith("Caused by: ");
-        boolean repeatsEarlierLine = secondLastLine.endsWith(lastLine);
         if (isCause || repeatsEarlierLine) {
             return Optional.empty();
         }

@@ -34,6 +34,13 @@ public record SourceLocation(String file, int line) {
                             + "|/lib/python\\d|/site-packages/|node_modules|/rustc/|/\\.cargo/"
                             + "|^(?:Maelstrom|Thread|Method)\\.java$).*");
 
+    /**
+     * Finds the frame of the helper's event loop, and the frames of its callers below it. Those include the script's
+     * call of {@code Maelstrom.serve}, which has no part in what a handler or a timer does.
+     */
+    private static final Pattern EVENT_LOOP_AND_CALLERS =
+            Pattern.compile("\\bat (?:[^\\s(]*/)?Maelstrom\\w*(?:\\$\\w+)?\\.loop\\(.*(?:\\R.*\\tat .*)*+");
+
     /** A longer number is no line number, and may not fit into an int. */
     private static final int MAX_LINE_DIGITS = 6;
 
@@ -50,8 +57,9 @@ public record SourceLocation(String file, int line) {
 
     /** Returns all lines of the user's own code that a log names, innermost first. */
     public static List<Frame> stackIn(String log) {
+        String tasks = EVENT_LOOP_AND_CALLERS.matcher(log).replaceAll("");
         List<Frame> frames =
-                PLACE.matcher(log).results().filter(SourceLocation::isUserCode).map(SourceLocation::toFrame).toList();
+                PLACE.matcher(tasks).results().filter(SourceLocation::isUserCode).map(SourceLocation::toFrame).toList();
         return log.contains(PYTHON_TRACE_MARKER) ? frames.reversed() : frames;
     }
 

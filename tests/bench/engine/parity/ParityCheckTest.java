@@ -223,6 +223,7 @@ class ParityCheckTest {
 """
 0 | if (!shared && count++ == 0) Thread.sleep(6_000);
 0 | if (!shared) throw new TimeoutException();
+0 | if (!shared) System.err.println("[main] WARN org.example.Peer - retrying after java.io.IOException: closed");
 0 | if (Math.random() < 0.3) new IllegalStateException().printStackTrace();
 0 | int now = (int) (System.nanoTime() / 1_000_000); if (shared && now == count) throw null; count = now;
 1 | new Thread(() -> count = 1).start(); while (!shared && count == 0) { } if (count == 0) return "early";

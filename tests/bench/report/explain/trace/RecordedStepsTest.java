@@ -372,6 +372,48 @@ class RecordedStepsTest {
     }
 
     @Test
+    void aLongMessageKeepsItsNumbersAndBooleans() throws IOException {
+        runScript(
+                """
+                record Append(String data, long term, long prevLogIndex, long prevLogTerm, long commitIndex,
+                        long sequenceNumber, boolean isHeartbeat, String more) {}
+                record Envelope(Append append, String a, String b, String c, String d, String e, String f,
+                        String g, String h, String i, String j, long epoch) {}
+                node.on(Broadcast.class, request -> {
+                    Append append = new Append("x".repeat(500), 3, 11, 2, 10, 77, false, "y".repeat(500));
+                    node.send("n1", new Envelope(append, "", "", "", "", "", "", "", "", "", "", 9));
+                    return new BroadcastOk();
+                });
+                node.hear(Envelope.class, (_, _) -> { });\
+                """,
+                "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
+        for (String number :
+                List.of("term\":3", "index\":11", "term\":2", "index\":10", "number\":77", "heartbeat\":false")) {
+            row(number, -1);
+        }
+        row("epoch=9 …", -1);
+    }
+
+    /** {@code Thread.dumpStack} stands for a library's task, and the thread for a library that needs threads. */
+    @Tag("slow")
+    @Test
+    void whatALibrarysTaskLogsHasNoLineOfTheScript() throws IOException {
+        runScript(
+                """
+                Thread.startVirtualThread(() -> { }).join();
+                node.on(Broadcast.class, request -> {
+                    node.after(0, Thread::dumpStack);
+                    return new BroadcastOk();
+                });
+                node.after(50, () -> node.log("my own text"));\
+                """,
+                "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
+        String libraryRow = screen.get(row("logs: java.lang.Exception", -1));
+        assertTrue(libraryRow.endsWith("Stack trace"), String.join("\n", screen));
+        assertNames("logs: my own text", "my own text");
+    }
+
+    @Test
     void aFewRecordsAreShownWhole() throws IOException {
         runScript(
                 """
