@@ -1,0 +1,66 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The example on MicroRaft does what its README says. All these tests are slow, because building the example downloads
+ * the library.
+ */
+@Tag("slow")
+class MicroRaftExampleTest {
+
+    private static final Path EXAMPLES = Shell.home().resolve("lib/examples");
+    private static final Path NODE = EXAMPLES.resolve("microraft/microraft_kv.java");
+    private static final Path SCENARIO = EXAMPLES.resolve("microraft/abandoned-pre-vote.scenario");
+
+    @TempDir Path folder;
+
+    @Test
+    void passesAnOfficialRunOnTheSimulatorWithTheSameHistoryEachTime() throws IOException {
+        JsonResult first = officialRun();
+        assertEquals(0, first.status(), first::toString);
+        assertEquals("sim", first.engine());
+        assertTrue(first.codes().contains("raft-rules-held"), first::toString);
+        String logs = stored("node-logs/n0.log") + stored("node-logs/n1.log") + stored("node-logs/n2.log");
+        assertTrue(logs.contains("snapshot is installed"), "the library's log shows that a snapshot has been sent");
+        assertFalse(logs.contains("ERROR"), "the library logs an exception of the adapter, and goes on");
+
+        String history = stored("history.edn");
+        officialRun();
+        assertEquals(history, stored("history.edn"));
+    }
+
+    @Test
+    void stallsBecauseAFollowerTimesOutOnlyOnce() throws IOException {
+        JsonResult result = replayOn(NODE);
+        assertEquals(1, result.status(), result::toString);
+        assertTrue(result.output().out().contains("Invalid: stalled-majority"), result::toString);
+
+        // n0 loses its leader twice, but notices only the first time.
+        Stream<String> timeouts = stored("node-logs/n0.log").lines().filter(line -> line.contains("are timed-out"));
+        assertEquals(1, timeouts.count());
+    }
+
+    @Test
+    void aCorrectRaftPassesTheScenario() {
+        JsonResult result = replayOn(EXAMPLES.resolve("plain_raft.java"));
+        assertEquals(0, result.status(), result::toString);
+    }
+
+    private JsonResult officialRun() {
+        return JsonResult.run(folder, "challenge", "7c", NODE.toString(), "--seed", "1v6");
+    }
+
+    private JsonResult replayOn(Path node) {
+        return JsonResult.run(folder, "test", "--scenario", SCENARIO.toString(), "--bin", node.toString());
+    }
+
+    private String stored(String file) throws IOException {
+        return Files.readString(folder.resolve("store/latest").resolve(file));
+    }
+}
