@@ -13,14 +13,10 @@ import tools.jackson.databind.JsonNode;
  * A value of a broadcast, or a write of a transaction, that a later read has missed. It says where the value's way from
  * node to node has ended.
  *
- * <p>A message counts as carrying the value if the value's number is in its body, and for a write also the key's.
- *
  * @param reader    the node whose read lacks the value
  * @param readNanos when that read ended
  */
-public record MissedValue(Write write, String reader, long readNanos) {
-
-    private static final Pattern NUMBER = Pattern.compile("-?\\d+");
+public record MissedValue(ClientWrite write, String reader, long readNanos) {
 
     /** Where a value's way has ended, the furthest first. Its <i>origin</i> is the node that got it from a client. */
     public enum End {
@@ -42,28 +38,6 @@ public record MissedValue(Write write, String reader, long readNanos) {
         NOT_SENT
     }
 
-    /**
-     * A client's request to store a value.
-     *
-     * @param key empty for a broadcast
-     */
-    record Write(String origin, long nanos, Optional<String> key, String value) {
-
-        boolean isIn(String body) {
-            if (!body.contains(value)) {
-                return false;
-            }
-            Set<String> numbers = new HashSet<>();
-            for (Map.Entry<String, JsonNode> field : Json.tree(body).properties()) {
-                if (!Header.NAMES.contains(field.getKey())) {
-                    String withoutNodeNames = field.getValue().toString().replaceAll("\"n\\d+\"", "");
-                    NUMBER.matcher(withoutNodeNames).results().forEach(number -> numbers.add(number.group()));
-                }
-            }
-            return numbers.contains(value) && key.map(numbers::contains).orElse(true);
-        }
-    }
-
     /** Returns how far the value got that a violation misses. Empty if it misses none, or if that is unknown. */
     static Optional<End> endOfWay(Violation violation, Run run) {
         return find(violation, run).flatMap(missed -> missed.follow(run));
@@ -77,7 +51,8 @@ public record MissedValue(Write write, String reader, long readNanos) {
         return switch (violation.anomaly()) {
             case "lost" -> {
                 String value = Json.write(violation.values().getFirst());
-                yield missedBy(last, writes(run).stream().filter(write -> write.value.equals(value)), run);
+                Stream<ClientWrite> writes = ClientWrite.allIn(run).stream();
+                yield missedBy(last, writes.filter(write -> write.value().equals(value)), run);
             }
             case "wrong-reply" -> missedBy(last, absentFromReply(last, run), run);
             case "diverged-replicas" -> onlyWriteOf(Json.write(violation.values().getFirst()), run);
@@ -85,76 +60,53 @@ public record MissedValue(Write write, String reader, long readNanos) {
         };
     }
 
-    private static Optional<MissedValue> missedBy(Op read, Stream<Write> writes, Run run) {
+    private static Optional<MissedValue> missedBy(Op read, Stream<ClientWrite> writes, Run run) {
         Optional<String> reader = Optional.ofNullable(run.nodeOf(read));
         return writes.findFirst().flatMap(write -> reader.map(node -> new MissedValue(write, node, read.time())));
     }
 
     /** If two nodes differ in a key that was written only once, one of them lacks that write. This takes the peer. */
     private static Optional<MissedValue> onlyWriteOf(String key, Run run) {
-        List<Write> ofKey = writes(run).stream().filter(write -> write.key.equals(Optional.of(key))).toList();
+        List<ClientWrite> ofKey = ClientWrite.allIn(run).stream().filter(write -> write.hasKey(key)).toList();
         if (ofKey.size() != 1 || run.nodes().size() != 2) {
             return Optional.empty();
         }
-        Write write = ofKey.getFirst();
-        Optional<String> peer = run.nodes().stream().filter(node -> !node.equals(write.origin)).findFirst();
+        ClientWrite write = ofKey.getFirst();
+        Optional<String> peer = run.nodes().stream().filter(node -> !node.equals(write.origin())).findFirst();
         return peer.map(node -> new MissedValue(write, node, Long.MAX_VALUE));
     }
 
     /** Returns the writes of earlier requests that a reply of the quiet run should show, but does not. */
-    private static Stream<Write> absentFromReply(Op end, Run run) {
+    private static Stream<ClientWrite> absentFromReply(Op end, Run run) {
         JsonNode reply = Json.tree(Json.write(end.value()));
         long beginNanos = run.history.invocationOf(end).time();
-        List<Write> earlier = writes(run).stream().filter(write -> write.nanos < beginNanos).toList();
+        List<ClientWrite> earlier =
+                ClientWrite.allIn(run).stream().filter(write -> write.nanos() < beginNanos).toList();
         if (reply.path("messages").isArray()) {
             List<String> returned = reply.path("messages").valueStream().map(JsonNode::toString).toList();
-            return earlier.stream().filter(write -> !returned.contains(write.value));
+            return earlier.stream().filter(write -> !returned.contains(write.value()));
         }
 
-        List<Write> absent = new ArrayList<>();
+        List<ClientWrite> absent = new ArrayList<>();
         Set<String> ownKeys = new HashSet<>();
         for (JsonNode step : reply.path("txn")) {
             String key = step.path(1).toString();
-            if (isWrite(step)) {
+            if (ClientWrite.isWrite(step)) {
                 ownKeys.add(key);
             } else if (!ownKeys.contains(key)) {
                 earlier.reversed().stream()
-                        .filter(write -> write.key.equals(Optional.of(key)))
+                        .filter(write -> write.hasKey(key))
                         .findFirst()
-                        .filter(newest -> !newest.value.equals(step.path(2).toString()))
+                        .filter(newest -> !newest.value().equals(step.path(2).toString()))
                         .ifPresent(absent::add);
             }
         }
         return absent.stream();
     }
 
-    /** Returns what clients have asked the nodes to store, the oldest first. */
-    private static List<Write> writes(Run run) {
-        List<Write> writes = new ArrayList<>();
-        run.replay((nanos, event) -> {
-            if (event instanceof Event.Send send && Message.isClient(send.src())) {
-                JsonNode request = Json.tree(send.body());
-                if (request.has("message")) {
-                    writes.add(new Write(send.dest(), nanos, Optional.empty(), request.get("message").toString()));
-                }
-                for (JsonNode step : request.path("txn")) {
-                    if (isWrite(step)) {
-                        Optional<String> key = Optional.of(step.path(1).toString());
-                        writes.add(new Write(send.dest(), nanos, key, step.path(2).toString()));
-                    }
-                }
-            }
-        });
-        return writes;
-    }
-
-    private static boolean isWrite(JsonNode step) {
-        return step.path(0).toString().equals("\"w\"");
-    }
-
     /** Returns the furthest point that the value has reached. Empty if that does not explain why it is missed. */
     private Optional<End> follow(Run run) {
-        if (reader.equals(write.origin)) {
+        if (reader.equals(write.origin())) {
             return Optional.of(End.NOT_KEPT);
         }
         List<String> nodes = run.nodes();
@@ -162,7 +114,7 @@ public record MissedValue(Write write, String reader, long readNanos) {
         Set<Long> inFlight = new HashSet<>();
         Set<String> stores = new HashSet<>();
         run.replay((nanos, event) -> {
-            if (nanos < write.nanos || nanos > readNanos) {
+            if (nanos < write.nanos() || nanos > readNanos) {
                 return;
             }
             switch (event) {
@@ -192,26 +144,29 @@ public record MissedValue(Write write, String reader, long readNanos) {
         if (Message.isClient(send.dest())) {
             return send.src().equals(reader);
         }
-        return send.src().equals(write.origin) || send.dest().equals(reader) || !nodes.contains(send.dest());
+        return send.src().equals(write.origin()) || send.dest().equals(reader) || !nodes.contains(send.dest());
     }
 
     /** Whether the key has another write, which may have replaced this one before its origin could send it. */
     private boolean hasRivalWrite(Run run) {
-        return write.key.isPresent() && writes(run).stream().filter(other -> other.key.equals(write.key)).count() > 1;
+        if (write.key().isEmpty()) {
+            return false;
+        }
+        return ClientWrite.allIn(run).stream().filter(other -> other.hasKey(write.key().get())).count() > 1;
     }
 
     /** Returns what a node's message shows that does not carry the value to the reader or to a store. */
     private Optional<End> shownBy(Event.Send send, boolean hasValue) {
         if (Message.isClient(send.dest())) {
             // In the reply to a transaction, the two numbers may belong to different steps.
-            boolean isReturned = hasValue && write.key.isEmpty() && send.src().equals(reader);
+            boolean isReturned = hasValue && write.key().isEmpty() && send.src().equals(reader);
             return isReturned ? Optional.of(End.FORGOTTEN) : Optional.empty();
         }
-        if (!send.src().equals(write.origin)) {
+        if (!send.src().equals(write.origin())) {
             return Optional.empty();
         }
         if (hasValue) {
-            return Optional.of(send.dest().equals(write.origin) ? End.SENT_TO_ITSELF : End.SENT_ELSEWHERE);
+            return Optional.of(send.dest().equals(write.origin()) ? End.SENT_TO_ITSELF : End.SENT_ELSEWHERE);
         }
         return Header.of(send.body()).isReply() ? Optional.empty() : Optional.of(End.LEFT_OUT);
     }
