@@ -1,5 +1,8 @@
 package bench.check.raft;
 
+import module java.base;
+import bench.check.raft.RaftMessage.AppendEntries;
+import bench.check.raft.RaftMessage.Reply;
 import bench.check.raft.RaftMessage.Request;
 import bench.history.Event.Send;
 import tools.jackson.databind.JsonNode;
@@ -20,5 +23,28 @@ record Delivery(
 
     boolean isFrom(String node) {
         return send.src().equals(node);
+    }
+
+    /**
+     * Returns the part of this delivery to which an accepting reply binds its sender. That is the whole request, unless
+     * the reply names an index in the middle of the request's entries. For example:
+     *
+     * <ol>
+     * <li>n1 has committed entry 7.
+     * <li>A new leader sends it the entries 6 to 9.
+     * <li>n1 ignores them, as etcd's raft does, and reports a success with index 7. It need not have entries 8 and 9.
+     * </ol>
+     */
+    Delivery confirmedBy(Reply reply) {
+        if (!(request instanceof AppendEntries append)) {
+            return this;
+        }
+        long confirmedIndex = append.end().index();
+        for (long index : reply.indexes()) {
+            if (index > append.previous().index()) {
+                confirmedIndex = Math.min(confirmedIndex, index);
+            }
+        }
+        return new Delivery(send, append.upTo(confirmedIndex), msgId, promise, acknowledgedPrefix);
     }
 }

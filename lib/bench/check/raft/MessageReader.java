@@ -48,9 +48,11 @@ final class MessageReader {
     /** The fields of one JSON object that Raft uses. A null value counts as missing. */
     final class Body {
 
+        private final JsonNode object;
         private final Map<Field, JsonNode> values = new EnumMap<>(Field.class);
 
         private Body(JsonNode object) {
+            this.object = object;
             object.forEachEntry((name, value) -> {
                 Optional<Field> field = fieldsByName.computeIfAbsent(name, Field::named);
                 if (field.isPresent() && !value.isNull()) {
@@ -95,9 +97,20 @@ final class MessageReader {
                 return Optional.of(Reply.toVoteRequest(readTerm(), isGranted && !isPreVote));
             }
             if (has(Field.SUCCESS)) {
-                return Optional.of(Reply.toLeader(readTerm(), readBoolean(Field.SUCCESS)));
+                return Optional.of(Reply.toLeader(readTerm(), readBoolean(Field.SUCCESS), readIndexes()));
             }
             return Optional.empty();
+        }
+
+        /** Returns the numbers in all fields with a name such as {@code index} or {@code matchIndex}. */
+        private List<Long> readIndexes() {
+            List<Long> indexes = new ArrayList<>();
+            object.forEachEntry((name, value) -> {
+                if (isNumber(value) && name.toLowerCase(Locale.ROOT).endsWith("index")) {
+                    indexes.add(value.asLong());
+                }
+            });
+            return indexes;
         }
 
         /** Whether this is the reply to a request for votes. If it has both kinds of flag, its type decides. */

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  * for the {@link #violation}.
  *
  * <p>Three principles decide what a message proves. A message binds its sender as soon as it is sent, but counts for
- * its receiver only once it is delivered. A reply that accepts a request confirms exactly what the request asked for,
+ * its receiver only once it is delivered. A reply that accepts a request confirms no more than the request asked for,
  * whatever else the reply says. And where the messages leave any doubt, the node is taken to be correct.
  *
  * <p>This class follows the messages, and keeps a {@link Server} for each node. Most rules are in {@link Elections},
@@ -285,7 +285,7 @@ public final class RaftChecker implements Journal {
 
         if (reply.isAccepted()) {
             sender.noteTerm(delivery.request().term());
-            onAcceptance(sender, send, delivery);
+            onAcceptance(sender, send, delivery, delivery.confirmedBy(reply));
         } else {
             sender.noteTerm(reply.term());
             followerRules.onRefusal(sender, send, reply, delivery);
@@ -304,17 +304,21 @@ public final class RaftChecker implements Journal {
         }
     }
 
-    private void onAcceptance(Server sender, Send reply, Delivery delivery) {
+    /**
+     * Handles a granted vote or an acknowledgement. Both sides get the benefit of the doubt: the sender is bound only
+     * to the part that it has confirmed, but a leader may count the whole request.
+     */
+    private void onAcceptance(Server sender, Send reply, Delivery delivery, Delivery confirmed) {
         checkStaleTerm(reply, delivery);
         Request request = delivery.request();
         List<Send> evidence = List.of(delivery.send(), reply);
-        sender.promises.noteAccepted(request, evidence);
+        sender.promises.noteAccepted(confirmed.request(), evidence);
 
         if (request instanceof RequestVote) {
             elections.checkGrantedVote(sender, reply, delivery);
             onArrival.put(reply.id(), () -> onVoteArrival(reply, delivery));
         } else {
-            followerRules.onAcceptance(sender, reply, delivery);
+            followerRules.onAcceptance(sender, reply, confirmed);
             Term.Ack ack = new Term.Ack(request.end().index(), evidence);
             onArrival.put(reply.id(), () -> replication.noteAckArrival(request.term(), sender.id, ack));
         }

@@ -45,6 +45,12 @@ sealed interface RaftMessage {
         public Position end() {
             return entries.isEmpty() ? previous : entries.getLast();
         }
+
+        /** Returns this request without its entries after an index. */
+        AppendEntries upTo(long index) {
+            List<Position> kept = entries.stream().filter(entry -> entry.index() <= index).toList();
+            return new AppendEntries(term, previous, kept, leaderCommit);
+        }
     }
 
     /** A leader's snapshot, which replaces all entries up to and including {@code end}. */
@@ -56,15 +62,16 @@ sealed interface RaftMessage {
      * @param term       0 if the reply names no term
      * @param isVote     whether this answers a {@link RequestVote}, rather than entries or a snapshot
      * @param isAccepted the value of {@code vote_granted} or {@code success}
+     * @param indexes    the log indexes in a reply to a leader. Raft's paper has none there, but libraries add them
      */
-    record Reply(long term, boolean isVote, boolean isAccepted) implements RaftMessage {
+    record Reply(long term, boolean isVote, boolean isAccepted, List<Long> indexes) implements RaftMessage {
 
         static Reply toVoteRequest(long term, boolean isGranted) {
-            return new Reply(term, /* isVote= */ true, isGranted);
+            return new Reply(term, /* isVote= */ true, isGranted, List.of());
         }
 
-        static Reply toLeader(long term, boolean isSuccess) {
-            return new Reply(term, /* isVote= */ false, isSuccess);
+        static Reply toLeader(long term, boolean isSuccess, List<Long> indexes) {
+            return new Reply(term, /* isVote= */ false, isSuccess, indexes);
         }
     }
 }

@@ -115,6 +115,9 @@ majority of votes    | -          | 0>1 ask 1 0@0; 1-0 vote 1 yes; 0-1 ask 2 0@0
 majority of votes    | -          | 0>1 ask 1 0@0; 1-0 vote 1 yes; 0>1 append 1 0@0 0
 election restriction | replicated | 2>1 ask 2 1@1; 1>2 vote 2 yes
 election restriction | replaced   | 2>1 append 2 0@0 0 2; 1>2 ack 2 yes; 0>1 ask 3 2@1; 1>0 vote 3 yes
+election restriction | replicated | 0>1 append 1 1@1 2 1 1; \
+                                    1>0 {'term':1,'success':true,'index':3,'last_log_index':0}; \
+                                    2>1 ask 2 2@1; 1>2 vote 2 yes
 Log Matching         | replicated | 0>2 {'type':'append_entries','term':1,'entries':[{'term':1,'x':2}]}
 consistency check    | replicated | 0>2 append 1 2@1 0; 2>0 ack 1 yes
 consistency check    | -          | 2-1 ask 1 0@0; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
@@ -162,6 +165,8 @@ all logs are bootstrapped    | bootstrap  | 0>1 append 2 3@1 3 2; 1>0 ack 2 yes;
 a heartbeat commits them     | bootstrap  | 0>1 append 2 0@0 3; 1>0 ack 2 yes; 0>1 append 2 3@1 3 2
 a pre-vote names their term  | -          | 2>1 poll 1 1@1; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
                                             0>1 append 2 1@1 0 2; 1>0 ack 2 yes
+only a part is acknowledged  | replicated | 0>1 append 1 1@1 2 1 1; 1>0 {'term':1,'success':true,'matchIndex':2}; \
+                                            2>1 ask 2 2@1; 1>2 vote 2 yes
 a commit is inherited        | replicated | 1>2 ask 2 2@1; 2>1 vote 2 yes; 1>2 append 2 2@1 2
 an old entry is on all nodes | elected    | 0-2 append 1 0@0 0 1; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
                                             0>1 append 2 0@0 0 1; 1>0 ack 2 yes; 0>2 append 2 0@0 0 1; \
