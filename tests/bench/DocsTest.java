@@ -48,8 +48,8 @@ class DocsTest {
         for (String name : List.of("lib", "broadcast.java")) {
             Files.createSymbolicLink(WORKPLACE.folder().resolve(name), Shell.home().resolve(name));
         }
-        String command =
-                Files.readAllLines(README).stream().filter(line -> line.startsWith("    ")).findFirst().orElseThrow();
+        String withoutCode = JAVA.matcher(Files.readString(README)).replaceAll("");
+        String command = withoutCode.lines().filter(line -> line.startsWith("    ")).findFirst().orElseThrow();
         Shell.Result result = Shell.in(WORKPLACE.folder()).run("", "sh", "-c", command + " --engine sim");
         assertEquals(0, result.status(), result::toString);
         assertTrue(result.out().contains("Everything looks good!"), result::toString);
@@ -243,6 +243,17 @@ class DocsTest {
                         "--seed",
                         "1v6");
         assertEquals(0, result.status(), result::toString);
+    }
+
+    @Test
+    void theLinesToTypeOnTheHelpersPageGetTheirReplies() throws IOException {
+        String typed =
+                Files.readAllLines(MANUAL.resolve("helper.md")).stream()
+                        .filter(line -> line.startsWith("    {\"src\""))
+                        .map(line -> line.strip() + "\n")
+                        .collect(Collectors.joining());
+        Shell.Result result = Shell.in(Shell.home()).run(typed, "lib/bin/jbang", "echo.java");
+        assertEquals(Set.of("init_ok", "echo_ok"), matches("\"type\":\"(\\w+)\"", result.out()), result::toString);
     }
 
     @Test
