@@ -37,8 +37,9 @@ record FailureCommand(Context context, TestSpec spec, TestResult result) {
      */
     private List<String> commandArguments(TestOptions options, List<String> runSelection) throws IOException {
         // Only a level tests the elections alone, and only a level stops a run at its limit on messages.
-        boolean needsLevel =
-                origin().runBeforeElectionCheck().isPresent() || origin().originalRun().limitStop().isPresent();
+        boolean hasTestedElections = origin().runBeforeElectionCheck().isPresent();
+        boolean wasStoppedAtLimit = origin().originalRun().limitStop().isPresent();
+        boolean needsLevel = hasTestedElections || wasStoppedAtLimit;
         if (needsLevel || isUnchangedLevel(options)) {
             Catalogue.Challenge level = Catalogue.require(spec.level().orElseThrow());
             return new LevelCommand(context, level).arguments(spec, runSelection);

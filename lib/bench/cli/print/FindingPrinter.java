@@ -24,7 +24,7 @@ import bench.report.explain.trace.print.LastScreen;
  * <p>A long trace is abridged. So the caller must pass the {@link Printed} result to a {@link FooterPrinter}, which
  * stores the whole trace and names its file.
  *
- * @param isBrief whether {@code print} shows only the {@link BriefFindings}, and no routine steps of init and topology
+ * @param isBrief   whether to print only the {@link BriefFindings}, without the routine steps of init and topology
  * @param direction a sentence on what to try next, which is printed below the sentences of the first error
  */
 public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief, Optional<String> direction) {
@@ -68,18 +68,19 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief,
     }
 
     public FindingPrinter(TerminalStream out, Medium medium) {
-        this(out, medium, false, Optional.empty());
+        this(out, medium, /* isBrief= */ false, /* direction= */ Optional.empty());
     }
 
+    /** Returns a printer for the brief result that {@code maelstrom watch} shows after a save. */
     public static FindingPrinter brief(TerminalStream out, Medium medium, Optional<String> direction) {
-        return new FindingPrinter(out, medium, true, direction);
+        return new FindingPrinter(out, medium, /* isBrief= */ true, direction);
     }
 
     /** Prints the errors and warnings, with an abridged trace if the whole trace is long. */
     public Printed print(Explanations findings) {
         if (isBrief) {
-            return printProblems(
-                    withDirection(BriefFindings.of(findings)).shownProblems(), ExplanationLayout::ofFailureInBrief);
+            Explanations brief = withDirection(BriefFindings.of(findings));
+            return printProblems(brief.shownProblems(), ExplanationLayout::ofFailureInBrief);
         }
         return printProblems(findings.shownProblems(), ExplanationLayout::ofFailure);
     }
@@ -110,7 +111,10 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief,
         return new Printed(Optional.empty(), hasTitleScrolledAway);
     }
 
-    /** Adds the direction to the first finding. There is none if a profile has explained the failure. */
+    /**
+     * Returns the findings with the {@link #direction} below the first of them. The findings are empty if the caller
+     * prints the explanation in another way, for example as a profile.
+     */
     private Explanations withDirection(Explanations findings) {
         if (direction.isEmpty() || findings.ranked().isEmpty()) {
             return findings;

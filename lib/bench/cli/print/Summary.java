@@ -19,7 +19,6 @@ import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
-import bench.run.result.LimitStop;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
 
@@ -199,9 +198,9 @@ public final class Summary {
         RunResult run = report.run();
         if (run.upstream().isPresent()) {
             Optional.ofNullable(Figures.of(report.results()).msgsPerOp()).ifPresent(figure -> messages(figure, ""));
-        } else if (run.limitStop().orElse(null) instanceof LimitStop stop) {
+        } else if (run.limitStop().isPresent()) {
             String limit = limit(run.verdicts().get(Judge.LIMITS), Judge.MSGS_PER_OP, "");
-            figure("Messages", List.of(stop.describeRate() + limit));
+            figure("Messages", List.of(run.limitStop().get().describeRate() + limit));
         } else if (run.failure().isEmpty() && run.operations() > 0) {
             messages(run.stats().serverMessagesPerOp(run.operations()),
                     limit(run.verdicts().get(Judge.LIMITS), Judge.MSGS_PER_OP, ""));

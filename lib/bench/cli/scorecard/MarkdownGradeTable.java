@@ -78,9 +78,11 @@ final class MarkdownGradeTable implements GradeTable {
             return "valid";
         }
         if (result.isValid()) {
-            List<String> repeats =
-                    result.findings().warningCommands().stream().map(". Repeat: `%s`"::formatted).toList();
-            return "valid, with a warning: " + GradeText.reason(result) + String.join("", repeats);
+            StringBuilder text = new StringBuilder("valid, with a warning: " + GradeText.reason(result));
+            for (String command : result.findings().warningCommands()) {
+                text.append(". Repeat: `%s`".formatted(command));
+            }
+            return text.toString();
         }
         String sentence = GradeText.reason(result).replaceFirst("(?<![.!?])$", "."); // adds a missing full stop
         return "%s: %s Repeat: `%s`".formatted(result.ending(), sentence, commands.repeatCommand(grade));

@@ -73,7 +73,10 @@ public final class ScorecardCommand extends Subcommand {
     /** Applies the command's options to the test of one level. */
     private TestSpec configure(TestSpec level, Optional<EngineKind> kind, Set<RunFlag> flags) {
         TestSpec test = kind.map(level::withEngine).orElse(level).withFlags(flags);
-        return new HuntOptions().configure(json ? test : test.allowingEarlyStop(), Optional.empty(), context());
+        if (!json) { // the metrics in JSON must describe a whole run
+            test = test.allowingEarlyStop();
+        }
+        return new HuntOptions().configure(test, Optional.empty(), context());
     }
 
     private List<TestResult> ofRepository(Grader grader) throws IOException, InterruptedException {

@@ -31,48 +31,57 @@ public final class WhyCommand extends Subcommand {
         if (!typed().all().isEmpty()) {
             return explain(flags, typed());
         }
+        return explainStoredRun(lastFailure(context().resolve("store")));
+    }
 
-        StoredRun failed = lastFailure(context().resolve("store"));
+    /**
+     * Explains a stored run by repeating its command. A run that was stopped at its limit on messages is explained from
+     * its stored profile instead: the command would make the whole run, which can take minutes and shows nothing new.
+     */
+    private int explainStoredRun(StoredRun failed) throws IOException, InterruptedException {
         Optional<Profile> profile = ProfileFile.read(failed.folder());
-        if (LimitStop.inResults(failed.readableResults()).isPresent() && profile.isPresent()) {
-            // Its stored command would make the whole run, which can take minutes, and has the same profile.
+        boolean wasStoppedAtLimit = LimitStop.inResults(failed.readableResults()).isPresent();
+        if (wasStoppedAtLimit && profile.isPresent()) {
             WhyPrinter.printStoppedRun(context().out(), failed.findings(), profile.get());
             return Status.INVALID.status();
         }
 
         List<String> command = StoredCommand.read(failed.folder()).orElseThrow().command();
-        Arguments words = new Arguments(command.subList(1, command.size()));
-        return explain(TestFlags.parse("the last failing run", words.all(), context()), words);
+        Arguments arguments = new Arguments(command.subList(1, command.size())); // without the subcommand
+        return explain(TestFlags.parse("the last failing run", arguments.all(), context()), arguments);
     }
 
-    private int explain(TestFlags given, Arguments words) throws IOException, InterruptedException {
-        String bin = given.requireBin("why", "maelstrom why alone explains the last failing run. For another one, "
+    private int explain(TestFlags testFlags, Arguments arguments) throws IOException, InterruptedException {
+        String bin = testFlags.requireBin("why", "maelstrom why alone explains the last failing run. For another one, "
                 + "give it the options of maelstrom test, with --bin", context());
-        TestInvocation invocation = new TestInvocation(this, new TestInput(given, bin, words));
+        TestInvocation invocation = new TestInvocation(this, new TestInput(testFlags, bin, arguments));
         return invocation.reportingErrors(invocation::name, invocation::explain);
     }
 
-    /** The run that failed last in a store; prints which run it was. */
+    /** Returns the run that failed last in a store, and prints which run that is. */
     private StoredRun lastFailure(Path store) throws IOException {
         for (StoredRun run : StoredRun.allIn(store)) {
             if (run.isComplete() && run.ending().filter(Status.VALID::equals).isEmpty()) {
                 try {
-                    StoredCommand test = StoredCommand.read(run.folder()).filter(each -> each.engine().equals("sim"))
-                            .orElseThrow(() -> new UsageException("The last failing run, " + run.folder()
-                            + ", was not on "
-                                    + "sim: maelstrom why needs a reproducible run"));
-                    context().out().println("Run         " + run.folder() + " (maelstrom "
-                            + ShellWords.join(test.command())
-                            + ")");
+                    String command = ShellWords.join(requireSimulated(run).command());
+                    context().out().println("Run         " + run.folder() + " (maelstrom " + command + ")");
                     return run;
                 } catch (LenientText.Unreadable e) {
-                    context().out().println("Note        " + context().shown(e.getMessage())
-                            + "; this run is skipped");
+                    context().out().println("Note        " + context().shown(e.getMessage()) + "; this run is skipped");
                 }
             }
         }
         throw new UsageException("There is no failing run in " + store
-                + ": say which test to explain, with the options of "
-                + "maelstrom test");
+                + ": say which test to explain, with the options of maelstrom test");
+    }
+
+    /** Returns the command of a run. Throws unless the run was simulated, as no other run can be repeated exactly. */
+    private static StoredCommand requireSimulated(StoredRun run) throws IOException {
+        Optional<StoredCommand> command = StoredCommand.read(run.folder());
+        if (command.isEmpty() || !command.get().engine().equals("sim")) {
+            throw new UsageException("The last failing run, " + run.folder()
+                    + ", was not on sim: maelstrom why needs a reproducible run");
+        }
+        return command.get();
     }
 }

@@ -11,7 +11,7 @@ import bench.base.text.Printable;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.FindingPrinter.Medium;
 import bench.cli.print.FindingPrinter.Printed;
-import bench.cli.watch.ScreenJob.Account;
+import bench.cli.watch.ScreenJob.FinishedTest;
 import bench.course.Lesson;
 import bench.course.Progress;
 import bench.engine.RunFlag;
@@ -49,8 +49,11 @@ final class AppendingView implements CourseView {
     /** The reason for the latest test, which decides how much of it is printed. */
     private Trigger trigger;
 
-    /** The output of the latest test, if that test has left the printing to this view. The test's thread sets it. */
-    private AtomicReference<Account> account = new AtomicReference<>();
+    /**
+     * Receives the output of the latest test, and holds null if that test prints for itself. Each test gets its own
+     * reference, so that the thread of a cancelled test cannot overwrite the output of the next one.
+     */
+    private AtomicReference<FinishedTest> lastTest = new AtomicReference<>();
 
     /** The latest result at this level. */
     private Optional<TestResult> lastResult = Optional.empty();
@@ -80,8 +83,8 @@ final class AppendingView implements CourseView {
     public Callable<TestResult> beginTest(Exercise tested, Callable<TestSpec> spec, Trigger newTrigger) {
         exercise = tested;
         trigger = newTrigger;
-        AtomicReference<Account> accountOfThisTest = new AtomicReference<>();
-        account = accountOfThisTest;
+        AtomicReference<FinishedTest> thisTest = new AtomicReference<>();
+        lastTest = thisTest;
 
         if (trigger == Trigger.LEVEL_ENTERED) {
             isUntestable = false;
@@ -94,19 +97,20 @@ final class AppendingView implements CourseView {
         pager.clear();
         return () -> {
             TestSpec test = spec.call();
-            boolean followsLogs = test.flags().contains(RunFlag.LOG_STDERR); // only the details have the logs
-            if (newTrigger == Trigger.RERUN_KEY || followsLogs) {
+            boolean printsLogs = test.flags().contains(RunFlag.LOG_STDERR); // a brief result has no logs
+            if (newTrigger == Trigger.RERUN_KEY || printsLogs) {
                 return runner.runWithDetails(test, tested.whyCommand());
             }
             printer.printTestingNotice(tested.fileName());
             ScreenJob job = new ScreenJob(test, new Tty.Size(out.rows(), out.columns()));
-            return runner.run(job, update -> receive(update, accountOfThisTest));
+            return runner.run(job, update -> receive(update, thisTest));
         };
     }
 
-    private void receive(WorkerMessage.Update update, AtomicReference<Account> accountOfTest) {
-        if (update instanceof Account finished) {
-            accountOfTest.set(finished);
+    /** Keeps the output of a finished test for {@link #endTest}, and prints a notice about a limit at once. */
+    private void receive(WorkerMessage.Update update, AtomicReference<FinishedTest> thisTest) {
+        if (update instanceof FinishedTest finished) {
+            thisTest.set(finished);
         } else if (update instanceof ScreenJob.LimitNotice(String text)) {
             out.println(text);
         }
@@ -128,7 +132,9 @@ final class AppendingView implements CourseView {
 
     /** Whether the latest test has printed its own output, with its metrics, warnings and notes. */
     private boolean hasPrintedDetails() {
-        return trigger != Trigger.LEVEL_ENTERED && account.get() == null;
+        boolean hasPrintedOnlyProgress = trigger == Trigger.LEVEL_ENTERED;
+        boolean hasLeftPrintingToView = lastTest.get() != null;
+        return !hasPrintedOnlyProgress && !hasLeftPrintingToView;
     }
 
     /** Prints a failure in brief. A level's first test gets only its headline, so that the statement stays in view. */
@@ -138,9 +144,9 @@ final class AppendingView implements CourseView {
             String headline = Printable.text(result.explanationLines().getFirst());
             out.println(out.fitted(headline + DETAILS_ADVICE, CONTINUATION_INDENT));
         } else {
-            AccountPrinter accountPrinter = new AccountPrinter(out, Medium.CONSOLE);
-            Printed failure = accountPrinter.printBriefFailure(account.get(), result, previous);
-            accountPrinter.offerAllSteps(failure);
+            FinishedTestPrinter testPrinter = new FinishedTestPrinter(out, Medium.CONSOLE);
+            Printed failure = testPrinter.printBriefFailure(lastTest.get(), result, previous);
+            testPrinter.offerAllSteps(failure);
         }
         out.println(out.bad("✗ %s does not pass level %s yet.".formatted(exercise.fileName(), exercise.level())));
     }

@@ -56,11 +56,15 @@ record ScreenBars(Exercise exercise, Progress progress, State state, Trigger tri
             return "n next  s solution  r details  " + (isResultHidden ? "w result" : "l levels");
         }
         String firstKey = isResultHidden ? "w result" : "o report";
-        String lastKey = state == State.FAILS && !isResultHidden ? "r details" : "l levels";
+        return firstKey + "  h hint  t task  " + lastKeyBeforePass(isResultHidden);
+    }
+
+    private String lastKeyBeforePass(boolean isResultHidden) {
         if (progress.hasSeenAllHints(exercise.lesson())) {
-            lastKey = "s solution";
+            return "s solution";
         }
-        return firstKey + "  h hint  t task  " + lastKey;
+        boolean showsFailure = state == State.FAILS && !isResultHidden;
+        return showsFailure ? "r details" : "l levels";
     }
 
     /** Returns the last line that stays in the terminal if the user quits now. */

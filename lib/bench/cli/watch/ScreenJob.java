@@ -42,12 +42,12 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
     /**
      * The last update, with everything that there is to show of the finished test.
      *
-     * @param findings          the findings that the view lays out for its current width
-     * @param text              all details, to show below the findings
-     * @param briefText         what a brief failure shows below the findings
-     * @param direction         what to try next, for a brief failure: see {@link Directions}
+     * @param findings  the findings that the view lays out for its current width
+     * @param text      all details, to show below the findings
+     * @param briefText what a brief failure shows below the findings
+     * @param direction what to try next, for a brief failure: see {@link Directions}
      */
-    public record Account(Explanations findings, String text, String briefText, Optional<String> direction)
+    public record FinishedTest(Explanations findings, String text, String briefText, Optional<String> direction)
             implements WorkerMessage.Update {}
 
     /** Runs the test in this JVM. */
@@ -70,47 +70,63 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         TestResult result = new TestService(capturing.with(reporter)).run(spec, listener);
 
         if (FailurePrinter.canExplain(result)) { // the failure replaces the output of the runs that led to it
-            updates.accept(accountOfFailure(context, testPrinter.plan().spec(), result));
+            updates.accept(describeFailure(context, testPrinter.plan().spec(), result));
         } else {
             testPrinter.printVerdict(result);
             testPrinter.printPendingErrors();
             String text = output.toString(StandardCharsets.UTF_8);
-            updates.accept(new Account(Explanations.NONE, text, text, Optional.empty()));
+            updates.accept(new FinishedTest(Explanations.NONE, text, text, Optional.empty()));
         }
         return result;
     }
 
-    /** Prints a failure twice: with all details, and in brief. */
-    private Account accountOfFailure(Context context, TestSpec plannedSpec, TestResult result) throws IOException {
+    /** Prints a failure to two texts: one with all details, and a brief one. */
+    private FinishedTest describeFailure(Context context, TestSpec plannedSpec, TestResult result) throws IOException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         TerminalStream out = wrappingStream(output);
         FailurePrinter failure = new FailurePrinter(context.withStdoutAndStderr(out), plannedSpec, result);
+
         List<Explanation> fallbacks = result.findings().with(Finding.Kind.FALLBACK);
+        Explanation firstError = result.findings().errors().getFirst();
+        Optional<String> direction = spec.level().flatMap(level -> Directions.after(firstError, fallbacks, level));
 
-        // The view itself prints an explanation that consists only of findings. The footer depends on which steps that
-        // shows, so it is rendered here too, and discarded. The view will show the same steps, whatever its width.
-        boolean isExplainedByView = failure.isExplainedByFindingsAlone();
-        TerminalStream explanationOut = isExplainedByView ? out.redirectedTo(OutputStream.nullOutputStream()) : out;
+        printDetails(failure, fallbacks, out);
+        String text = output.toString(StandardCharsets.UTF_8);
 
-        Printed explanation = failure.printExplanation(new FindingPrinter(explanationOut, Medium.SCREEN));
+        output.reset();
+        printInBrief(failure, fallbacks, direction, out);
+        String briefText = output.toString(StandardCharsets.UTF_8);
+
+        Explanations findingsForView = failure.isExplainedByFindingsAlone() ? result.findings() : Explanations.NONE;
+        return new FinishedTest(findingsForView, text, briefText, direction);
+    }
+
+    private static void printDetails(FailurePrinter failure, List<Explanation> fallbacks, TerminalStream out)
+            throws IOException {
+        Printed explanation =
+                failure.printExplanation(new FindingPrinter(explanationStream(failure, out), Medium.SCREEN));
         out.println();
         failure.printVerdict();
         failure.footerPrinter().storeTraceIfAbridged(explanation).ifPresent(out::println);
         out.println(failure.commandLines());
         fallbacks.forEach(new FindingPrinter(out)::printAlone);
-        String text = output.toString(StandardCharsets.UTF_8);
+    }
 
-        Explanation firstError = result.findings().errors().getFirst();
-        Optional<String> direction = spec.level().flatMap(level -> Directions.after(firstError, fallbacks, level));
-        output.reset();
-        failure.printExplanation(FindingPrinter.brief(explanationOut, Medium.SCREEN, direction));
+    private static void printInBrief(
+            FailurePrinter failure, List<Explanation> fallbacks, Optional<String> direction, TerminalStream out) {
+        failure.printExplanation(FindingPrinter.brief(explanationStream(failure, out), Medium.SCREEN, direction));
         out.println();
         failure.printBriefNotes();
         fallbacks.forEach(new FindingPrinter(out)::printAlone);
-        String briefText = output.toString(StandardCharsets.UTF_8);
+    }
 
-        Explanations findingsForView = isExplainedByView ? result.findings() : Explanations.NONE;
-        return new Account(findingsForView, text, briefText, direction);
+    /**
+     * Returns the stream for a failure's explanation. If the explanation consists only of findings, the view prints it,
+     * so the stream discards it. The job still lays it out, because the footer depends on which steps it shows. The
+     * view will show the same steps, whatever its width.
+     */
+    private static TerminalStream explanationStream(FailurePrinter failure, TerminalStream out) {
+        return failure.isExplainedByFindingsAlone() ? out.redirectedTo(OutputStream.nullOutputStream()) : out;
     }
 
     /** Returns a stream that behaves like a pipe: it writes whole lines, without colours. */

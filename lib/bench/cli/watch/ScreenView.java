@@ -11,7 +11,7 @@ import bench.base.text.Printable;
 import bench.cli.print.FindingPrinter.Medium;
 import bench.cli.print.FindingPrinter.Printed;
 import bench.cli.watch.ScreenBars.State;
-import bench.cli.watch.ScreenJob.Account;
+import bench.cli.watch.ScreenJob.FinishedTest;
 import bench.course.Lesson;
 import bench.course.Progress;
 import bench.course.Solution;
@@ -58,7 +58,7 @@ final class ScreenView implements CourseView {
     private String activity = "";
 
     /** The findings and the output of the latest finished test; null until there is one. */
-    private Account lastTestOutput;
+    private FinishedTest lastTest;
 
     /** The page about the last save: its result, or what is known while its test is running. */
     private Screen.Page latestSavePage = BLANK_PAGE;
@@ -104,7 +104,7 @@ final class ScreenView implements CourseView {
         }
         if (newTrigger == Trigger.RERUN_KEY && (state == State.PASSES || state == State.FAILS)) {
             // The user has asked for details. Show those of the last test until the new test has ended.
-            latestSavePage = detailsPage(lastTestOutput);
+            latestSavePage = detailsPage(lastTest);
         } else {
             latestSavePage = out -> new CoursePrinter(out).printTestingNotice(tested.fileName());
         }
@@ -122,22 +122,22 @@ final class ScreenView implements CourseView {
         loop.report(() -> apply(update));
     }
 
-    /** Takes in what the worker reports during a test. Its last update is the {@link Account}, before the result. */
+    /** Takes in what the worker reports during a test. The {@link FinishedTest} comes last, before the result. */
     private void apply(WorkerMessage.Update update) {
         if (update instanceof ScreenJob.Status(String text)) {
             activity = text;
         } else if (update instanceof ScreenJob.OverLimit(String text)) {
-            latestSavePage = out -> new AccountPrinter(out, Medium.SCREEN).printText(text);
+            latestSavePage = out -> new FinishedTestPrinter(out, Medium.SCREEN).printText(text);
             exitPage = latestSavePage;
-        } else if (update instanceof Account finished) {
-            lastTestOutput = finished;
+        } else if (update instanceof FinishedTest finished) {
+            lastTest = finished;
         }
     }
 
     /** Returns a page with the findings and the whole output of a test. */
-    private Screen.Page detailsPage(Account test) {
+    private Screen.Page detailsPage(FinishedTest test) {
         return out -> {
-            AccountPrinter printer = new AccountPrinter(out, Medium.SCREEN);
+            FinishedTestPrinter printer = new FinishedTestPrinter(out, Medium.SCREEN);
             if (showsAllSteps) {
                 printer.printDetailsWithAllSteps(test);
             } else {
@@ -157,21 +157,28 @@ final class ScreenView implements CourseView {
 
     /** Shows a failure in brief, until the user asks for details or for all steps. */
     private void showFailure(TestResult result, Optional<TestResult> previous) {
-        Account test = lastTestOutput; // the pages may be printed again after the next test has ended
+        FinishedTest test = lastTest; // the pages may be printed again after the next test has ended
         boolean wantsDetails = trigger == Trigger.RERUN_KEY;
         Screen.Page details = detailsPage(test).then(out -> printChanges(out, previous, result));
         Screen.Page brief =
                 out -> {
-                    AccountPrinter printer = new AccountPrinter(out, Medium.SCREEN);
+                    FinishedTestPrinter printer = new FinishedTestPrinter(out, Medium.SCREEN);
                     Printed failure = printer.printBriefFailure(test, result, previous);
                     printer.offerAllSteps(failure);
                 };
+        Screen.Page briefOrDetails =
+                out -> {
+                    // The choice is made at each redraw, because a key sets showsAllSteps after the test has ended.
+                    Screen.Page page = wantsDetails || showsAllSteps ? details : brief;
+                    page.print(out);
+                };
 
         State outcome = result.ending().isFailure() ? State.FAILS : State.NO_VERDICT;
-        showOutcome(outcome, out -> (wantsDetails || showsAllSteps ? details : brief).print(out));
+        showOutcome(outcome, briefOrDetails);
         needsScrollToTop = chosenPage.isEmpty();
-        if (!wantsDetails) { // the shell has no keys, and shows the end of a text first
-            exitPage = out -> new AccountPrinter(out, Medium.CONSOLE).printBriefFailure(test, result, previous);
+        if (!wantsDetails) {
+            // After the user has quit, the failure is read on a console, and no key can be offered.
+            exitPage = out -> new FinishedTestPrinter(out, Medium.CONSOLE).printBriefFailure(test, result, previous);
         }
     }
 
@@ -181,10 +188,10 @@ final class ScreenView implements CourseView {
         Screen.Page summary = passSummaryPage(lesson, result, previous, bytes);
         Exercise passed = exercise; // the page may be printed again after the level has changed
         Screen.Page summaryWithOffer = summary.then(out -> new CoursePrinter(out).offerNextLevel(passed));
-        Screen.Page details = trigger == Trigger.RERUN_KEY ? EMPTY_ROW.then(detailsPage(lastTestOutput)) : BLANK_PAGE;
+        Screen.Page details = trigger == Trigger.RERUN_KEY ? EMPTY_ROW.then(detailsPage(lastTest)) : BLANK_PAGE;
 
         showOutcome(State.PASSES, summaryWithOffer.then(details));
-        exitPage = summary.then(details); // the shell has no key for the next level
+        exitPage = summary.then(details); // after the user has quit, no key leads to the next level
 
         // If a level passes as soon as it is entered, say so above its statement, unless the user has scrolled down.
         if (trigger == Trigger.LEVEL_ENTERED && screen.isAtTop()) {

@@ -7,7 +7,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.term.Tty;
 import bench.cli.watch.ScreenJob;
-import bench.cli.watch.ScreenJob.Account;
+import bench.cli.watch.ScreenJob.FinishedTest;
 import bench.course.Catalogue;
 import bench.course.Directions;
 import bench.finding.Code;
@@ -168,11 +168,11 @@ class DirectionsTest {
     })
     void aWrongTurnGetsItsTechniqueOnlyInTheBriefResult(String level, String example, String technique)
             throws Exception {
-        Account account = failure(level, Shell.home().resolve("lib/examples/" + example + ".java"));
-        assertTrue(account.direction().orElse("").contains(technique), account::toString);
-        boolean isPrintedByView = !account.findings().ranked().isEmpty();
-        assertEquals(!isPrintedByView, account.briefText().contains("Next: "), account.briefText());
-        assertFalse(account.text().contains("Next: "), account.text());
+        FinishedTest test = failure(level, Shell.home().resolve("lib/examples/" + example + ".java"));
+        assertTrue(test.direction().orElse("").contains(technique), test::toString);
+        boolean isPrintedByView = !test.findings().ranked().isEmpty();
+        assertEquals(!isPrintedByView, test.briefText().contains("Next: "), test.briefText());
+        assertFalse(test.text().contains("Next: "), test.text());
     }
 
     @ParameterizedTest
@@ -184,8 +184,8 @@ class DirectionsTest {
                 "while (!tryAdd(node, add.delta())) {} | from the past"
             })
     void theSameLevelGetsADirectionByWhatItsRunShows(String adding, String technique) throws Exception {
-        Account account = failure("4", script(COUNTER.formatted(adding)));
-        assertTrue(account.direction().orElse("").contains(technique), account::toString);
+        FinishedTest test = failure("4", script(COUNTER.formatted(adding)));
+        assertTrue(test.direction().orElse("").contains(technique), test::toString);
     }
 
     static Stream<Arguments> mistakes() {
@@ -229,37 +229,37 @@ class DirectionsTest {
     @ParameterizedTest(name = "{0}: {2}")
     @MethodSource("mistakes")
     void aBeginnersMistakeGetsAnAction(String level, String code, String action) throws Exception {
-        Account account = failure(level, script(code));
-        List<String> hints = account.findings().errors().stream().limit(1).flatMap(e -> e.hint().stream()).toList();
-        String advice = account.direction().orElse("") + hints;
-        assertTrue(advice.contains(action), account::toString);
-        assertFalse(account.toString().contains("still waiting for the"), account::briefText);
+        FinishedTest test = failure(level, script(code));
+        List<String> hints = test.findings().errors().stream().limit(1).flatMap(e -> e.hint().stream()).toList();
+        String advice = test.direction().orElse("") + hints;
+        assertTrue(advice.contains(action), test::toString);
+        assertFalse(test.toString().contains("still waiting for the"), test::briefText);
     }
 
     @Test
     void aCasThatIsRepeatedIsNotBlamedForAWrongSum() throws Exception {
-        Account account = failure("4", script(COUNTER.formatted("while (!tryAdd(node, 2 * add.delta())) {}")));
-        assertTrue(account.direction().orElse("").contains("exactly once"), account::toString);
+        FinishedTest test = failure("4", script(COUNTER.formatted("while (!tryAdd(node, 2 * add.delta())) {}")));
+        assertTrue(test.direction().orElse("").contains("exactly once"), test::toString);
     }
 
     @Test
     void replicasThatDifferWithoutALossAreToldAboutVersions() throws Exception {
-        Account account = failure("6b", script(UNVERSIONED_STORE.formatted("Integer")));
-        assertTrue(account.direction().orElse("").contains("same winner"), account::toString);
+        FinishedTest test = failure("6b", script(UNVERSIONED_STORE.formatted("Integer")));
+        assertTrue(test.direction().orElse("").contains("same winner"), test::toString);
     }
 
     @Test
     void aFailureWithAdviceOfItsOwnGetsNone() throws Exception {
-        Account account = failure("6b", script(UNVERSIONED_STORE.formatted("Object")));
-        assertTrue(account.text().contains("arrived at") || account.findings().toString().contains("arrived at"));
-        assertEquals(Optional.empty(), account.direction());
+        FinishedTest test = failure("6b", script(UNVERSIONED_STORE.formatted("Object")));
+        assertTrue(test.text().contains("arrived at") || test.findings().toString().contains("arrived at"));
+        assertEquals(Optional.empty(), test.direction());
     }
 
     @Test
     void aMissedLatencyLimitGetsItsOwnDirection() throws Exception {
         String hub = Files.readString(Shell.home().resolve("lib/examples/hub.java"));
-        Account account = failure("3e", script(hub.replaceAll("(?m)^//.*\n", "").replace(": 240;", ": 3_000;")));
-        assertTrue(account.briefText().contains("Next: Shorten"), account.briefText());
+        FinishedTest test = failure("3e", script(hub.replaceAll("(?m)^//.*\n", "").replace(": 240;", ": 3_000;")));
+        assertTrue(test.briefText().contains("Next: Shorten"), test.briefText());
     }
 
     @Test
@@ -270,8 +270,8 @@ class DirectionsTest {
                         .replace(
                                 "node.send(peer, new News(request.message()))",
                                 "node.rpc(peer, new News(1), News.class)");
-        Account account = failure("3b", script(waiting));
-        assertTrue(account.direction().orElse("").contains("node.on, not node.hear"), account::toString);
+        FinishedTest test = failure("3b", script(waiting));
+        assertTrue(test.direction().orElse("").contains("node.on, not node.hear"), test::toString);
     }
 
     @Test
@@ -288,46 +288,46 @@ class DirectionsTest {
                     return reply;
                 }
                 """;
-        Account account = failure("6b", script(waiting + afterPeers));
-        assertTrue(account.direction().orElse("").startsWith("Reply without waiting"), account::toString);
+        FinishedTest test = failure("6b", script(waiting + afterPeers));
+        assertTrue(test.direction().orElse("").startsWith("Reply without waiting"), test::toString);
     }
 
     @Test
     void anExceptionWithoutAMessageIsExplained() throws Exception {
-        Account account =
+        FinishedTest test =
                 failure("6a", script(UNVERSIONED_STORE.formatted("Integer").replace("Arrays.asList", "List.of")));
-        assertTrue(account.findings().errors().getFirst().hint().toString().contains("List.of"), account::toString);
+        assertTrue(test.findings().errors().getFirst().hint().toString().contains("List.of"), test::toString);
     }
 
     @Test
     void aFailureThatOnlyAProcessHasIsToldAboutEqualsFirst() throws Exception {
-        Account account = failure("2", Shell.home().resolve("lib/examples/counter_ids.java"));
+        FinishedTest test = failure("2", Shell.home().resolve("lib/examples/counter_ids.java"));
         Explanation note = FindingText.of(Finding.of(Code.PROCESSES).with(Detail.Plain.FAILS_ONLY_AS_PROCESS));
-        Optional<String> direction = Directions.after(account.findings().errors().getFirst(), List.of(note), "2");
+        Optional<String> direction = Directions.after(test.findings().errors().getFirst(), List.of(note), "2");
         assertTrue(direction.orElse("").contains("use equals"), direction::toString);
     }
 
     @Test
     void aLevelBeyondFlyIoGetsNone() throws Exception {
-        Account account = failure("3c", Shell.home().resolve("lib/examples/flooding.java"));
-        assertEquals(Optional.empty(), Directions.after(account.findings().errors().getFirst(), List.of(), "8"));
+        FinishedTest test = failure("3c", Shell.home().resolve("lib/examples/flooding.java"));
+        assertEquals(Optional.empty(), Directions.after(test.findings().errors().getFirst(), List.of(), "8"));
     }
 
     @Test
     void aMessageWithoutAHandlerNamesTheMethodsThatAddOne() throws Exception {
         String flooding = Files.readString(Shell.home().resolve("lib/examples/flooding.java"));
         String deaf = flooding.replaceAll("(?m)^//.*\n", "").replace("node.hear(", "if (false) node.hear(");
-        Account account = failure("3b", script(deaf));
-        assertTrue(account.findings().errors().getFirst().lines().toString().contains("node.hear("), account::toString);
-        assertEquals(Optional.empty(), account.direction());
+        FinishedTest test = failure("3b", script(deaf));
+        assertTrue(test.findings().errors().getFirst().lines().toString().contains("node.hear("), test::toString);
+        assertEquals(Optional.empty(), test.direction());
     }
 
     @Test
     void duplicateIdsAreNotBlamedOnMissingMessages() throws Exception {
-        Account account = failure("2", Shell.home().resolve("lib/examples/counter_ids.java"));
+        FinishedTest test = failure("2", Shell.home().resolve("lib/examples/counter_ids.java"));
         assertEquals(
                 List.of(),
-                account.findings().errors().getFirst().lines().stream()
+                test.findings().errors().getFirst().lines().stream()
                         .filter(line -> line.contains("never sent"))
                         .toList());
     }
@@ -338,12 +338,12 @@ class DirectionsTest {
         return Files.writeString(folder.resolve("attempt.java"), header + code);
     }
 
-    private Account failure(String level, Path script) throws Exception {
+    private FinishedTest failure(String level, Path script) throws Exception {
         Context context = Contexts.in(folder);
         TestSpec spec = Catalogue.require(level).benchSpec(context, script.toString(), 1);
         List<Object> updates = Collections.synchronizedList(new ArrayList<>());
         boolean hasFailed = new ScreenJob(spec, new Tty.Size(35, 100)).run(context, updates::add).ending().isFailure();
         assertTrue(hasFailed, () -> updates.getLast().toString());
-        return (Account) updates.getLast();
+        return (FinishedTest) updates.getLast();
     }
 }

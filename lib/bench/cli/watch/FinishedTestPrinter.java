@@ -6,12 +6,12 @@ import bench.cli.print.FailurePrinter;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.FindingPrinter.Medium;
 import bench.cli.print.FindingPrinter.Printed;
-import bench.cli.watch.ScreenJob.Account;
+import bench.cli.watch.ScreenJob.FinishedTest;
 import bench.report.explain.trace.print.ExplanationLayout;
 import bench.verify.TestResult;
 
-/** Prints the {@link Account} of a finished test: in brief after a save, or with everything if a key asks for that. */
-record AccountPrinter(TerminalStream out, Medium medium) {
+/** Prints a {@link FinishedTest}: in brief after a save, or with all details if the user presses a key for them. */
+record FinishedTestPrinter(TerminalStream out, Medium medium) {
 
     /**
      * Prints the headline, the trace and the code of a failure. Its metrics, and how they have changed, are printed
@@ -19,9 +19,9 @@ record AccountPrinter(TerminalStream out, Medium medium) {
      *
      * @param previous the result of the test before it; empty if there was none at this level
      */
-    Printed printBriefFailure(Account account, TestResult result, Optional<TestResult> previous) {
-        Printed explanation = FindingPrinter.brief(out, medium, account.direction()).print(account.findings());
-        printText(account.briefText());
+    Printed printBriefFailure(FinishedTest test, TestResult result, Optional<TestResult> previous) {
+        Printed explanation = FindingPrinter.brief(out, medium, test.direction()).print(test.findings());
+        printText(test.briefText());
         if (FailurePrinter.hasMissedLimit(result)) {
             previous.ifPresent(before -> ChangePrinter.printMetrics(out, before, result));
         }
@@ -36,14 +36,15 @@ record AccountPrinter(TerminalStream out, Medium medium) {
     }
 
     /** Prints all findings and the whole output of a test. A long trace is abridged. */
-    void printDetails(Account account) {
-        new FindingPrinter(out, medium).print(account.findings());
-        printText(account.text());
+    void printDetails(FinishedTest test) {
+        new FindingPrinter(out, medium).print(test.findings());
+        printText(test.text());
     }
 
-    void printDetailsWithAllSteps(Account account) {
-        new FindingPrinter(out, medium).printWithFullTrace(account.findings());
-        printText(account.text());
+    /** Prints all findings and the whole output of a test, with every step of the trace. */
+    void printDetailsWithAllSteps(FinishedTest test) {
+        new FindingPrinter(out, medium).printWithFullTrace(test.findings());
+        printText(test.text());
     }
 
     /** Prints a text from the worker, which has no colours, and colours the lines that mark a failure. */
