@@ -11,6 +11,32 @@ import bench.report.explain.ViolationDetail;
  */
 public final class Directions {
 
+    /**
+     * Says to which failures an entry applies. The heading {@code 3c 3d | lost | dropped} has two levels, one code of a
+     * finding, and one of the {@link FailureFacts}.
+     */
+    private record Heading(List<String> levels, List<String> codes, List<String> requiredFacts) {
+
+        /** Stands for any level, or any code. */
+        private static final String WILDCARD = "*";
+
+        static Heading parse(String text) {
+            String[] columns = text.split(" \\| ");
+            List<String> requiredFacts = columns.length > 2 ? words(columns[2]) : List.of();
+            return new Heading(words(columns[0]), words(columns[1]), requiredFacts);
+        }
+
+        private static List<String> words(String column) {
+            return List.of(column.split(" "));
+        }
+
+        boolean matches(String level, String code, Set<String> facts) {
+            boolean matchesLevel = levels.contains(level) || levels.contains(WILDCARD);
+            boolean matchesCode = codes.contains(code) || codes.contains(WILDCARD);
+            return matchesLevel && matchesCode && facts.containsAll(requiredFacts);
+        }
+    }
+
     private Directions() {}
 
     /**
@@ -22,25 +48,15 @@ public final class Directions {
         if (error.finding().detail() instanceof ViolationDetail detail && detail.hasAdvice()) {
             return Optional.empty();
         }
+        String code = error.finding().code();
         Set<String> facts = FailureFacts.of(error, fallbacks);
         for (Paragraph entry : Paragraph.read("bench/course/directions.txt")) {
-            if (entry.headings().stream().anyMatch(key -> matches(key, level, error.finding().code(), facts))) {
-                return Optional.of(entry.body().getFirst());
+            for (String heading : entry.headings()) {
+                if (Heading.parse(heading).matches(level, code, facts)) {
+                    return Optional.of(entry.body().getFirst());
+                }
             }
         }
         return Optional.empty();
-    }
-
-    /** Whether a heading such as {@code 3c 3d | lost | dropped} applies. */
-    private static boolean matches(String heading, String level, String code, Set<String> facts) {
-        List<List<String>> columns = Stream.of(heading.split(" \\| ")).map(each -> List.of(each.split(" "))).toList();
-        List<String> levels = columns.get(0);
-        List<String> codes = columns.get(1);
-        List<String> requiredFacts = columns.size() > 2 ? columns.get(2) : List.of();
-        return allows(levels, level) && allows(codes, code) && facts.containsAll(requiredFacts);
-    }
-
-    private static boolean allows(List<String> column, String word) {
-        return column.contains(word) || column.contains("*");
     }
 }

@@ -13,7 +13,10 @@ import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.Flow;
 import bench.run.result.Judge;
 
-/** Lists what a test has recorded about its first error, in the words of {@code directions.txt}. */
+/**
+ * Lists the facts about a test's first error by which {@link Directions} chooses its advice. A fact is a keyword such
+ * as {@code timed-out}. The header of {@code directions.txt} defines each keyword.
+ */
 final class FailureFacts {
 
     /** The error code with which a store refuses a compare-and-set. */
@@ -31,7 +34,7 @@ final class FailureFacts {
             case ViolationDetail detail when detail.failedOp().isPresent() -> facts.addAll(ofFailedRequest(detail));
             case ViolationDetail detail -> {
                 facts.addAll(mishapsIn(error));
-                facts.addAll(ofWrongAnswer(detail));
+                facts.addAll(ofWrongAnswerOrLimit(detail));
             }
             case NodeFailure failure when leavesInitUnanswered(failure.mistake()) -> facts.add("no-init");
             default -> facts.addAll(mishapsIn(error));
@@ -51,6 +54,7 @@ final class FailureFacts {
         return isUnanswered && error.values().getFirst().equals("init");
     }
 
+    /** Returns the names of the {@link Flow.Mishap mishaps} in an error's trace, such as {@code dropped}. */
     private static List<String> mishapsIn(Explanation error) {
         return error.trace().steps().stream()
                 .flatMap(step -> step.flow().flatMap(Flow::mishap).stream())
@@ -58,7 +62,10 @@ final class FailureFacts {
                 .toList();
     }
 
-    /** A request can fail for many reasons, so the mishaps in its trace do not count. Only its own retries do. */
+    /**
+     * Returns the facts of a request that has ended with an error. A request can fail for many reasons, so the mishaps
+     * in its trace do not count. Only its own retries do.
+     */
     private static Set<String> ofFailedRequest(ViolationDetail detail) {
         Set<String> facts = new HashSet<>();
         OpError error = detail.failedOp().orElseThrow().error();
@@ -72,17 +79,19 @@ final class FailureFacts {
         return facts;
     }
 
+    /** Whether a compare-and-set was refused again and again, although no other operation competed with it. */
     private static boolean isEndlessCas(Retries retries) {
         return retries.error().equals(PRECONDITION_FAILED) && retries.rivals() == 0;
     }
 
-    private static Set<String> ofWrongAnswer(ViolationDetail detail) {
+    private static Set<String> ofWrongAnswerOrLimit(ViolationDetail detail) {
         Set<String> facts = new HashSet<>();
         List<Op> proof = detail.violation().operations();
-        if (!proof.isEmpty() && proof.getLast().value() instanceof Map<?, ?> reply) { // as in the quiet run
+        // In the quiet run, the value of an operation is the whole reply.
+        if (!proof.isEmpty() && proof.getLast().value() instanceof Map<?, ?> reply) {
             facts.add(String.valueOf(reply.get("type")));
         }
-        detail.endOfWay().map(Finding::nameOf).ifPresent(facts::add);
+        detail.endOfWay().map(Finding::nameOf).ifPresent(facts::add); // how far a missed value got
         if (detail.isStaleRead()) {
             facts.add("stale-read");
         }

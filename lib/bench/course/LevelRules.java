@@ -21,8 +21,8 @@ record LevelRules(Challenge challenge) {
         return rules;
     }
 
-    /** Returns the {@link #sentences} without the general rules. */
-    List<String> ownSentences() {
+    /** Returns the {@link #sentences} without the {@link #GENERAL} rules. */
+    List<String> specificSentences() {
         List<String> generalRules = GENERAL.stream().map(Requirement::rule).toList();
         return sentences().stream().filter(rule -> !generalRules.contains(rule)).toList();
     }

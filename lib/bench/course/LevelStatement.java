@@ -59,7 +59,7 @@ record LevelStatement(Challenge challenge) {
                 lines.add(fitNote(note, columns));
             }
         }
-        lines.add(rulesSection(new LevelRules(challenge).ownSentences(), columns));
+        lines.add(rulesSection(new LevelRules(challenge).specificSentences(), columns));
         lines.add("");
         lines.add(protocolSection(columns).replace("\n\n", "\n"));
         return String.join("\n", lines);
