@@ -18,8 +18,8 @@ public final class Recording implements Journal, AutoCloseable {
     private static final long MAX_CHARACTERS = Math.max(100_000_000, Runtime.getRuntime().maxMemory() / 10);
 
     /**
-     * This many times the events that fit in memory keep their outlines there. The report of a still longer run
-     * hardly fits in the heap, so further outlines would only take memory from the run.
+     * The limit on the outlines in {@link SpilledEvents}, as a multiple of the limit on whole events in memory. The
+     * report of a still longer run hardly fits in the heap, so further outlines would only take memory from the run.
      */
     private static final int OUTLINES_FACTOR = 3;
 

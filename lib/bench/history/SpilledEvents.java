@@ -16,7 +16,7 @@ import bench.history.format.JournalFile;
  */
 final class SpilledEvents {
 
-    /** Stands for the size of a body that equals the body of the previous message, and so need not be read. */
+    /** In {@link #bodyBytes}, marks a body that equals the body of the previous message, and so need not be read. */
     private static final int REPEATED_BODY = -1;
 
     /** Large enough that the system calls take little time. */

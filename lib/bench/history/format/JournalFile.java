@@ -160,12 +160,20 @@ public final class JournalFile {
 
     /** Replays a complete line that this process has written. A body is known to be JSON, and is not parsed. */
     public static void readOwnLine(String line, Journal journal) {
-        Matcher send = SEND.matcher(line);
-        Optional<Envelope> plain = !send.lookingAt() ? PlainJsonReader.readEnvelope(line)
-                : PlainJsonReader.read(send.group(1) + "}")
-                        .map(fields -> new Envelope(fields, line.substring(send.end(), line.length() - 1)));
+        Optional<Envelope> plain = splitOwnLine(line);
         JsonNode json = fields(line, plain);
         journal.record(json.path("t").asLong(), event(json, plain.map(Envelope::body)));
+    }
+
+    /** Separates the body of a line from its other fields. Returns empty if the line must be parsed whole. */
+    private static Optional<Envelope> splitOwnLine(String line) {
+        Matcher send = SEND.matcher(line);
+        if (!send.lookingAt()) {
+            return PlainJsonReader.readEnvelope(line);
+        }
+        String withoutBody = send.group(1) + "}";
+        String body = line.substring(send.end(), line.length() - 1); // only the line's closing brace follows
+        return PlainJsonReader.read(withoutBody).map(fields -> new Envelope(fields, body));
     }
 
     private static JsonNode fields(String line, Optional<Envelope> plain) {

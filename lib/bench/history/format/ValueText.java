@@ -33,8 +33,11 @@ public final class ValueText {
     /** In a list of up to this many compound values, such as a transaction, the order tells more than a count. */
     private static final int MAX_ORDERED_ITEMS = 8;
 
-    /** More objects than this are a large map or list, where a few whole entries tell more than many fragments. */
-    private static final int MAX_OUTLINED_OBJECTS = 8;
+    /**
+     * The most nested objects that are reduced to their numbers. More objects than this are a large map or list, where
+     * a few whole entries tell more than many fragments.
+     */
+    private static final int MAX_REDUCED_OBJECTS = 8;
 
     /** Whether a JSON text mentions one of the finding's values. */
     private final Predicate<String> mentionsValue;
@@ -59,13 +62,18 @@ public final class ValueText {
             return textWith(value.toString());
         }
 
+        boolean isField() {
+            return !label.isEmpty();
+        }
+
         boolean isNumberField() {
-            return !label.isEmpty() && isNumberOrBoolean(value);
+            return isField() && isNumberOrBoolean(value);
         }
 
         /** Whether this is a field with a short string, null, or an empty list or object. */
         boolean isShortField() {
-            return !label.isEmpty() && value.isEmpty() && value.toString().length() <= MIN_PART_LENGTH;
+            boolean hasNoChildren = value.isEmpty(); // also true of every string
+            return isField() && hasNoChildren && value.toString().length() <= MIN_PART_LENGTH;
         }
 
         String textWith(String valueText) {
@@ -86,7 +94,7 @@ public final class ValueText {
             return textsByIndex.isEmpty();
         }
 
-        boolean has(int index, String text) {
+        boolean hasKept(int index, String text) {
             return text.equals(textsByIndex.get(index));
         }
 
@@ -102,13 +110,9 @@ public final class ValueText {
             textsByIndex.put(index, text);
         }
 
-        /** Adds the texts of further parts if all of them fit, and returns whether they do. */
-        boolean tryToKeep(Map<Integer, String> texts) {
-            boolean fits = texts.values().stream().mapToInt(Selection::lengthWithComma).sum() <= room;
-            if (fits) {
-                texts.forEach(this::keep);
-            }
-            return fits;
+        /** Whether there is room for all these texts, of parts that are not kept yet. */
+        boolean hasRoomFor(Collection<String> texts) {
+            return texts.stream().mapToInt(Selection::lengthWithComma).sum() <= room;
         }
 
         void limitRoom(int maxRoom) {
@@ -184,10 +188,13 @@ public final class ValueText {
         Selection selection = new Selection(Integer.MAX_VALUE);
         for (int i = 0; i < fields.size(); i++) {
             Part field = fields.get(i);
-            Optional<String> text =
-                    field.isNumberField() ? Optional.of(field.value.toString()) : numbersOf(field.value);
-            if (text.isPresent()) {
-                selection.keep(i, field.textWith(text.get()));
+            if (field.isNumberField()) {
+                selection.keep(i, field.fullText());
+                continue;
+            }
+            Optional<String> nestedNumbers = numbersOf(field.value);
+            if (nestedNumbers.isPresent()) {
+                selection.keep(i, field.textWith(nestedNumbers.get()));
             }
         }
         return selection.isEmpty() ? Optional.empty() : Optional.of(selection.join(value, fields.size()));
@@ -208,30 +215,37 @@ public final class ValueText {
         for (int index : order) {
             Part part = parts.get(index);
             if (part.isNumberField()) {
-                if (!selection.tryToKeep(Map.of(index, part.fullText()))) {
+                if (!selection.hasRoomFor(List.of(part.fullText()))) {
                     return;
                 }
+                selection.keep(index, part.fullText());
             } else if (part.isShortField()) {
                 shortFields.put(index, part.fullText());
             } else {
                 numbersOf(part.value).ifPresent(numbers -> nestedNumbers.put(index, part.textWith(numbers)));
             }
         }
-        if (nestedNumbers.size() <= MAX_OUTLINED_OBJECTS && selection.tryToKeep(nestedNumbers)) {
-            selection.tryToKeep(shortFields);
+
+        if (nestedNumbers.size() > MAX_REDUCED_OBJECTS || !selection.hasRoomFor(nestedNumbers.values())) {
+            return;
+        }
+        nestedNumbers.forEach(selection::keep);
+        if (selection.hasRoomFor(shortFields.values())) {
+            shortFields.forEach(selection::keep);
         }
     }
 
     /**
      * Gives the remaining room to the parts that are not yet whole, until one does not fit. The most important of them
-     * is always kept, and is shortened if necessary.
+     * is kept even if it does not fit, and is then shortened. A number cannot be shortened, so a number field is kept
+     * in that way only if the result would otherwise be empty.
      */
     private void fillRoom(List<Part> parts, List<Integer> order, Selection selection) {
         boolean isFirst = true;
         for (int index : order) {
             Part part = parts.get(index);
             String fullText = part.fullText();
-            if (selection.has(index, fullText)) {
+            if (selection.hasKept(index, fullText)) {
                 continue;
             }
 
@@ -300,7 +314,7 @@ public final class ValueText {
         if (part.isNumberField()) {
             return Rank.NUMBER_FIELD;
         }
-        boolean isField = !part.label.isEmpty();
-        return isField && numbersOf(part.value).isPresent() ? Rank.FIELD_WITH_NUMBERS : Rank.OTHER;
+        boolean isFieldWithNumbers = part.isField() && numbersOf(part.value).isPresent();
+        return isFieldWithNumbers ? Rank.FIELD_WITH_NUMBERS : Rank.OTHER;
     }
 }
