@@ -143,7 +143,7 @@ public record TestSpec(
 
     /**
      * Whether the simulator stops the official run as soon as that run can no longer meet its limit on messages. The
-     * figures in JSON describe a whole run, and {@code --shrink} and a debugger also need one.
+     * metrics in JSON describe a whole run, and {@code --shrink} and a debugger also need one.
      */
     public boolean stopsAtMessageLimit() {
         boolean hasLimit = options.limits().maxMsgsPerOp() != null;

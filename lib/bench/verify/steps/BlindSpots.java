@@ -180,20 +180,24 @@ final class BlindSpots {
 
     /** Says how far the internal rules of a consensus algorithm were checked, with or without an option for that. */
     private List<Finding> notesOnInvariants() {
-        List<RunFinding> ofRuns = search.swarm().map(SwarmResult::runFindings).orElse(List.of());
-        List<Finding> found = ofRuns.stream().map(RunFinding::finding).toList();
-        if (found.stream().anyMatch(finding -> finding.is(Code.RAFT_RULE_BROKEN))) {
+        List<RunFinding> runFindings = search.swarm().map(SwarmResult::runFindings).orElse(List.of());
+        List<Finding> foundBySearch = runFindings.stream().map(RunFinding::finding).toList();
+        if (hasCode(foundBySearch, Code.RAFT_RULE_BROKEN)) {
             return List.of(); // that warning says more than a note could
         }
-        if (found.stream().anyMatch(finding -> finding.is(Code.RAFT_CHECKED_IN_SEARCH))) {
+        if (hasCode(foundBySearch, Code.RAFT_CHECKED_IN_SEARCH)) {
             return List.of(Finding.of(Code.RAFT_CHECKED_IN_SEARCH));
         }
 
-        List<Finding> notes = new ArrayList<>(onlyUnchecked(found));
-        if (notes.stream().noneMatch(note -> note.is(Code.RAFT_PARTLY_CHECKED))) {
+        List<Finding> notes = new ArrayList<>(onlyUnchecked(foundBySearch));
+        if (!hasCode(notes, Code.RAFT_PARTLY_CHECKED)) {
             missingInvariants().ifPresent(notes::add);
         }
         return notes;
+    }
+
+    private static boolean hasCode(List<Finding> findings, Code code) {
+        return findings.stream().anyMatch(finding -> finding.is(code));
     }
 
     /** Notes that the nodes implement consensus themselves, but that nothing has checked its internal rules. */

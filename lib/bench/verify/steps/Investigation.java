@@ -139,7 +139,8 @@ public final class Investigation {
         // A run of a script on the helper's scheduler is so short that a second core does not pay off.
         boolean isHelperScript = CostModel.of(runs.engines.sim(), runs.plan.request()) == CostModel.IN_JVM;
         int threads = isHelperScript ? 1 : runs.context.processors();
-        boolean areRunsCheap = isHelperScript && !original.hasFailedProbe(); // a probe fails only after two minutes
+        // A probe fails only after two simulated minutes, so each continuation of such a failure is a long run.
+        boolean areRunsCheap = isHelperScript && !original.hasFailedProbe();
         NoReturn.Effort effort = areRunsCheap ? NoReturn.Effort.IN_JVM : NoReturn.Effort.FOR_PROCESSES;
         try (SimulationPool pool = new SimulationPool(threads, this::player)) {
             NoReturn.Answer answer = new NoReturn(scenario, steps, pool, original::failsLike, effort).find();

@@ -165,10 +165,13 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         if (!runs.plan.spec().stopsAtMessageLimit()) {
             return request;
         }
-        // If the run replays a wrong answer that is probably not fixed, a stop would hide that answer behind the limit.
         Optional<FailureMemory.Entry> savedFailure = runs.plan.rememberedOfficialRun();
-        if (savedFailure.isPresent() && new FixCheck(runs, remembered).scenarioStillFails(savedFailure.get())) {
-            return request;
+        if (savedFailure.isPresent()) {
+            // The run replays a saved wrong answer. Unless that is fixed, a stop would hide it behind the limit.
+            boolean stillFails = new FixCheck(runs, remembered).scenarioStillFails(savedFailure.get());
+            if (stillFails) {
+                return request;
+            }
         }
         return request.with(Set.of(RunFlag.STOP_AT_MESSAGE_LIMIT));
     }

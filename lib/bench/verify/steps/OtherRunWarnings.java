@@ -16,10 +16,10 @@ import bench.verify.TestSpec;
 final class OtherRunWarnings {
 
     /**
-     * The warnings of {@code --invariants raft}. They count in any run, and may help to understand a failure. Other
-     * warnings would only distract from a failure, so they are reported after a pass.
+     * The warnings of {@code --invariants raft}. They may help to understand a failure, so they are reported whatever
+     * the verdict is. Other warnings would only distract from a failure, so they are reported only after a pass.
      */
-    private static final List<Code> ABOUT_RAFT_CHECK =
+    private static final List<Code> RAFT_CHECK_WARNINGS =
             List.of(Code.RAFT_HALF_READ, Code.RAFT_OWN_VOTE_FORGOTTEN, Code.NEEDLESS_ELECTIONS);
 
     private OtherRunWarnings() {}
@@ -34,21 +34,23 @@ final class OtherRunWarnings {
 
         List<Explanation> warnings = new ArrayList<>();
         for (Explanation candidate : candidates) {
-            boolean isNew = reportedCodes.add(candidate.finding().code());
-            if (isNew && isUseful(candidate.finding(), state.result())) {
+            Finding warning = candidate.finding();
+            if (!reportedCodes.contains(warning.code()) && isUseful(warning, state.result())) {
+                reportedCodes.add(warning.code());
                 warnings.add(candidate);
             }
         }
         return new Explanations(warnings);
     }
 
+    /** Returns the {@link #RAFT_CHECK_WARNINGS} of the official run and the quiet run, in the order of that list. */
     private static List<Explanation> ofOfficialAndQuietRun(TestState state) {
         List<Finding> findings = new ArrayList<>();
         state.official().ifPresent(report -> findings.addAll(report.run().findings()));
         state.quietRun().ifPresent(report -> findings.addAll(report.run().findings()));
 
         List<Explanation> warnings = new ArrayList<>();
-        for (Code code : ABOUT_RAFT_CHECK) {
+        for (Code code : RAFT_CHECK_WARNINGS) {
             findings.stream().filter(finding -> finding.is(code)).map(FindingText::of).forEach(warnings::add);
         }
         return warnings;
@@ -67,7 +69,7 @@ final class OtherRunWarnings {
         if (warning.is(Code.NEEDLESS_ELECTIONS) && reportsFailedElection(result)) {
             return false; // that error makes a warning on elections redundant
         }
-        return result.isValid() || ABOUT_RAFT_CHECK.stream().anyMatch(warning::is);
+        return result.isValid() || RAFT_CHECK_WARNINGS.stream().anyMatch(warning::is);
     }
 
     private static boolean reportsFailedElection(TestResult result) {
