@@ -22,13 +22,13 @@ import bench.history.Partition;
  */
 public record ProbeChecker(List<String> nodes, Function<Op, String> nodeOf) implements Checker {
 
-    /** The anomaly of a probe that reads. That of one which writes is {@link MajorityChecker#STALLED_MAJORITY}. */
+    /** The anomaly of a failed read. A failed write is reported as {@link MajorityChecker#STALLED_MAJORITY}. */
     public static final String STALLED_WHEN_IDLE = "stalled-when-idle";
 
     /** How long a cluster gets to serve a probe: twice a lease or a backoff of one minute. */
     public static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(120);
 
-    /** After this time, a few usual elections, a cluster that is stuck mostly repeats itself. */
+    /** The time for a few usual elections. After that, a cluster that is stuck mostly repeats itself. */
     private static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** Whether a try has got an answer. "No such key" is an answer to a read. */
@@ -36,7 +36,7 @@ public record ProbeChecker(List<String> nodes, Function<Op, String> nodeOf) impl
         return end.isOk() || RegisterCall.isNegativeAnswer(end);
     }
 
-    /** Whether a violation comes from this checker. {@link MajorityChecker} reports the same anomaly, but no probe. */
+    /** Whether a violation comes from this checker. The anomaly does not tell, as {@link MajorityChecker} shares it. */
     public static boolean isProbeViolation(Violation violation) {
         boolean hasAnomaly = Set.of(MajorityChecker.STALLED_MAJORITY, STALLED_WHEN_IDLE).contains(violation.anomaly());
         return hasAnomaly && violation.operations().getLast().isProbe();
@@ -46,7 +46,8 @@ public record ProbeChecker(List<String> nodes, Function<Op, String> nodeOf) impl
     public Verdict check(History history) {
         List<Op> tries = triesOfLastProbe(history);
         boolean hasFailed = !tries.isEmpty() && !isServed(tries.getLast());
-        return Verdict.of(Map.of(), hasFailed ? List.of(violation(history, tries)) : List.of());
+        List<Violation> violations = hasFailed ? List.of(violation(history, tries)) : List.of();
+        return Verdict.of(Map.of(), violations);
     }
 
     /** Returns the completions of the last probe's tries, in order. */
@@ -61,34 +62,52 @@ public record ProbeChecker(List<String> nodes, Function<Op, String> nodeOf) impl
         return tries;
     }
 
+    /** Returns the violation of a failed probe, given the completions of its tries on all nodes. */
     private Violation violation(History history, List<Op> tries) {
-        Op first = tries.getFirst();
-        Op begin = history.invocationOf(first);
-        String probedNode = nodeOf.apply(first);
-        List<Op> ownTries = tries.stream().filter(end -> nodeOf.apply(end).equals(probedNode)).toList();
-        Op last = ownTries.getLast();
+        Op firstTry = tries.getFirst();
+        String probedNode = nodeOf.apply(firstTry);
+        List<Op> triesOnProbedNode = tries.stream().filter(end -> nodeOf.apply(end).equals(probedNode)).toList();
+        Op lastTry = triesOnProbedNode.getLast();
 
-        boolean isWrite = first.f().equals("write");
-        boolean mayAnyNodeServe = isWrite || last.error().isUnavailable();
-        String side = describeSide(partitionAt(history, begin).sideOf(probedNode, nodes));
-        String failure = mayAnyNodeServe ? "none of them served a" : probedNode + " served no";
-        String claim = "%s, but %s %s for %s.".formatted(side, failure, first.f(), Times.seconds(LIMIT_NANOS));
+        Op start = history.invocationOf(firstTry);
+        String claim = describeFailure(lastTry, partitionAt(history, start));
         String repetition =
                 "The bench tried %d times from %s on, and sent no other request."
-                        .formatted(tries.size(), Times.seconds(begin.time()));
+                        .formatted(tries.size(), Times.seconds(start.time()));
+        Violation.Proof proof = clients -> List.of(claim, repetition, describeLastTry(lastTry, clients));
 
-        Violation.Proof proof =
-                clients ->
-                        List.of(
-                                claim,
-                                repetition,
-                                "One of the last came from %s%s.".formatted(clients.at(last), Phrases.because(last)));
-        String anomaly = isWrite ? MajorityChecker.STALLED_MAJORITY : STALLED_WHEN_IDLE;
-        return new Violation(anomaly, List.of(), List.of(first, typicalTry(ownTries)), proof);
+        String anomaly = isWrite(firstTry) ? MajorityChecker.STALLED_MAJORITY : STALLED_WHEN_IDLE;
+        return new Violation(anomaly, List.of(), List.of(firstTry, lastTryToShow(triesOnProbedNode)), proof);
+    }
+
+    /**
+     * Says which nodes have failed to serve a probe. Any node may serve a write, and also a read that the probed node
+     * refuses like a follower.
+     *
+     * @param lastTry the last try on the probed node
+     */
+    private String describeFailure(Op lastTry, Partition partition) {
+        String probedNode = nodeOf.apply(lastTry);
+        String side = describeSide(partition.sideOf(probedNode, nodes));
+        String limit = Times.seconds(LIMIT_NANOS);
+
+        boolean mayAnyNodeServe = isWrite(lastTry) || lastTry.error().isUnavailable();
+        if (mayAnyNodeServe) {
+            return "%s, but none of them served a %s for %s.".formatted(side, lastTry.f(), limit);
+        }
+        return "%s, but %s served no %s for %s.".formatted(side, probedNode, lastTry.f(), limit);
+    }
+
+    private static String describeLastTry(Op lastTry, Violation.Clients clients) {
+        return "One of the last came from %s%s.".formatted(clients.at(lastTry), Phrases.because(lastTry));
+    }
+
+    private static boolean isWrite(Op op) {
+        return op.f().equals("write");
     }
 
     /** Returns the try with which the trace ends. The later ones would only repeat what the nodes do until then. */
-    private static Op typicalTry(List<Op> tries) {
+    private static Op lastTryToShow(List<Op> tries) {
         long settledNanos = tries.getFirst().time() + SETTLING_NANOS;
         return tries.stream().filter(end -> end.time() >= settledNanos).findFirst().orElse(tries.getLast());
     }
