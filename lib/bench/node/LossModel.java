@@ -8,6 +8,8 @@ import bench.net.nemesis.Fates.Dice;
  *
  * <p>The fraction that is drawn for a file depends only on the seed and the file's name. It depends neither on the time
  * nor on the number of the kill, so that a shrunk run loses what the original run has lost.
+ *
+ * <p>A file is <i>spared</i> if its drawn fraction is 1 or more. {@link Sparing} says what such a file keeps.
  */
 public record LossModel(long seed, Sparing sparing) {
 
@@ -17,13 +19,13 @@ public record LossModel(long seed, Sparing sparing) {
      */
     private static final double MAX_KEPT_FRACTION = 1.25;
 
-    /** When a file with a <i>spared</i> name, whose drawn fraction is 1 or more, keeps all its unsynced bytes. */
+    /** When a spared file keeps its unsynced bytes. It keeps either all of them or none. */
     public enum Sparing {
-        /** It always keeps them, so a power failure may lose nothing. */
+        /** A spared file always keeps them, so a power failure may lose nothing. */
         ALWAYS,
-        /** It keeps them if another file loses something. If all files are spared, one loses all its unsynced bytes. */
+        /** A spared file keeps them if another file loses something. If all files are spared, one keeps none. */
         IF_ANOTHER_FILE_LOSES,
-        /** It loses all of them. */
+        /** A spared file keeps none. */
         NEVER
     }
 
@@ -40,32 +42,33 @@ public record LossModel(long seed, Sparing sparing) {
     }
 
     /**
-     * Returns the length of a file after a power failure. A file of 100 bytes, of which 60 were synced, keeps between
-     * 60 and 100.
+     * Returns the length of each file after a power failure. A file of 100 bytes, of which 60 were synced, keeps
+     * between 60 and 100.
      *
-     * @param mustLose the result of {@link #fileThatMustLose} for this power failure
+     * @param files all files of the disk that have unsynced bytes. The result has the same order
      */
-    long survivingLength(UnsyncedFile file, Optional<UnsyncedFile> mustLose) {
-        if (!isSpared(file)) {
-            long unsyncedBytes = file.length - file.syncedLength;
-            return file.syncedLength + (long) (drawnFraction(file) * unsyncedBytes); // rounds down, so a byte is lost
+    SequencedMap<UnsyncedFile, Long> survivingLengths(List<UnsyncedFile> files) {
+        SequencedMap<UnsyncedFile, Long> lengths = new LinkedHashMap<>();
+        for (UnsyncedFile file : files) {
+            lengths.put(file, drawnLength(file));
         }
-        boolean losesAll = sparing == Sparing.NEVER || mustLose.equals(Optional.of(file));
-        return losesAll ? file.syncedLength : file.length;
+
+        boolean areAllSpared = !files.isEmpty() && files.stream().allMatch(this::isSpared);
+        if (areAllSpared && sparing == Sparing.IF_ANOTHER_FILE_LOSES) {
+            // The file with the lowest draw stays the same when shrinking removes other spared files.
+            UnsyncedFile victim = Collections.min(files, Comparator.comparingDouble(this::drawnFraction));
+            lengths.put(victim, victim.syncedLength);
+        }
+        return lengths;
     }
 
-    /**
-     * Returns the spared file that loses its unsynced bytes because the power failure would otherwise lose nothing.
-     * It is the file with the lowest draw, so it stays the same when shrinking removes other spared files.
-     *
-     * @param files all files of the disk that have unsynced bytes
-     */
-    Optional<UnsyncedFile> fileThatMustLose(Collection<UnsyncedFile> files) {
-        boolean areAllSpared = files.stream().allMatch(this::isSpared);
-        if (sparing != Sparing.IF_ANOTHER_FILE_LOSES || !areAllSpared) {
-            return Optional.empty();
+    /** Returns the length that a file keeps by its own draw, whatever happens to the other files. */
+    private long drawnLength(UnsyncedFile file) {
+        if (isSpared(file)) {
+            return sparing == Sparing.NEVER ? file.syncedLength : file.length;
         }
-        return files.stream().min(Comparator.comparingDouble(this::drawnFraction));
+        long unsyncedBytes = file.length - file.syncedLength;
+        return file.syncedLength + (long) (drawnFraction(file) * unsyncedBytes); // rounds down, so a byte is lost
     }
 
     private boolean isSpared(UnsyncedFile file) {

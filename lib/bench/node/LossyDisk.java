@@ -218,11 +218,9 @@ public final class LossyDisk {
         applySyncReports();
         runUnchecked(() -> {
             if (areAllSyncsReported) {
-                List<UnsyncedFile> files = unsyncedFiles();
-                Optional<UnsyncedFile> mustLose = lossModel.fileThatMustLose(files);
-                for (UnsyncedFile file : files) {
-                    long kept = lossModel.survivingLength(file, mustLose);
-                    dropUnsyncedBytes(node, file, kept).ifPresent(losses::add);
+                SequencedMap<UnsyncedFile, Long> keptLengths = lossModel.survivingLengths(unsyncedFiles());
+                for (UnsyncedFile file : keptLengths.keySet()) {
+                    dropUnsyncedBytes(node, file, keptLengths.get(file)).ifPresent(losses::add);
                 }
             }
             links.releaseAll();

@@ -85,18 +85,26 @@ public record CallStack(ThreadedProgram program) {
      */
     boolean isInLibraryTaskOfHelper() {
         StackTraceElement[] trace = new Throwable().getStackTrace();
-        List<StackTraceElement> task = HelperInternals.framesOfTask(trace);
-        boolean isInEventLoop = task.size() < trace.length;
-        if (!isInEventLoop || task.stream().anyMatch(this::isInProgram)) {
+        List<StackTraceElement> taskFrames = HelperInternals.framesOfTask(trace);
+        boolean isInEventLoop = taskFrames.size() < trace.length; // the loop's own frames were left out
+        boolean hasProgramFrame = taskFrames.stream().anyMatch(this::isInProgram);
+        if (!isInEventLoop || hasProgramFrame) {
             return false;
         }
-        Optional<StackTraceElement> caller = task.stream().filter(frame -> !isInJdkOrBench(frame)).findFirst();
-        return caller.isPresent() && !HelperClasses.contains(caller.get().getClassName());
+
+        // The innermost frame outside the JDK and the bench is either the helper's or a library's.
+        for (StackTraceElement frame : taskFrames) {
+            if (!isInJdkOrBench(frame)) {
+                return !HelperClasses.contains(frame.getClassName());
+            }
+        }
+        return false;
     }
 
     private static boolean isInJdkOrBench(StackTraceElement frame) {
+        boolean isInJdkModule = frame.getModuleName() != null; // programs and libraries are in unnamed modules
         String className = JdkCopyNames.originalName(frame.getClassName());
-        return frame.getModuleName() != null || className.startsWith("java.") || className.startsWith("bench.");
+        return isInJdkModule || className.startsWith("java.") || className.startsWith("bench.");
     }
 
     /** Returns the name of a logging library's configuration file, if the current thread is inside such a library. */

@@ -1,6 +1,7 @@
 package bench.node.threads;
 
 import module java.base;
+import bench.finding.Frame;
 import bench.history.Cause;
 import bench.net.DeliveryCost;
 import bench.net.Message;
@@ -21,14 +22,14 @@ public final class NodeStdin extends InputStream {
 
     /**
      * How long a waiting reader takes to wake up, with bulk input. The network hands a node one message at a time, so a
-     * reader that woke at once would never find a second one. This is long enough for two more messages.
+     * reader that woke at once would never find a second one. Two and a half deliveries let two more messages arrive.
      */
     private static final long WAKE_UP_NANOS = DeliveryCost.NORMAL_NANOS * 5 / 2;
 
     private final ThreadedNode node;
     private final boolean hasBulkInput;
 
-    /** The messages that were read together with others, and that no call has been seen to return since. */
+    /** The messages of the last bulk read that are still in the program's buffer; see {@link #noteInputReturned}. */
     private final List<Message> bufferedMessages = new ArrayList<>();
 
     /** The threads that wait for a message on stdin, the earliest first. */
@@ -87,7 +88,7 @@ public final class NodeStdin extends InputStream {
         }
     }
 
-    /** Whether this is a string, or an object node of Jackson. Another object's text could run the program's code. */
+    /** Whether this is a string or Jackson's ObjectNode. Another object's toString could run the program's code. */
     private static boolean isTextOrJson(Object input) {
         return input instanceof String
                 || (input != null && input.getClass().getName().endsWith(".databind.node.ObjectNode"));
@@ -145,16 +146,19 @@ public final class NodeStdin extends InputStream {
         node.requireSimulatedThread();
         while (unreadBytes.available() == 0) {
             Optional<Message> next = node.takeNextMessage();
-            if (next.isPresent()) {
-                beginMessages(hasBulkInput ? withWaitingMessages(next.get(), capacity) : List.of(next.get()));
-            } else {
+            if (next.isEmpty()) {
                 awaitArrival();
+            } else if (hasBulkInput) {
+                startReading(takeBatch(next.get(), capacity));
+            } else {
+                startReading(List.of(next.get()));
             }
         }
         hasJustRead = true;
         return unreadBytes;
     }
 
+    /** Blocks the running thread until a message arrives. With bulk input, it then waits for further messages. */
     private void awaitArrival() {
         blockedReaders.add(node.scheduler.runningFiber());
         node.scheduler.await(WaitReason.INPUT, Scheduler.NEVER);
@@ -165,20 +169,24 @@ public final class NodeStdin extends InputStream {
     }
 
     /** Takes the messages that wait behind the first one, while all fit into this many bytes. Returns all of them. */
-    private List<Message> withWaitingMessages(Message first, int capacity) {
-        List<Message> messages = new ArrayList<>(List.of(first));
+    private List<Message> takeBatch(Message first, int capacity) {
+        List<Message> batch = new ArrayList<>(List.of(first));
         int freeBytes = capacity - bytesOf(first).length;
-        while (true) {
-            Optional<Message> next = node.unread().findFirst();
-            if (next.isEmpty() || bytesOf(next.get()).length > freeBytes) {
-                return messages;
-            }
-            freeBytes -= bytesOf(next.get()).length;
-            messages.add(node.takeNextMessage().orElseThrow());
+        while (nextMessageFits(freeBytes)) {
+            Message next = node.takeNextMessage().orElseThrow();
+            batch.add(next);
+            freeBytes -= bytesOf(next).length;
         }
+        return batch;
     }
 
-    private void beginMessages(List<Message> messages) {
+    private boolean nextMessageFits(int freeBytes) {
+        Optional<Message> next = node.unread().findFirst();
+        return next.isPresent() && bytesOf(next.get()).length <= freeBytes;
+    }
+
+    /** Makes these messages the current ones, whose bytes the next reads return. */
+    private void startReading(List<Message> messages) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         messages.forEach(message -> bytes.writeBytes(bytesOf(message)));
         unreadBytes = new ByteArrayInputStream(bytes.toByteArray());
@@ -197,8 +205,11 @@ public final class NodeStdin extends InputStream {
 
     /** Logs a line such as {@code [stdin] one read returns 2 lines: broadcast, gossip from n2}. */
     private void logBulkRead(List<Message> messages) {
+        List<Frame> stack = node.observer.stackIfReplay();
+        if (!stack.isEmpty()) {
+            node.observer.executes(stack.getFirst()); // so that a trace shows the text at the line that reads
+        }
         List<String> names = messages.stream().map(NodeStdin::describe).toList();
-        node.observer.stackIfReplay().stream().findFirst().ifPresent(node.observer::executes); // the line that reads
         node.streams.log(
                 BULK_READ_PREFIX + "one read returns %d lines: %s".formatted(names.size(), String.join(", ", names)));
     }
