@@ -6,9 +6,9 @@ import module java.base;
  * The versions of the simulator, which {@code --sim-version} selects. Each constant lists the rules that its version
  * adds to the version before it.
  *
- * <p>A seed must always give the same run. So a version never changes once it is released. A change to
- * the history, the search or the verdict of an existing command needs a new {@link Rule} in a new version. A check that
- * the user must ask for, a warning, and better shrinking change none of these, so they need no new version.
+ * <p>A seed must always give the same run. So a version never changes once it is released. A change to the history, the
+ * search or the verdict of an existing command needs a new {@link Rule} in a new version. A check that the user must
+ * ask for, a warning, and better shrinking change none of these, so they need no new version.
  */
 public enum SimVersion {
     V1,

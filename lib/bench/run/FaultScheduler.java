@@ -74,14 +74,20 @@ final class FaultScheduler implements Journal {
         if (options.get(TestOption.AIM)) { // aimed faults follow the nodes' messages instead of the clock
             List<String> nodes = options.settings().nodes();
             List<FaultType> aimedTypes = AimedFaults.AIMABLE.stream().filter(timedTypes::contains).toList();
-            FaultTiming timing =
-                    options.has(TestOption.ROUNDS) // a round leaves the nodes no time to recover before its probes
-                            ? new FaultTiming(intervalNanos, loop.now() + workNanos, isChaotic)
-                            : FaultTiming.of(loop.now(), workNanos, intervalNanos, isChaotic);
+            FaultTiming timing = aimedTiming(workNanos, intervalNanos, isChaotic);
             aimedFaults = Optional.of(new AimedFaults(loop, nodes, faults, fates, aimedTypes, timing, random));
             timedTypes.removeAll(AimedFaults.AIMABLE);
         }
         faults.alternate(timedTypes, intervalNanos, workNanos, isChaotic);
+    }
+
+    /** Returns the timing of aimed faults. A round leaves the nodes no time to recover before its probes. */
+    private FaultTiming aimedTiming(long workNanos, long intervalNanos, boolean isChaotic) {
+        if (options.has(TestOption.ROUNDS)) {
+            long endNanos = loop.now() + workNanos;
+            return new FaultTiming(intervalNanos, endNanos, isChaotic);
+        }
+        return FaultTiming.of(loop.now(), workNanos, intervalNanos, isChaotic);
     }
 
     /** Schedules the faults of a scenario, and its fork: the moment from which the run goes on with another seed. */

@@ -97,8 +97,10 @@ final class OptionsChecker {
                 "--rounds needs version 6 of the simulator or later, as with --seed 1v6");
         require(options.has(TestOption.CHAOS) && options.has(TestOption.AIM), "--rounds needs --stress --chaos --aim");
         require(options.rate() > 0, "--rounds needs a --rate above 0");
-        Optional<String> missing = options.get(TestOption.ROUNDS).describeMissingCondition(options);
-        require(missing.isEmpty(), "--rounds " + options.get(TestOption.ROUNDS) + " needs " + missing.orElse(""));
+
+        Rounds question = options.get(TestOption.ROUNDS);
+        Optional<String> missing = question.describeMissingCondition(options);
+        require(missing.isEmpty(), "--rounds " + question + " needs " + missing.orElse(""));
     }
 
     private static void checkHotNode(TestOptions options, String node) {

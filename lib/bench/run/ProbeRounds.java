@@ -14,6 +14,8 @@ import bench.workload.generator.Invocation;
  *
  * <p>Other runs ask for progress only at their end, when all nodes are back and later writes have repaired the state.
  * They miss a cluster that needs its third node to elect a leader, or a write to repair a follower.
+ *
+ * <p>Everything happens on the event loop. So a method that takes time returns at once, and calls {@code done} later.
  */
 final class ProbeRounds {
 
@@ -29,13 +31,13 @@ final class ProbeRounds {
     private final Rounds question;
     private final List<String> nodes;
     private final long intervalNanos;
-    private final RestMonitor traffic;
+    private final RestMonitor restMonitor;
 
     /** Chooses the requests of the chaos and of the probes, so that both use the same keys. */
     private final Generator generator;
 
     /** How much of the time limit is left. Only the chaos counts, and not the probes. */
-    private long remainingNanos;
+    private long remainingChaosNanos;
 
     ProbeRounds(Testbed bed) {
         this.bed = bed;
@@ -44,23 +46,23 @@ final class ProbeRounds {
         this.question = options.get(TestOption.ROUNDS);
         this.nodes = bed.nodes();
         this.intervalNanos = (long) (options.nemesisIntervalSeconds() * 1e9);
-        this.traffic = new RestMonitor(loop, bed.network, intervalNanos, bed::note);
+        this.restMonitor = new RestMonitor(loop, bed.network, intervalNanos, bed::note);
         this.generator = options.chosen(bed.stress.generator(bed.workload.requests()).create(bed.random));
-        this.remainingNanos = TimeUnit.SECONDS.toNanos(options.timeLimitSeconds());
+        this.remainingChaosNanos = TimeUnit.SECONDS.toNanos(options.timeLimitSeconds());
     }
 
     /** Runs rounds until the time limit is used up or a probe fails, and then calls {@code done}. */
     void run(Runnable done) {
         bed.phase = "sending requests";
         if (question == Rounds.IDLE) {
-            warmUp(() -> traffic.calibrate(() -> nextRound(done)));
+            warmUp(() -> restMonitor.calibrate(() -> nextRound(done)));
         } else {
             nextRound(done);
         }
     }
 
     private void nextRound(Runnable done) {
-        if (remainingNanos <= 0 || bed.prober.hasFailed()) {
+        if (remainingChaosNanos <= 0 || bed.prober.hasFailed()) {
             done.run();
             return;
         }
@@ -72,36 +74,40 @@ final class ProbeRounds {
     }
 
     /**
-     * Lets clients work under aimed faults.
+     * Lets clients work under aimed faults, for a random time.
      *
-     * @param atEnd runs as soon as the faults have ended, while clients may still wait for replies
+     * @param afterFaults runs as soon as the faults have ended, while clients may still wait for replies
      * @param done runs after that, when all clients are idle
      */
-    private void chaos(Runnable atEnd, Runnable done) {
+    private void runChaos(Runnable afterFaults, Runnable done) {
         long chaosNanos = bed.random.nextLong(intervalNanos, MAX_INTERVALS_OF_CHAOS * intervalNanos);
-        remainingNanos -= chaosNanos;
+        remainingChaosNanos -= chaosNanos;
         bed.drawFaults(chaosNanos);
-        loop.firstAt(
-                loop.now() + chaosNanos + STEP_NANOS,
+
+        // The faults are stopped one step after the chaos, and the clients one step after the faults.
+        long faultsNanos = chaosNanos + STEP_NANOS;
+        long clientsNanos = faultsNanos + STEP_NANOS;
+        Runnable stopFaults =
                 () -> {
                     bed.faults.stop(options.nemesis());
-                    atEnd.run();
-                });
-
-        work(chaosNanos + 2 * STEP_NANOS, done);
+                    afterFaults.run();
+                };
+        loop.firstAt(loop.now() + faultsNanos, stopFaults);
+        runClients(clientsNanos, done);
     }
 
     /** Lets clients work for this long, and calls {@code done} when their last operation has ended. */
-    private void work(long nanos, Runnable done) {
+    private void runClients(long nanos, Runnable done) {
         long pauseNanos = (long) (1e9 / options.rate());
         bed.interpreter.run(generator, bed.stress.stagger(bed.random, pauseNanos), nanos, done);
     }
 
     // ---- a bare majority ----
 
+    /** Runs chaos, and then partitions off one minority after another. The other nodes must serve a write. */
     private void majorityRound(Runnable done) {
         Deque<List<String>> minorities = drawMinorities();
-        chaos(() -> cutOff(minorities.getFirst()), () -> probeMajorities(minorities, done));
+        runChaos(() -> isolate(minorities.getFirst()), () -> probeMajorities(minorities, done));
     }
 
     /** Returns minorities of the largest size, in random order, so that each node is in at least one of them. */
@@ -123,10 +129,11 @@ final class ProbeRounds {
         List<String> minority = minorities.removeFirst();
         List<String> majority = nodes.stream().filter(node -> !minority.contains(node)).toList();
         String node = majority.get(bed.random.nextInt(majority.size()));
-        bed.prober.probe(node, draw("write"), () -> afterStep(() -> moveOn(minorities, done)));
+        probe(node, "write", () -> movePartition(minorities, done));
     }
 
-    private void moveOn(Deque<List<String>> minorities, Runnable done) {
+    /** Heals the partition, and goes on with the next of the remaining minorities, if there is one. */
+    private void movePartition(Deque<List<String>> minorities, Runnable done) {
         if (bed.prober.hasFailed()) {
             done.run();
             return;
@@ -135,12 +142,12 @@ final class ProbeRounds {
         if (minorities.isEmpty()) {
             afterStep(done);
         } else {
-            cutOff(minorities.getFirst());
+            isolate(minorities.getFirst());
             afterStep(() -> probeMajorities(minorities, done));
         }
     }
 
-    private void cutOff(List<String> minority) {
+    private void isolate(List<String> minority) {
         bed.faults.begin(FaultType.PARTITION, Partition.separating(minority, nodes));
     }
 
@@ -148,35 +155,44 @@ final class ProbeRounds {
 
     /** Gives the cluster a leader, if it needs one, and a round's amount of data. Traffic may depend on both. */
     private void warmUp(Runnable done) {
-        Runnable addData =
-                () -> {
-                    if (bed.prober.hasFailed()) {
-                        done.run();
-                    } else {
-                        work(MAX_INTERVALS_OF_CHAOS * intervalNanos, done);
-                    }
-                };
-        bed.prober.probe(nodes.getFirst(), draw("write"), () -> afterStep(addData));
+        probe(nodes.getFirst(), "write", () -> addData(done));
     }
 
-    private void idleRound(Runnable done) {
-        Runnable nothing = () -> {};
-        chaos(nothing, () -> traffic.awaitRest(() -> probeReads(nodes, done)));
-    }
-
-    private void probeReads(List<String> unasked, Runnable done) {
-        if (unasked.isEmpty() || bed.prober.hasFailed()) {
+    private void addData(Runnable done) {
+        if (bed.prober.hasFailed()) {
             done.run();
             return;
         }
-        List<String> others = unasked.subList(1, unasked.size());
-        bed.prober.probe(unasked.getFirst(), draw("read"), () -> afterStep(() -> probeReads(others, done)));
+        runClients(MAX_INTERVALS_OF_CHAOS * intervalNanos, done);
+    }
+
+    /** Runs chaos, waits until the traffic has come to rest, and then asks each node for a read. */
+    private void idleRound(Runnable done) {
+        Runnable probeAllNodes = () -> probeReads(nodes, done);
+        runChaos(/* afterFaults= */ () -> {}, () -> restMonitor.awaitRest(probeAllNodes));
+    }
+
+    private void probeReads(List<String> remainingNodes, Runnable done) {
+        if (remainingNodes.isEmpty() || bed.prober.hasFailed()) {
+            done.run();
+            return;
+        }
+        List<String> laterNodes = remainingNodes.subList(1, remainingNodes.size());
+        probe(remainingNodes.getFirst(), "read", () -> probeReads(laterNodes, done));
     }
 
     // ---- for both kinds ----
 
-    /** Returns the generator's next operation of this type. */
-    private Invocation draw(String type) {
+    /** Probes a node with an operation of this type. Calls {@code done} one step after it is served or has failed. */
+    private void probe(String node, String type, Runnable done) {
+        bed.prober.probe(node, drawOperation(type), () -> afterStep(done));
+    }
+
+    /**
+     * Returns the generator's next operation of this type, and discards the operations before it. The loop ends because
+     * the generator of {@code --chaos}, unlike the official one, gives both reads and writes to every thread.
+     */
+    private Invocation drawOperation(String type) {
         while (true) {
             Invocation operation = generator.next(/* thread= */ 0, loop.now());
             if (operation != null && operation.f().equals(type)) {

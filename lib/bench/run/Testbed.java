@@ -112,7 +112,7 @@ public final class Testbed {
     private final SafetyChecker safety;
     private final ServiceUseChecker serviceUse = new ServiceUseChecker();
     private final StartupRequests startupRequests = new StartupRequests();
-    private Journal messageLimit = Journal.NOBODY;
+    private Journal messageLimitMonitor = Journal.NOBODY;
 
     /** A finding for each "deaf" node: the bench ignores its output, because it has printed something invalid. */
     private final List<Finding> deafNodes = new ArrayList<>();
@@ -217,13 +217,12 @@ public final class Testbed {
 
     /** Makes the run stop as soon as it can no longer meet its limit on messages; see {@link LimitStop}. */
     void stopAtMessageLimit() {
-        messageLimit =
-                new MessageLimitMonitor(
-                        options,
-                        _ -> {
-                            isStoppedAtMessageLimit = true;
-                            loop.stop();
-                        });
+        MessageLimitMonitor.Listener stopRun =
+                _ -> {
+                    isStoppedAtMessageLimit = true;
+                    loop.stop();
+                };
+        messageLimitMonitor = new MessageLimitMonitor(options, stopRun);
     }
 
     // ---- connecting the parts ----
@@ -306,7 +305,7 @@ public final class Testbed {
         }
         serviceUse.record(nanos, event);
         startupRequests.record(nanos, event);
-        messageLimit.record(nanos, event);
+        messageLimitMonitor.record(nanos, event);
         closingChecks.journal().record(nanos, event);
     }
 

@@ -26,7 +26,7 @@ public final class ScenarioValidator {
     private static final int MAX_LISTED_NAMES = 10;
 
     /** The flags that a scenario may give an operation. Only the bench marks a retry. */
-    private static final List<String> FLAGS = Op.FLAGS.stream().filter(flag -> !flag.equals("retry?")).toList();
+    private static final List<String> ALLOWED_FLAGS = Op.FLAGS.stream().filter(flag -> !flag.equals("retry?")).toList();
 
     private final String workload;
     private final Settings settings;
@@ -58,14 +58,14 @@ public final class ScenarioValidator {
         if (type == null) {
             throw unknownOperation(call.node(), invocation.f());
         }
-        invocation.flags().forEach(flag -> requireOneOf("flag", flag, FLAGS));
+        invocation.flags().forEach(flag -> requireOneOf("flag", flag, ALLOWED_FLAGS));
         if (call.isProbe()) {
             checkProbe(call);
         }
         checkValue(type, invocation.value());
     }
 
-    /** Allows only the operations that may be repeated without harm, on the client that makes the retries. */
+    /** Checks that a probe may be repeated without harm, and uses its node's first client, as its retries do. */
     private void checkProbe(Plan.Call probe) {
         boolean isRepeatable = workload.equals("lin-kv") && List.of("read", "write").contains(probe.invocation().f());
         if (!isRepeatable) {

@@ -28,11 +28,13 @@ final class HelperWarnings {
     /** A misuse that is recognized by its text, because released helpers have no code that tells it from others. */
     private static final Pattern MISREAD_REPLY = Pattern.compile("the reply (?<type>\\S+) is read as ");
 
-    /** Maelstrom's error codes "not-supported" and "malformed-request", with which the helper refuses a message. */
-    private static final Set<String> NO_HANDLER_CODES = Set.of("10", "12");
-
-    /** The error code for a type that has no handler at all. */
+    /** Maelstrom's error code for a type that has no handler at all. */
     private static final String NOT_SUPPORTED = "10";
+
+    private static final String MALFORMED_REQUEST = "12";
+
+    /** The error codes with which the helper refuses a message. */
+    private static final Set<String> NO_HANDLER_CODES = Set.of(NOT_SUPPORTED, MALFORMED_REQUEST);
 
     /** A reply that the helper has not sent, because the client's request was so old that the client had given up. */
     private record DroppedReply(String client, long nanos, Duration age) {

@@ -110,7 +110,8 @@ public final class LoggedExceptions {
         } else if (EXCEPTION_CLASS.matcher(line).lookingAt()) {
             exceptionStart = line;
         } else if (!exceptionStart.isEmpty() && LoggerLines.hasHeader(line)) {
-            exceptionStart = ""; // it had no frames, and those of a later exception are not its own
+            // The pending exception had no frames. Any frames that follow belong to another exception.
+            exceptionStart = "";
         }
     }
 
@@ -169,7 +170,8 @@ public final class LoggedExceptions {
             return Optional.empty();
         }
 
-        // The helper's line has reported the exception that it ends with. A logger's line has not.
+        // A stack trace may repeat the exception at the end of the line before it. If the helper wrote that line, the
+        // exception is already reported. If a logging library wrote it, the exception is new.
         boolean repeatsEarlierLine = secondLastLine.endsWith(lastLine) && !LoggerLines.hasHeader(secondLastLine);
         boolean isCause = lastLine.startsWith("Caused by: ");
         if (isCause || repeatsEarlierLine) {

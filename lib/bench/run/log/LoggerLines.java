@@ -11,7 +11,7 @@ import bench.base.text.Printable;
  */
 final class LoggerLines {
 
-    /** The levels after which a program goes on, so not FATAL or PANIC. */
+    /** Matches a log level. FATAL and PANIC are left out, because a program does not go on after them. */
     private static final String LEVEL = "(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|SEVERE)";
 
     /** A date or a time, and a few further words, such as the names of a thread and a logger. */

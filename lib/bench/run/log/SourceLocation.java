@@ -57,9 +57,13 @@ public record SourceLocation(String file, int line) {
 
     /** Returns all lines of the user's own code that a log names, innermost first. */
     public static List<Frame> stackIn(String log) {
-        String tasks = EVENT_LOOP_AND_CALLERS.matcher(log).replaceAll("");
+        String withoutEventLoop = EVENT_LOOP_AND_CALLERS.matcher(log).replaceAll("");
         List<Frame> frames =
-                PLACE.matcher(tasks).results().filter(SourceLocation::isUserCode).map(SourceLocation::toFrame).toList();
+                PLACE.matcher(withoutEventLoop)
+                        .results()
+                        .filter(SourceLocation::isUserCode)
+                        .map(SourceLocation::toFrame)
+                        .toList();
         return log.contains(PYTHON_TRACE_MARKER) ? frames.reversed() : frames;
     }
 

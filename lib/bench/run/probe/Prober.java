@@ -97,9 +97,13 @@ public final class Prober {
             }
         }
 
+        /** Whether the pass goes on to the next node, after the try at this position has failed. */
         private boolean mayOthersServe(int position, Op failed) {
-            boolean wasReadPassedOn = position > 0;
-            return failed.f().equals("write") || wasReadPassedOn || failed.error().isUnavailable();
+            if (failed.f().equals("write")) {
+                return true;
+            }
+            // A read gets beyond position 0 only if the probed node has refused it.
+            return position > 0 || failed.error().isUnavailable();
         }
     }
 }

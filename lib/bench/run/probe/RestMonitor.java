@@ -12,19 +12,19 @@ import bench.net.Network;
  * Waits until the traffic of an idle cluster has come to rest, and warns if it never does. For example, a leader may
  * send a follower the same entries again and again, until a write ends the exchange.
  *
- * <p>Traffic is at rest if it is not much higher than the last time that it was. That level may rise from round to
- * round, because a correct node may send a heartbeat for each key. For the same reason, the size of messages does not
- * count.
+ * <p>Traffic is at rest if it is not much higher than the <i>baseline</i>, which is the last measurement at rest. The
+ * baseline may rise from round to round, because a correct node may send a heartbeat for each key. For the same reason,
+ * the size of messages does not count.
  */
 public final class RestMonitor {
 
     /** How long traffic may stay high: as long as a probe may take, because nodes may poll until a lease expires. */
     private static final long MAX_WAIT_SECONDS = TimeUnit.NANOSECONDS.toSeconds(ProbeChecker.LIMIT_NANOS);
 
-    /** Traffic is at rest up to this multiple of its last level at rest. */
+    /** Traffic is at rest up to this multiple of the baseline. */
     private static final int MAX_FACTOR = 3;
 
-    /** The level counts as this many messages per second higher, so that nodes which were silent may send a few. */
+    /** This is added to the baseline, so that nodes which were silent may send a few messages. */
     private static final int EXTRA_MESSAGES_PER_SECOND = 10;
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -33,7 +33,7 @@ public final class RestMonitor {
     private final Network network;
     private final long windowNanos;
     private final Consumer<Finding> warnings;
-    private double messagesPerSecondAtRest;
+    private double baselinePerSecond;
     private boolean hasWarned;
 
     /** @param windowNanos how long one measurement lasts. It must also be enough for an election */
@@ -47,7 +47,7 @@ public final class RestMonitor {
     /** Measures the traffic of a cluster that is idle and has had no fault, and then calls {@code done}. */
     public void calibrate(Runnable done) {
         measure(messagesPerSecond -> {
-            messagesPerSecondAtRest = messagesPerSecond;
+            baselinePerSecond = messagesPerSecond;
             done.run();
         });
     }
@@ -63,10 +63,11 @@ public final class RestMonitor {
 
     private void measureUntilAtRest(long idleSinceNanos, Runnable done) {
         measure(messagesPerSecond -> {
-            boolean isAtRest = messagesPerSecond <= MAX_FACTOR * (messagesPerSecondAtRest + EXTRA_MESSAGES_PER_SECOND);
+            double allowedPerSecond = MAX_FACTOR * (baselinePerSecond + EXTRA_MESSAGES_PER_SECOND);
+            boolean isAtRest = messagesPerSecond <= allowedPerSecond;
             boolean isTimeOver = loop.now() - idleSinceNanos >= TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
             if (isAtRest) {
-                messagesPerSecondAtRest = messagesPerSecond;
+                baselinePerSecond = messagesPerSecond;
                 done.run();
             } else if (hasWarned) { // a run has one warning, so another long wait would only cost time
                 done.run();
@@ -97,6 +98,6 @@ public final class RestMonitor {
                         .with("since", Times.seconds(idleSinceNanos))
                         .with("seconds", MAX_WAIT_SECONDS)
                         .with("busy", Math.round(messagesPerSecond))
-                        .with("rest", Math.round(messagesPerSecondAtRest)));
+                        .with("rest", Math.round(baselinePerSecond)));
     }
 }

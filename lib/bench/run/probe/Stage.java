@@ -17,25 +17,30 @@ public record Stage(Plan steps, Optional<Plan.Call> probe) {
         List<Stage> stages = new ArrayList<>();
         Plan rest = plan;
         for (Plan.Call probe : plan.probes()) {
-            int position = rest.calls().indexOf(probe);
-            List<Plan.Call> callsBefore = rest.calls().subList(0, position);
-            List<Plan.Call> callsAfter = rest.calls().subList(position + 1, rest.calls().size());
-            Map<Boolean, List<Plan.FaultChange>> faultsByIsBefore =
-                    rest.faults().stream().collect(Collectors.partitioningBy(fault -> fault.nanos() <= probe.nanos()));
-
-            stages.add(
-                    new Stage(rest.withCalls(callsBefore).withFaults(faultsByIsBefore.get(true)), Optional.of(probe)));
-            // Message faults have no time, so the first stage has them all.
-            rest = rest.withCalls(callsAfter).withFaults(faultsByIsBefore.get(false)).withMishaps(List.of());
+            stages.add(new Stage(stepsBefore(probe, rest), Optional.of(probe)));
+            rest = stepsAfter(probe, rest);
         }
         stages.add(new Stage(rest, Optional.empty()));
         return stages;
     }
 
-    /** Returns this stage, moved as a whole if it would begin before this time. Its steps keep their distances. */
+    private static Plan stepsBefore(Plan.Call probe, Plan plan) {
+        List<Plan.Call> calls = plan.calls().subList(0, plan.calls().indexOf(probe));
+        List<Plan.FaultChange> faults = plan.faults().stream().filter(fault -> fault.nanos() <= probe.nanos()).toList();
+        return plan.withCalls(calls).withFaults(faults);
+    }
+
+    /** Returns the steps after a probe, without the message faults. Those have no time, so the first stage has them. */
+    private static Plan stepsAfter(Plan.Call probe, Plan plan) {
+        List<Plan.Call> calls = plan.calls().subList(plan.calls().indexOf(probe) + 1, plan.calls().size());
+        List<Plan.FaultChange> faults = plan.faults().stream().filter(fault -> fault.nanos() > probe.nanos()).toList();
+        return plan.withCalls(calls).withFaults(faults).withMishaps(List.of());
+    }
+
+    /** Returns this stage, delayed if it would begin before this time. The pauses between its steps stay the same. */
     public Stage notBefore(long nanos) {
-        Plan whole = steps.withCalls(Stream.concat(steps.calls().stream(), probe.stream()).toList());
-        long delayNanos = Math.max(0, nanos - whole.beginNanos());
+        Plan stepsAndProbe = steps.withCalls(Stream.concat(steps.calls().stream(), probe.stream()).toList());
+        long delayNanos = Math.max(0, nanos - stepsAndProbe.beginNanos());
         Plan delayed = steps.retimed(time -> time + delayNanos);
         return new Stage(delayed, probe.map(call -> call.at(call.nanos() + delayNanos)));
     }

@@ -111,7 +111,8 @@ public final class Judge {
         Exemptions exemptions = options.newWorkload().checkers().mayAlwaysFail();
         Set<String> kinds = new HashSet<>(excused(options, history));
         kinds.addAll(exemptions.inAnyRun());
-        history.clientOps().filter(Op::isProbe).map(Op::f).forEach(kinds::add); // these have a verdict of their own
+        // Probes have a verdict of their own.
+        kinds.addAll(history.clientOps().filter(Op::isProbe).map(Op::f).toList());
         kinds.addAll(options.hasPlan() ? exemptions.inScenario().apply(history) : Set.of());
         return kinds;
     }

@@ -14,7 +14,7 @@ import bench.net.Network;
 import bench.run.TestOptions;
 
 /**
- * Says that a run was stopped early, because it could no longer meet its limit on messages per operation.
+ * Records that a run was stopped early, because it could no longer meet its limit on messages per operation.
  *
  * <p>Such a run is invalid for that limit alone. No checker sees its history, because the values and requests that
  * were in flight would look lost. Its {@code results.edn} has none of the usual metrics, so that no table or chart can
@@ -61,13 +61,19 @@ public record LimitStop(long nanos, long operations, double messagesPerOperation
         LimitStop stop = new LimitStop(nanos, operations, traffic.serverMessagesPerOp(operations));
 
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        verdicts.put(Judge.STATS, Verdict.of(new Stats(Set.of()).check(history).details(), List.of()));
+        verdicts.put(Judge.STATS, countsWithoutViolations(history));
         verdicts.put("workload", new Verdict(Status.UNKNOWN, Map.of(), List.of()));
         verdicts.put("net", Verdict.of(traffic.toMapWithoutRates(), List.of()));
         verdicts.put(Judge.LIMITS, stop.verdictOnLimit(options.limits().maxMsgsPerOp()));
 
         Supplier<Map<String, Verdict>> noAdvice = Map::of;
         return new RunResult(options, history, traffic, findings, Optional.empty(), () -> verdicts, noAdvice);
+    }
+
+    /** Returns the counts of operations as a valid verdict, even if some type has not succeeded yet. */
+    private static Verdict countsWithoutViolations(History history) {
+        Verdict stats = new Stats(Set.of()).check(history);
+        return Verdict.of(stats.details(), List.of());
     }
 
     private Verdict verdictOnLimit(double limit) {
