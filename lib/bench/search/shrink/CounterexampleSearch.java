@@ -127,8 +127,10 @@ public final class CounterexampleSearch {
             }
         }
 
-        TestOptions shrunk = shrinkFewRounds().orElseGet(() -> removeSteps(recorder));
+        Optional<TestOptions> shrunkReplacement = shrinkRunWithFewRounds();
+        TestOptions shrunk = shrunkReplacement.isPresent() ? shrunkReplacement.get() : removeSteps(recorder);
         smallestSoFar.addLast(shrunk);
+
         // What a probe asks of a majority depends on the size of the cluster.
         boolean needsAllNodes = Shrinker.keepsAllRequests(originalScenario) || originalRun.hasFailedProbe();
         if (!needsAllNodes) {
@@ -145,12 +147,16 @@ public final class CounterexampleSearch {
     }
 
     /** Shrinks a run of {@link FewRounds} in place of the original run. Returns empty if none of them fails. */
-    private Optional<TestOptions> shrinkFewRounds() {
-        for (TestOptions test : FewRounds.toReplace(originalRun)) {
+    private Optional<TestOptions> shrinkRunWithFewRounds() {
+        for (TestOptions test : FewRounds.replacementsFor(originalRun)) {
             if (isOutOfTime() || budget.spentFraction() > FewRounds.BUDGET_FRACTION) {
                 break;
             }
-            Optional<TestOptions> shrunk = runner.runAndRecord(test).flatMap(this::shrinkInstead);
+            Optional<TestOptions> failingScenario = runner.runAndRecord(test);
+            if (failingScenario.isEmpty()) {
+                continue;
+            }
+            Optional<TestOptions> shrunk = shrinkReplacement(failingScenario.get());
             if (shrunk.isPresent()) {
                 return shrunk;
             }
@@ -159,7 +165,7 @@ public final class CounterexampleSearch {
     }
 
     /** Shrinks the scenario of another failing run. Returns empty if its fingerprints do not repeat the failure. */
-    private Optional<TestOptions> shrinkInstead(TestOptions scenario) {
+    private Optional<TestOptions> shrinkReplacement(TestOptions scenario) {
         MessageFaultRecorder recorder = new MessageFaultRecorder(scenario);
         runner.run(scenario, recorder); // fills the recorder
         TestOptions fingerprinted = withFingerprints(scenario, recorder);
@@ -221,7 +227,8 @@ public final class CounterexampleSearch {
             return;
         }
         TestOptions lineByLine = shrunk.reset(TestOption.BULK_INPUT);
-        if (attempt(lineByLine).isPresent()) {
+        Optional<Failure> failure = attempt(lineByLine);
+        if (failure.isPresent()) {
             smallestSoFar.addLast(lineByLine);
         }
     }

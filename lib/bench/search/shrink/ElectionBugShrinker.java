@@ -38,7 +38,10 @@ final class ElectionBugShrinker {
         this.budget = budget;
     }
 
-    /** Whether a failure is a wrong answer or a failed probe that may depend on elections, and need no long run. */
+    /**
+     * Whether a failure may depend on elections, and a short run could show it as well. Only a wrong answer or a failed
+     * probe qualifies.
+     */
     static boolean appliesTo(TestOptions scenario, RunResult run, CandidateCompleter completer) {
         if (scenario.newWorkload().coordination() != Coordination.CONSENSUS || scenario.availability() != null) {
             return false; // the nodes need not reach consensus, so they need no leader

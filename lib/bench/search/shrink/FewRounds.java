@@ -8,8 +8,8 @@ import bench.run.result.RunResult;
 /**
  * Proposes runs of about two rounds to replace a long run with {@code --rounds} whose probe has failed.
  *
- * <p>Such a failure is mostly the work of the last rounds. But these cannot be cut out of their run, because the
- * nodes would then have another leader and other logs. Rounds are cheap, so this tries new ones instead.
+ * <p>Usually only the last rounds cause such a failure. But the earlier rounds cannot be removed, because the nodes
+ * would then have another leader and other logs. Rounds are cheap, so shrinking tries short runs with other seeds.
  */
 final class FewRounds {
 
@@ -25,7 +25,7 @@ final class FewRounds {
     private FewRounds() {}
 
     /** Returns the runs to try, which are none unless a probe has failed in a random round. */
-    static List<TestOptions> toReplace(RunResult run) {
+    static List<TestOptions> replacementsFor(RunResult run) {
         TestOptions test = run.test();
         if (!run.hasFailedProbe() || test.hasPlan()) {
             return List.of();

@@ -101,9 +101,10 @@ final class MessageFaultRecorder implements Journal {
         RecordedMessage message = messages.get(recv.id());
         if (message != null) {
             Link link = new Link(recv.src(), recv.dest());
-            boolean wasOvertaken = highestArrivedIds.merge(link, recv.id(), Math::max) > recv.id();
-            boolean outlivesLaterMessage = highestDroppedIds.getOrDefault(link, recv.id()) > recv.id();
-            message.recordArrival(nanos, wasOvertaken, outlivesLaterMessage);
+            long highestArrivedId = highestArrivedIds.merge(link, recv.id(), Math::max);
+            boolean wasOvertaken = highestArrivedId > recv.id();
+            boolean wasLaterMessageDropped = highestDroppedIds.getOrDefault(link, recv.id()) > recv.id();
+            message.recordArrival(nanos, wasOvertaken, wasLaterMessageDropped);
         }
     }
 

@@ -46,20 +46,21 @@ final class RecordedMessage {
     void recordDelayUntil(long nanos) {
         isHeldBack = true;
         plannedNanos = nanos;
-        letsOthersPass = true; // until it arrives, because a partition may still drop it
+        // A partition may still drop the message, and then nothing waits behind it. An arrival decides this again.
+        letsOthersPass = true;
     }
 
     /**
      * Records that the message has arrived.
      *
      * @param wasOvertaken whether a message that was sent later on the same link has arrived first
-     * @param outlivesLaterMessage whether such a message was dropped. If that one had waited behind a message that is
-     *     held back, it might have arrived after the partition
+     * @param wasLaterMessageDropped whether a message that was sent later on the same link was dropped. A replay must
+     *     not let that later message wait behind a held one, or it might arrive after the partition has ended
      */
-    void recordArrival(long nanos, boolean wasOvertaken, boolean outlivesLaterMessage) {
+    void recordArrival(long nanos, boolean wasOvertaken, boolean wasLaterMessageDropped) {
         arrivals++;
         plannedNanos = nanos;
-        letsOthersPass = wasOvertaken || (isHeldBack && outlivesLaterMessage);
+        letsOthersPass = wasOvertaken || (isHeldBack && wasLaterMessageDropped);
     }
 
     /**

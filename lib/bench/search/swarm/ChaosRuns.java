@@ -38,6 +38,9 @@ public final class ChaosRuns {
      */
     private static final int BUSY_RUN_SHORTENING = 4;
 
+    /** The length of a run with majority rounds is divided by this, because each round asks several majorities. */
+    private static final int MAJORITY_RUN_SHORTENING = 2;
+
     /** Limits the cost of a busy run for nodes with long timeouts. */
     private static final int MAX_BUSY_SECONDS = 30;
 
@@ -84,21 +87,24 @@ public final class ChaosRuns {
         if (!needsConsensus(official)) {
             return new Kinds(forDurability(official, chaos), List.of(), List.of());
         }
-        // A majority round asks several majorities, so shorter runs are enough.
-        TestOptions shorter = chaos.with(TestOption.TIME_LIMIT, chaos.timeLimitSeconds() / 2);
+        TestOptions shorter = chaos.with(TestOption.TIME_LIMIT, chaos.timeLimitSeconds() / MAJORITY_RUN_SHORTENING);
         return new Kinds(
                 forConsensus(official, chaos, timeoutMillis),
-                inRounds(Rounds.MAJORITY, Requirement.MAJORITY, shorter, official),
-                inRounds(Rounds.IDLE, Requirement.LIVENESS, chaos, official));
+                forRounds(official, shorter, Rounds.MAJORITY),
+                forRounds(official, chaos, Rounds.IDLE));
     }
 
-    /** Returns the kind of run that asks this question, or none unless the test has this requirement and allows it. */
-    private static List<RunKind> inRounds(
-            Rounds question, Requirement needed, TestOptions chaos, TestOptions official) {
+    /** Returns the kind of run that asks this question after chaos, or none if the test does not call for it. */
+    private static List<RunKind> forRounds(TestOptions official, TestOptions chaos, Rounds question) {
+        Requirement checked =
+                switch (question) {
+                    case MAJORITY -> Requirement.MAJORITY;
+                    case IDLE -> Requirement.LIVENESS;
+                };
         boolean mayAsk =
                 official.follows(Rule.PROBE_ROUNDS)
                         && official.canAim()
-                        && official.required().contains(needed)
+                        && official.required().contains(checked)
                         && question.describeMissingCondition(official).isEmpty();
         if (!mayAsk) {
             return List.of();

@@ -50,7 +50,7 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
             case Echo _ when official.follows(Rule.CAP_STATELESS_RUNS) -> forEcho();
             case UniqueIds _ -> forUniqueIds();
             case Broadcast _ -> forBroadcast();
-            case GSet _ when getsTwoWrites() -> withCommonKinds(List.of(brief(), tiny(), twoWrites()));
+            case GSet _ when hasTwoWritesRuns() -> withCommonKinds(List.of(brief(), tiny(), twoWrites()));
             case Counter _ -> forCounter();
             case Kafka _ -> forKafka();
             case LinKv _ -> forRegisters();
@@ -89,18 +89,18 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
         if (hasLimits) {
             RunKind shortened =
                     RunKind.varyingOnlySeed("official, shortened", official.shortened(/* timeLimitSeconds= */ 2));
-            RunKind smallest = getsTwoWrites() ? twoWrites() : tiny.withMaxRuns(0);
+            RunKind smallest = hasTwoWritesRuns() ? twoWrites() : tiny.withMaxRuns(0);
             return withCommonKinds(List.of(brief, shortened, smallest, fullQueues));
         }
         int maxTinyRuns = hasFaults() ? 80 : 10; // tiny runs find more bugs if there are partitions
-        RunKind smallest = getsTwoWrites() ? twoWrites() : tiny.withMaxRuns(maxTinyRuns);
+        RunKind smallest = hasTwoWritesRuns() ? twoWrites() : tiny.withMaxRuns(maxTinyRuns);
         return withCommonKinds(List.of(brief, brief, smallest, fullQueues));
     }
 
     /**
      * Returns a kind in which a set gets only two values, during one partition. Each side then often has one of them,
      * and no later write repairs that. A node that compares only the sizes of two sets fails about one run in three.
-     * The runs are stressed because only then is a rare error in a final read tolerated, as a search must.
+     * A search must tolerate a rare error in a final read, and only stressed runs do that, so these are stressed.
      */
     private RunKind twoWrites() {
         TestOptions run =
@@ -276,7 +276,7 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
     }
 
     /** Whether a test of a set gets the kind {@link #twoWrites}, whose {@code --writes} rules out {@code --aim}. */
-    private boolean getsTwoWrites() {
+    private boolean hasTwoWritesRuns() {
         boolean hasPartitions = official.nemesis().contains(FaultType.PARTITION);
         return official.follows(Rule.TWO_WRITES_RUNS) && hasPartitions && !official.get(TestOption.AIM);
     }

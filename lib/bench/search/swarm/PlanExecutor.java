@@ -87,6 +87,7 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
         if (status != Status.VALID) {
             return outcome;
         }
-        return raft.check().map(outcome::with).orElse(outcome);
+        Optional<RunFinding> raftFinding = raft.check();
+        return raftFinding.isPresent() ? outcome.withFinding(raftFinding.get()) : outcome;
     }
 }

@@ -73,19 +73,21 @@ public final class RaftObserver implements Journal {
         if (!hasSeenTerm) {
             return Optional.empty();
         }
-        TestOptions withOption = run.with(TestOption.INVARIANTS, TestOption.RAFT);
+        // The user's command for this run needs --invariants raft to show the finding.
+        TestOptions shownBy = run.with(TestOption.INVARIANTS, TestOption.RAFT);
         try {
             RaftChecker checker = replayEvents();
             if (!checker.hasSeenLeader()) {
                 return Optional.empty();
             }
-            return Optional.of(new RunFinding(findingOf(checker), withOption));
+            return Optional.of(new RunFinding(findingOf(checker), shownBy));
         } catch (RuntimeException | StackOverflowError _) {
             // Nobody has asked for this check, so it must not end the test. The run does not count as checked.
             return Optional.empty();
         }
     }
 
+    /** Passes the collected events to a new checker. Stops early if the messages turn out not to be Raft's. */
     private RaftChecker replayEvents() {
         RaftChecker checker = new RaftChecker(run.settings().nodes());
         int messages = 0;

@@ -7,7 +7,7 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 
 /**
- * A warning or a note that a valid randomized run has, and that the test reports although it does not show that run.
+ * A warning or a note from a valid randomized run. The test does not show such a run, but reports this finding.
  *
  * @param shownBy the options of a run that shows the finding, including its seed
  */
@@ -22,7 +22,7 @@ public record RunFinding(Finding finding, TestOptions shownBy) {
                     Code.NEVER_AT_REST);
 
     /** Returns the findings of a valid run that the search reports. */
-    static List<RunFinding> of(RunResult validRun) {
+    static List<RunFinding> allIn(RunResult validRun) {
         return validRun.findings().stream()
                 .filter(finding -> REPORTED_CODES.stream().anyMatch(finding::is))
                 .map(finding -> new RunFinding(finding, validRun.test()))

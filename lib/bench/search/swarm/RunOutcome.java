@@ -35,7 +35,7 @@ record RunOutcome(
         boolean gaveUp = status == Status.UNKNOWN && run.result().failure().isPresent();
         boolean isNeededLater = status.isFailure() || (status == Status.VALID && hasSomethingToReport(run.result()));
         Optional<RecordedRun> kept = isNeededLater ? Optional.of(run) : Optional.empty();
-        List<RunFinding> findings = status == Status.VALID ? RunFinding.of(run.result()) : List.of();
+        List<RunFinding> findings = status == Status.VALID ? RunFinding.allIn(run.result()) : List.of();
         return new RunOutcome(status, gaveUp, /* isCutShort= */ false, cost, sizes, findings, kept);
     }
 
@@ -62,8 +62,8 @@ record RunOutcome(
         return new RunOutcome(status, gaveUp || status == Status.VALID, isCutShort, cost, sizes, findings, run);
     }
 
-    RunOutcome with(RunFinding further) {
-        List<RunFinding> all = Stream.concat(findings.stream(), Stream.of(further)).toList();
+    RunOutcome withFinding(RunFinding added) {
+        List<RunFinding> all = Stream.concat(findings.stream(), Stream.of(added)).toList();
         return new RunOutcome(status, gaveUp, isCutShort, cost, sizes, all, run);
     }
 
