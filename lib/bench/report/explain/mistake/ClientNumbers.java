@@ -3,7 +3,10 @@ package bench.report.explain.mistake;
 import module java.base;
 import tools.jackson.databind.JsonNode;
 
-/** The whole numbers in the requests of clients. A node can use them as keys of a map that is in none of its fields. */
+/**
+ * Collects the whole numbers in the requests of clients. A node may use them as the keys of a map that a replay does
+ * not show, because the map is in none of the node's fields.
+ */
 final class ClientNumbers {
 
     private final Set<String> numbers = new HashSet<>();
@@ -28,7 +31,7 @@ final class ClientNumbers {
     }
 
     /** Whether clients have sent these digits as a number, and never as a string, such as the key of a Kafka log. */
-    boolean contains(String digits) {
+    boolean wasSentOnlyAsNumber(String digits) {
         return numbers.contains(digits) && !strings.contains(digits);
     }
 }

@@ -12,10 +12,10 @@ import bench.report.graph.LinkedMessage;
  * <p>The journal cannot tell that, because it counts a task of {@code node.after(0, …)} as a part of the handler that
  * started it. The turns of a replay keep the two apart.
  *
- * @param handler   the number of the handler's task
- * @param lastTurns by the number of each task that works for the request, its last turn before the failure
+ * @param handlerTask the number of the handler's task
+ * @param lastTurns   by the number of each task that works for the request, its last turn before the failure
  */
-record HandlerWaits(PeerCalls calls, long handler, Map<Long, Turn> lastTurns) {
+record HandlerWaits(PeerCalls calls, long handlerTask, Map<Long, Turn> lastTurns) {
 
     /** Returns empty if the replay has not recorded the handler's task. */
     static Optional<HandlerWaits> find(PeerCalls calls, List<Turn> turns) {
@@ -29,12 +29,13 @@ record HandlerWaits(PeerCalls calls, long handler, Map<Long, Turn> lastTurns) {
         if (lastTurns.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new HandlerWaits(calls, lastTurns.firstEntry().getKey(), lastTurns));
+        long handlerTask = lastTurns.firstEntry().getKey(); // the handler runs before any task that it starts
+        return Optional.of(new HandlerWaits(calls, handlerTask, lastTurns));
     }
 
     /** Returns the peer, or empty if the handler had ended, or waited for something else. */
     Optional<String> awaitedPeer() {
-        return peerAwaitedAfter(lastTurns.get(handler));
+        return peerAwaitedAfter(lastTurns.get(handlerTask));
     }
 
     private Optional<String> peerAwaitedAfter(Turn turn) {
@@ -46,8 +47,7 @@ record HandlerWaits(PeerCalls calls, long handler, Map<Long, Turn> lastTurns) {
             case Wait.Reply(String from) -> Optional.of(from).filter(calls::isPeer);
             case Wait.Children _ -> peerAwaitedByChildOf(turn);
             case Wait.Other _ when wait.call().equals("node.gather") -> peerAwaitedByChildOf(turn);
-            case Wait.Other _, Wait.BlockingSleep _ ->
-                    isPolling(turn, wait) ? calls.unconfirmedCall().map(LinkedMessage::dest) : Optional.empty();
+            case Wait.Other _, Wait.BlockingSleep _ -> peerPolledIn(turn, wait);
             case Wait.Lock _, Wait.Stalled _ -> Optional.empty();
         };
     }
@@ -57,6 +57,13 @@ record HandlerWaits(PeerCalls calls, long handler, Map<Long, Turn> lastTurns) {
                 .filter(turn -> turn.task().parent() == parent.task().number())
                 .flatMap(child -> peerAwaitedAfter(child).stream())
                 .findFirst();
+    }
+
+    private Optional<String> peerPolledIn(Turn turn, Wait wait) {
+        if (!isPolling(turn, wait)) {
+            return Optional.empty();
+        }
+        return calls.possiblyAwaitedCall().map(LinkedMessage::dest);
     }
 
     /**

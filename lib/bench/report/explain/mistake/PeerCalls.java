@@ -58,7 +58,7 @@ final class PeerCalls implements Journal {
             case Event.Send send -> noteSend(send);
             case Event.Recv recv when nanos < failureNanos -> noteArrival(run.graph.get(recv.id()));
             case Event.Lost lost -> lostIds.add(lost.id());
-            case Event.NodeChange change -> hasOtherCause |= request != null && change.node().equals(request.dest());
+            case Event.NodeChange change when isReceiverOfRequest(change.node()) -> hasOtherCause = true;
             default -> {}
         }
     }
@@ -70,9 +70,13 @@ final class PeerCalls implements Journal {
         boolean servesOperation = message.operation().equals(Optional.of(invocation));
         if (servesOperation && message.isClientRequest()) {
             request = message;
-        } else if (request != null && send.src().equals(request.dest())) {
+        } else if (isReceiverOfRequest(send.src())) {
             noteOutputOfNode(send, message, servesOperation);
         }
+    }
+
+    private boolean isReceiverOfRequest(String node) {
+        return request != null && node.equals(request.dest());
     }
 
     private void noteOutputOfNode(Event.Send send, LinkedMessage message, boolean servesOperation) {
@@ -131,16 +135,19 @@ final class PeerCalls implements Journal {
         return !name.equals(request.dest()) && run.nodes().contains(name);
     }
 
-    /** Returns a call that lacks an answer, or has only an error, although it asked for one or could expect one. */
-    Optional<LinkedMessage> unconfirmedCall() {
+    /**
+     * Returns an unconfirmed call that asked for a reply, or could expect one. That is enough evidence if the replay
+     * shows that the handler was waiting.
+     */
+    Optional<LinkedMessage> possiblyAwaitedCall() {
         return unconfirmedCalls().filter(call -> wantsReply(call) || isAnswerExpected(call)).findFirst();
     }
 
     /**
-     * Returns an unconfirmed call whose reply the node had reason to expect. If a call has arrived, and nobody ever
-     * answers its type, then its {@code msg_id} proves nothing: the node may just lack the code for replies.
+     * Returns an unconfirmed call that asked for a reply, and could also expect one. If a call has arrived, and nobody
+     * ever answers its type, then its {@code msg_id} proves nothing: the node may just lack the code for replies.
      */
-    Optional<LinkedMessage> awaitedCall() {
+    Optional<LinkedMessage> clearlyAwaitedCall() {
         return unconfirmedCalls().filter(call -> wantsReply(call) && isAnswerExpected(call)).findFirst();
     }
 
@@ -148,6 +155,7 @@ final class PeerCalls implements Journal {
         return lostIds.contains(call.id()) || answeredTypes.contains(call.type());
     }
 
+    /** Returns the last call to each peer, if it has no answer, or only an error. */
     private Stream<LinkedMessage> unconfirmedCalls() {
         return lastCalls.values().stream()
                 .map(send -> run.graph.get(send.id()))

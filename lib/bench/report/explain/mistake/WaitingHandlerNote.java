@@ -47,7 +47,7 @@ public record WaitingHandlerNote(Run run, TestOptions test, boolean usesHelper, 
         if (handler.isPresent()) {
             return handler.get().awaitedPeer().map(this::describeWait).orElse(List.of());
         }
-        return calls.get().awaitedCall().map(this::describeCall).orElse(List.of());
+        return calls.get().clearlyAwaitedCall().map(this::describeCall).orElse(List.of());
     }
 
     private boolean hasKills() {
@@ -57,7 +57,7 @@ public record WaitingHandlerNote(Run run, TestOptions test, boolean usesHelper, 
         return test.killsNodes();
     }
 
-    /** Returns the completion of the operation that has failed. An uncaught timeout has that of its consequence. */
+    /** Returns the completion of the operation that has failed. For an uncaught timeout, another finding has it. */
     private static Optional<Op> failedOperation(Finding failure, List<Finding> findings) {
         List<Finding> candidates = failure.is(Code.UNCAUGHT_TIMEOUT) ? findings : List.of(failure);
         return candidates.stream()
