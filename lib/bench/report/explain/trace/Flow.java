@@ -12,7 +12,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
  * @param sentBefore the number, from 1, of the step before which the message was sent. The arrow begins above that
  *                   step and slopes down. 0 for a horizontal arrow
  * @param isFault    whether the step is a fault, a crash or an exception
- * @param mishap     what went wrong with the message, for decisions. It is not stored in files
+ * @param mishap     what went wrong with the message, so that code need not parse the remarks. It is not stored
  */
 public record Flow(
         List<String> from,

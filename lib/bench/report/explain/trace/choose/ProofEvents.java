@@ -80,7 +80,8 @@ public final class ProofEvents {
         this.audit = showsAtEnd ? Audit.chooseFor(timeline, values) : Audit.none(timeline);
         tryLabels.putAll(audit.tryLabels);
         QuietRun.firstTryOfRepeatedRequest(operations).ifPresent(this::skipQuietTries);
-        if (operations.size() > 1 && violationOf(finding).filter(ProbeChecker::isProbeViolation).isPresent()) {
+        boolean isProbeViolation = violationOf(finding).filter(ProbeChecker::isProbeViolation).isPresent();
+        if (isProbeViolation && operations.size() > 1) {
             skipTriesAfter(operations.getFirst());
             labelLastTry("another try; all later ones fail, too");
         }

@@ -88,8 +88,10 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, ClientNames names, Step
         return isAbandonedCas(message) ? Optional.of(Mishap.ABANDONED_CAS) : Optional.empty();
     }
 
+    /** Whether a store has refused a compare-and-set, and its sender has sent no other for the same request. */
     private boolean isAbandonedCas(MessageEntry message) {
-        if (!isCas(message) || message.reply().filter(MessageEntry::isError).isEmpty()) {
+        boolean isRefusedCas = isCas(message) && message.reply().filter(MessageEntry::isError).isPresent();
+        if (!isRefusedCas) {
             return false;
         }
         return MessageEntry.messagesIn(remarks.timeline().entries)

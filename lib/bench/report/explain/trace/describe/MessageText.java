@@ -91,7 +91,8 @@ final class MessageText {
             if (isLong) {
                 longFields++;
             }
-            if (chosen.size() < MAX_FIELDS && (!isLong || longFields <= MAX_LONG_FIELDS)) {
+            boolean exceedsLongFields = isLong && longFields > MAX_LONG_FIELDS;
+            if (chosen.size() < MAX_FIELDS && !exceedsLongFields) {
                 chosen.add(name);
             }
         }
