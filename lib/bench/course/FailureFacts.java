@@ -91,7 +91,7 @@ final class FailureFacts {
         if (!proof.isEmpty() && proof.getLast().value() instanceof Map<?, ?> reply) {
             facts.add(String.valueOf(reply.get("type")));
         }
-        detail.endOfWay().map(Finding::nameOf).ifPresent(facts::add); // how far a missed value got
+        detail.missedValueProgress().map(Finding::nameOf).ifPresent(facts::add); // how far a missed value got
         if (detail.isStaleRead()) {
             facts.add("stale-read");
         }

@@ -30,10 +30,9 @@ record ClientWrite(String origin, long nanos, Optional<String> key, String value
             if (!message.isMissingNode()) {
                 writes.add(new ClientWrite(origin, invocation.time(), Optional.empty(), message.toString()));
             }
-            for (JsonNode step : argument(invocation, "txn", "txn")) {
-                if (isWrite(step)) {
-                    Optional<String> key = Optional.of(step.path(1).toString());
-                    writes.add(new ClientWrite(origin, invocation.time(), key, step.path(2).toString()));
+            for (TransactionStep step : TransactionStep.allIn(argument(invocation, "txn", "txn"))) {
+                if (step.isWrite()) {
+                    writes.add(new ClientWrite(origin, invocation.time(), Optional.of(step.key()), step.value()));
                 }
             }
         }
@@ -41,17 +40,13 @@ record ClientWrite(String origin, long nanos, Optional<String> key, String value
     }
 
     /**
-     * Returns the argument of a request of this type, or a missing node for any other request. The argument is the
-     * value of a workload's operation. An operation of the quiet run has the whole request, with it in this field.
+     * Returns the argument of a request of this type, or a missing node for any other request. A workload's operation
+     * has the argument as its value. An operation of the quiet run has the whole request as its value, and the argument
+     * is this field of the request's body.
      */
     private static JsonNode argument(Op invocation, String type, String field) {
         JsonNode value = Json.tree(Json.write(invocation.value()));
         return invocation.f().equals(type) ? value : value.path("body").path(field);
-    }
-
-    /** Whether a step of a transaction, such as {@code ["w", 0, 5]}, writes. */
-    static boolean isWrite(JsonNode step) {
-        return step.path(0).toString().equals("\"w\"");
     }
 
     boolean hasKey(String wanted) {
@@ -61,8 +56,14 @@ record ClientWrite(String origin, long nanos, Optional<String> key, String value
     /** Whether a message seems to carry this write: its body has the value's number, and the key's if there is one. */
     boolean isIn(String body) {
         if (!body.contains(value)) {
-            return false;
+            return false; // saves parsing the body
         }
+        Set<String> numbers = numbersInPayload(body);
+        return numbers.contains(value) && (key.isEmpty() || numbers.contains(key.get()));
+    }
+
+    /** Returns the numbers in a body, also those within strings. Ids of messages and names of nodes do not count. */
+    private static Set<String> numbersInPayload(String body) {
         Set<String> numbers = new HashSet<>();
         for (Map.Entry<String, JsonNode> field : Json.tree(body).properties()) {
             if (!Header.NAMES.contains(field.getKey())) {
@@ -70,7 +71,6 @@ record ClientWrite(String origin, long nanos, Optional<String> key, String value
                 NUMBER.matcher(withoutNodeNames).results().forEach(number -> numbers.add(number.group()));
             }
         }
-        boolean hasKey = key.isEmpty() || numbers.contains(key.get());
-        return hasKey && numbers.contains(value);
+        return numbers;
     }
 }

@@ -17,7 +17,7 @@ import bench.report.explain.trace.Trace;
  * @param log    the last lines that a node logged before it aborted the run; empty for other findings
  * @param source the lines of the user's program that the finding points to
  * @param trace  the steps that led to the finding. Only the first finding of a run has any
- * @param repeat the command that shows the finding, if it comes from a run that the test does not show; else empty
+ * @param repeat the command that repeats the finding's run, if the test does not show that run; otherwise empty
  */
 public record Explanation(
         Finding finding,

@@ -94,6 +94,7 @@ record JournalFacts(Run run) {
     /** Says if the nodes never talked to each other, or if values were there before anybody had written them. */
     private List<String> describeWrongAnswer(ViolationDetail detail) {
         List<String> facts = new ArrayList<>();
+        // Nodes can generate unique ids without talking, so their silence does not explain a duplicate.
         boolean isSolvedWithoutMessages = detail.violation().anomaly().equals("duplicate-id");
         if (detail.needsOtherNodes() && !isSolvedWithoutMessages) {
             run.silence().ifPresent(facts::add);

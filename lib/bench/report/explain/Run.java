@@ -69,12 +69,12 @@ public final class Run {
 
     /** @param events replays all events of the run to a journal, any number of times */
     public Run(History history, KeyAccess.Reader accesses, Consumer<Journal> events, boolean isScenario) {
-        this(history, accesses, events, isScenario, false);
+        this(history, accesses, events, isScenario, /* isStopped= */ false);
     }
 
     /** For a run that was stopped at its limit on messages. All its messages count, and values are still in flight. */
     public static Run stoppedAtLimit(History history, KeyAccess.Reader accesses, Consumer<Journal> events) {
-        return new Run(history, accesses, events, false, true);
+        return new Run(history, accesses, events, /* isScenario= */ false, /* isStopped= */ true);
     }
 
     private Run(History history, KeyAccess.Reader accesses, Consumer<Journal> events, boolean isScenario,

@@ -85,7 +85,7 @@ public final class RunExplainer {
 
     /** Adds the steps that led to a finding of any kind. */
     public Explanation trace(Explanation explanation) {
-        Finding finding = withEndOfWay(explanation.finding());
+        Finding finding = withMissedValueProgress(explanation.finding());
         Trace trace = trace(finding, Replay.NONE);
         Explanation traced = withClientNamesOfTrace(explanation.with(finding).with(trace), explanation.trace());
 
@@ -97,12 +97,13 @@ public final class RunExplainer {
     }
 
     /** Records how far a value got, if the finding is that a read has missed it. */
-    private Finding withEndOfWay(Finding finding) {
+    private Finding withMissedValueProgress(Finding finding) {
         if (!(finding.detail() instanceof ViolationDetail detail)) {
             return finding;
         }
-        Optional<MissedValue.End> end = MissedValue.endOfWay(detail.violation(), run);
-        return end.isPresent() ? finding.with(detail.withEndOfWay(end.get())) : finding;
+        Optional<MissedValue.Progress> progress =
+                MissedValue.find(detail.violation(), run).flatMap(missed -> MissedValueTracker.progressOf(missed, run));
+        return progress.isPresent() ? finding.with(detail.withMissedValueProgress(progress.get())) : finding;
     }
 
     /** Returns the steps that led to a finding, with the details that a replay of the run has recorded. */

@@ -20,7 +20,7 @@ import bench.history.Op;
  * @param isStaleRead         whether a wrong number would have been correct with the newest values of a key-value
  *                            store. Only the first finding of a run is checked for that
  * @param hasAdvice           whether the explanation names the mistake behind the violation, and says what to change
- * @param endOfWay            how far a value got that a read has missed. Only a finding with a trace has this
+ * @param missedValueProgress how far a value got that a read has missed. Only a finding with a trace has this
  */
 public record ViolationDetail(
         Violation violation,
@@ -31,7 +31,7 @@ public record ViolationDetail(
         boolean isFirstLatencyLimit,
         boolean isStaleRead,
         boolean hasAdvice,
-        Optional<MissedValue.End> endOfWay)
+        Optional<MissedValue.Progress> missedValueProgress)
         implements Detail {
 
     /**
@@ -44,19 +44,19 @@ public record ViolationDetail(
 
     /** Returns this detail with {@link #isStaleRead} set. */
     ViolationDetail asStaleRead() {
-        return with(/* isStale= */ true, hasAdvice, endOfWay);
+        return with(/* isStale= */ true, hasAdvice, missedValueProgress);
     }
 
     /** Returns this detail with {@link #hasAdvice} set. */
     public ViolationDetail asAdvised() {
-        return with(isStaleRead, /* isAdvised= */ true, endOfWay);
+        return with(isStaleRead, /* isAdvised= */ true, missedValueProgress);
     }
 
-    ViolationDetail withEndOfWay(MissedValue.End end) {
-        return with(isStaleRead, hasAdvice, Optional.of(end));
+    ViolationDetail withMissedValueProgress(MissedValue.Progress progress) {
+        return with(isStaleRead, hasAdvice, Optional.of(progress));
     }
 
-    private ViolationDetail with(boolean isStale, boolean isAdvised, Optional<MissedValue.End> end) {
+    private ViolationDetail with(boolean isStale, boolean isAdvised, Optional<MissedValue.Progress> progress) {
         return new ViolationDetail(
                 violation,
                 failedOp,
@@ -66,6 +66,6 @@ public record ViolationDetail(
                 isFirstLatencyLimit,
                 isStale,
                 isAdvised,
-                end);
+                progress);
     }
 }

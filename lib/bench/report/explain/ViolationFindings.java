@@ -60,7 +60,7 @@ record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
                         isFirstLatencyLimit,
                         isStaleRead,
                         /* hasAdvice= */ false,
-                        /* endOfWay= */ Optional.empty());
+                        /* missedValueProgress= */ Optional.empty());
 
         Finding.Kind kind = isHang ? Finding.Kind.HANG : Finding.Kind.VIOLATION;
         return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR)
