@@ -24,7 +24,10 @@ record CostColumn(String level, Metric metric) {
 
     /** The columns in the order of CSV and JSON. Bytes come last, because scripts count on the other positions. */
     static final List<CostColumn> FOR_SCRIPTS =
-            ALL.stream().sorted(Comparator.comparing(column -> column.metric() == Metric.BYTES)).toList();
+            Stream.concat(
+                            ALL.stream().filter(column -> column.metric() != Metric.BYTES),
+                            ALL.stream().filter(column -> column.metric() == Metric.BYTES))
+                    .toList();
 
     /**
      * Something that is measured in an official run.

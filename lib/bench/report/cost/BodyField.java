@@ -25,7 +25,7 @@ final class BodyField {
 
     private boolean isRefuted;
     private boolean isReliedOn;
-    private boolean looksLikeCounts;
+    private boolean looksLikeVersionVector;
 
     /** Creates the root of a tree. */
     BodyField() {
@@ -75,11 +75,11 @@ final class BodyField {
      * {@code {"n1":1,"n2":1}}, it probably is a version vector. A list is not suspect: naive nodes send duplicates.
      */
     void noteRepeatedValue() {
-        looksLikeCounts = path.endsWith(MAP_VALUES_STEP);
+        looksLikeVersionVector = path.endsWith(MAP_VALUES_STEP);
     }
 
-    boolean looksLikeCounts() {
-        return looksLikeCounts;
+    boolean looksLikeVersionVector() {
+        return looksLikeVersionVector;
     }
 
     boolean isRefuted() {

@@ -27,7 +27,7 @@ final class Incarnation {
 
     /**
      * The values that a message seemed to have brought, but may only have mentioned. Either the node's last read did
-     * not return them, or they have come since that read in a field that looks like counts.
+     * not return them, or they have come since that read in a field that looks like a version vector.
      */
     final Set<TrackedValue> doubtfulValues = new HashSet<>();
 

@@ -152,7 +152,7 @@ final class ValueFollower implements Journal {
         Incarnation receiver = currentIncarnation(node);
         for (Mention mention : arrived.newValues) {
             recognizer.refuteIfOnlyMentioned(receiver, mention);
-            if (mention.field().looksLikeCounts() && receiver.mayLack(mention.value())) {
+            if (mention.field().looksLikeVersionVector() && receiver.mayLack(mention.value())) {
                 receiver.doubtfulValues.add(mention.value());
             }
             Arrival arrival = new Arrival(nanos, Optional.of(arrived.message), Optional.of(mention.field()));

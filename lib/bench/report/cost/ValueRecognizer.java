@@ -59,7 +59,7 @@ final class ValueRecognizer {
                     }
                     TrackedValue value = findValue.apply(scalar);
                     if (value != null && value.mayBeKnownAt(senderClock)) {
-                        if (endsWith(mentions, value, field)) {
+                        if (repeatsLastMention(mentions, value, field)) {
                             field.noteRepeatedValue();
                         }
                         mentions.add(new Mention(value, field));
@@ -72,7 +72,7 @@ final class ValueRecognizer {
         return lastParsed;
     }
 
-    private static boolean endsWith(List<Mention> mentions, TrackedValue value, BodyField field) {
+    private static boolean repeatsLastMention(List<Mention> mentions, TrackedValue value, BodyField field) {
         return !mentions.isEmpty() && mentions.getLast().value == value && mentions.getLast().field == field;
     }
 
