@@ -180,7 +180,8 @@ public final class Excerpt {
                 .put("left out", "%,d characters".formatted(send.body().length()));
         for (Map.Entry<String, JsonNode> field : Json.tree(send.body()).properties()) {
             String name = field.getKey();
-            if (!ValueText.isNumberOrBoolean(field.getValue()) || Header.NAMES.contains(name) || outline.has(name)) {
+            boolean isReservedName = Header.NAMES.contains(name) || outline.has(name);
+            if (isReservedName || !ValueText.isNumberOrBoolean(field.getValue())) {
                 continue;
             }
             outline.set(name, field.getValue());

@@ -57,11 +57,12 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
     }
 
     /**
-     * A scenario, such as a shrunk run, has too few operations for rates and latencies to describe the node. A stopped
-     * run has only its beginning.
+     * Whether rates and latencies describe the node. A scenario, such as a shrunk run, has too few operations for that,
+     * and a stopped run has only its beginning.
      */
     private boolean hasRates() {
-        return limitStop().isEmpty() && command.map(test -> test.command().indexOf("--scenario") != 1).orElse(true);
+        boolean isScenario = command.isPresent() && command.get().command().indexOf("--scenario") == 1;
+        return !isScenario && limitStop().isEmpty();
     }
 
     /** The figures, in reading order. */

@@ -60,18 +60,24 @@ function isMissedLimit(story) {
 function opensOnCluster({title, ending, stories, pass}) {
   const errors = stories.filter(({severity = "error"}) => severity === "error");
   const onlyMissesLimits = errors.length > 0 && errors.every(isMissedLimit);
-  return title === "broadcast" && pass === null && (ending === "valid" || onlyMissesLimits);
+  const isPassingScenario = pass !== null;
+  return title === "broadcast" && !isPassingScenario && (ending === "valid" || onlyMissesLimits);
 }
 
 /** Moves the cluster view to the top of the page, and the explanation of a missed limit beside it. */
 function openOnCluster({stories}) {
   const opening = byId("opening");
-  opening.append(byId("cluster"), ...(stories.some(isMissedLimit) ? [byId("first")] : []));
-  new ResizeObserver(() => opening.style.setProperty("--above", `${opening.offsetTop}px`)).observe(document.body);
-  opening.style.setProperty("--above", `${opening.offsetTop}px`);
+  opening.append(byId("cluster"));
+  if (stories.some(isMissedLimit)) {
+    opening.append(byId("first"));
+  }
+  // The style sheet gives the view the part of the first screen that is left below this height.
+  const measureHeightAbove = () => opening.style.setProperty("--above", `${opening.offsetTop}px`);
+  new ResizeObserver(measureHeightAbove).observe(document.body);
+  measureHeightAbove();
 }
 
-// The way of a slow value through dozens of nodes is unreadable as a sequence diagram.
+// The route of a slow value through dozens of nodes is unreadable as a sequence diagram.
 HEAD.stories.filter(isMissedLimit).forEach(story => delete story.trace);
 showFront(HEAD);
 if (opensOnCluster(HEAD)) {

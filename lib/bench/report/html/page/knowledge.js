@@ -24,9 +24,10 @@ class Knowledge {
       return (lives.get(name) ?? []).map(life =>
           ({...life, ended: ends.find(change => change.time > life.begun)?.time ?? Infinity}));
     });
-    /** The values that the cluster view offers; undefined if none took any time to reach all nodes. */
-    [this.typical, this.slowestValue] = [spread.typical, spread.slowest].map(index =>
-        index === null ? undefined : String(spread.values[index]));
+    const valueAt = index => index === null ? undefined : String(spread.values[index]);
+    // The values that the cluster view offers. They are undefined if no value took any time to reach all nodes.
+    this.typicalValue = valueAt(spread.typical);
+    this.slowestValue = valueAt(spread.slowest);
     const named = route => ({...route, value: String(JSON.parse(route.value))});
     this.slowest = profile["slowest-values"].map(named);
     this.median = profile["median-value"] === null ? null : named(profile["median-value"]);

@@ -11,6 +11,7 @@ async function readJournal() {
 
 /** While the cluster view plays, the side panel is drawn only this often, because it takes longer than a frame. */
 const PANEL_MILLIS = 250;
+/** The hint with which the side panel begins in the HTML. */
 const NO_EVENT_CHOSEN = byId("now-text").textContent;
 
 class Page {
@@ -42,7 +43,7 @@ class Page {
     this.filter = new Filter();
     this.current = -1;
     this.time = this.run.end;
-    this.panelMillis = 0;
+    this.panelDrawnAtMillis = 0;
     head.stories = head.stories.map(story => withClues(story, this.run, this.knowledge));
     this.stories = new Stories(this.run, head, of => this.goToMark(of));
     this.flags = this.stepper !== null && head.pass === null ? this.stepper.flags() : this.stories.flags;
@@ -68,9 +69,14 @@ class Page {
     this.player.moveTo(this.time);
     byId("now-title").textContent = head.isStopped ? "When the run was stopped" : "At the end";
     this.listen();
+    this.showOpeningMoment(head);
+  }
+
+  /** Opens on the spread of a value if the cluster view comes first, and otherwise on the failure, if any. */
+  showOpeningMoment(head) {
     if (opensOnCluster(head) && this.knowledge.isSet) {
-      const named = head.stories.find(isMissedLimit)?.value;
-      this.followValue(named ?? this.knowledge.typical ?? this.knowledge.values[0]);
+      const slowValue = head.stories.find(isMissedLimit)?.value;
+      this.followValue(slowValue ?? this.knowledge.typicalValue ?? this.knowledge.values[0]);
     } else {
       this.openAtFailure();
     }
@@ -122,11 +128,12 @@ class Page {
     element("span", {class: "screen"}, isPart ? " Press 0 for the whole run." : ""));
   }
 
-  /** If the sequence diagram has the whole run, it takes the place of the diagram of all messages. */
+  /** Whether the diagram of all messages is hidden, because the sequence diagram has the whole run. */
   get hasOnlySteps() {
     return byId("timeline").hidden;
   }
 
+  /** The cluster view follows the sequence diagram only if there is no diagram of all messages to follow. */
   stepChosen(time) {
     if (this.hasOnlySteps) {
       this.player.pause();
@@ -148,8 +155,9 @@ class Page {
     byId("now-json").hidden = true;
     byId("now-text").textContent = NO_EVENT_CHOSEN;
     byId("now-source").replaceChildren();
-    if (!isPlaying || performance.now() - this.panelMillis > PANEL_MILLIS) {
-      this.panelMillis = performance.now();
+    const isPanelDue = performance.now() - this.panelDrawnAtMillis > PANEL_MILLIS;
+    if (!isPlaying || isPanelDue) {
+      this.panelDrawnAtMillis = performance.now();
       this.views.show(time, this.filter);
     }
   }
@@ -160,7 +168,8 @@ class Page {
     const {spread} = this.player;
     if (spread !== null) {
       this.diagram.show(...spread.view(this.run));
-      this.moveTo(spread.end + NANOS_PER_MICRO, false); // arrivals are known only to the microsecond
+      const afterLastArrival = spread.end + NANOS_PER_MICRO; // arrivals are known only to the microsecond
+      this.moveTo(afterLastArrival, /* isPlaying= */ false);
     }
   }
 

@@ -2,6 +2,7 @@
 
 // Where the circles of the cluster view stand. Their places follow from the number of messages on each link, so that a
 // hub looks like a hub, and a grid like a grid. Nothing here is random, so a run always gets the same picture.
+// A "row" is the index of a node or a service in `run.rows`.
 
 /** A link shapes the picture if it carries this share of the messages of the busiest link at one of its ends. */
 const MAIN_LINK_SHARE = 0.25;
@@ -9,43 +10,53 @@ const MAIN_LINK_SHARE = 0.25;
 const MESH_DENSITY = 2 / 3;
 /** Bounds the work for hundreds of nodes: the pairs of nodes, times the steps that move them. */
 const MAX_PAIR_STEPS = 3e6;
+/** The default of d3, whose simulation has come to rest by then. */
 const MAX_STEPS = 300;
 /** How much wider than high a picture may be drawn, or higher than wide. */
 const MAX_STRETCH = 1.7;
+/** Keeps a small cluster together in a large picture. */
 const MAX_HOP_PIXELS = 420;
 
 /** Returns the links between the rows of a run, each with `a`, `b` and the `count` of messages in both directions. */
 function linksOf(run, totals) {
-  const directed = Object.entries(totals).flatMap(([src, counts]) =>
-      Object.entries(counts).map(([dest, count]) => ({ends: [run.rowOf.get(src), run.rowOf.get(dest)], count})))
-      .filter(({ends: [a, b]}) => a !== undefined && b !== undefined && a !== b);
-  const sums = d3.flatRollup(directed, both => d3.sum(both, link => link.count),
-      link => Math.min(...link.ends), link => Math.max(...link.ends));
-  return sums.map(([a, b, count]) => ({a, b, count}));
+  const directed = [];
+  for (const [src, countsByDest] of Object.entries(totals)) {
+    for (const [dest, count] of Object.entries(countsByDest)) {
+      const [from, to] = [run.rowOf.get(src), run.rowOf.get(dest)];
+      if (from !== undefined && to !== undefined && from !== to) {
+        directed.push({a: Math.min(from, to), b: Math.max(from, to), count});
+      }
+    }
+  }
+  const sumOfCounts = bothDirections => d3.sum(bothDirections, link => link.count);
+  return d3.flatRollup(directed, sumOfCounts, link => link.a, link => link.b).map(([a, b, count]) => ({a, b, count}));
 }
 
 /** Returns a point for each of `size` rows. The unit of length is one hop. */
 function placeByLinks(size, links) {
   const main = mainLinks(size, links);
-  const isMesh = main.length > MESH_DENSITY * size * (size - 1) / 2;
-  if (isMesh || main.length === 0 || size <= 3) { // in a row of three, messages would pass through the middle one
+  const possibleLinks = size * (size - 1) / 2;
+  const isMesh = main.length > MESH_DENSITY * possibleLinks;
+  if (isMesh || main.length === 0 || size <= 3) { // in a line of three, messages would pass through the middle one
     return ring(size);
   }
   const hops = hopCounts(size, main);
-  const hub = hops.findIndex(row => d3.max(row) === 1);
+  const hub = hops.findIndex(distances => d3.max(distances) === 1);
   if (hub >= 0) { // springs would put some leaves behind others
     return ring(size - 1).toSpliced(hub, 0, {x: 0, y: 0});
   }
-  const points = unfolded(hops);
-  relax(points, hops);
-  return upright(points, main);
+  const points = initialPoints(hops);
+  relaxSprings(points, hops);
+  return alignWithAxes(points, main);
 }
 
+/** Returns points on the unit circle, clockwise from the left. */
 function ring(size) {
   const angles = d3.range(size).map(i => 2 * Math.PI * i / size);
   return angles.map(angle => ({x: -Math.cos(angle), y: -Math.sin(angle)}));
 }
 
+/** Returns the links that shape the picture: see MAIN_LINK_SHARE. */
 function mainLinks(size, links) {
   const busiest = new Array(size).fill(0);
   for (const {a, b, count} of links) {
@@ -62,45 +73,59 @@ function hopCounts(size, links) {
     neighbours[a].push(b);
     neighbours[b].push(a);
   }
-  const reached = d3.range(size).map(start => {
-    const hops = new Map([[start, 0]]);
-    for (const [row, count] of hops) { // breadth first: the loop also visits the entries that it adds
-      neighbours[row].filter(next => !hops.has(next)).forEach(next => hops.set(next, count + 1));
-    }
-    return hops;
-  });
+  const reached = d3.range(size).map(start => breadthFirstHops(start, neighbours));
   const unreachable = d3.max(reached, hops => d3.max(hops.values())) + 1;
   return reached.map(hops => d3.range(size).map(row => hops.get(row) ?? unreachable));
+}
+
+/** Returns a map from each row that can be reached from `start` to the number of hops. */
+function breadthFirstHops(start, neighbours) {
+  const hops = new Map([[start, 0]]);
+  for (const [row, count] of hops) { // the map is also the queue, because the loop visits the entries that it adds
+    for (const next of neighbours[row]) {
+      if (!hops.has(next)) {
+        hops.set(next, count + 1);
+      }
+    }
+  }
+  return hops;
 }
 
 /**
  * Returns first guesses from each row's distance to four rows that are far apart, such as the corners of a grid. From
  * any other start, a grid may end up folded. A small ring separates rows with equal distances, as in a tree.
  */
-function unfolded(hops) {
+function initialPoints(hops) {
   const farthestFrom = row => d3.maxIndex(hops[row]);
   const west = farthestFrom(0);
   const east = farthestFrom(west);
-  // Of the rows that are furthest from both, the least central one. The second term is below 1.
-  const north = d3.maxIndex(hops, row => Math.min(row[west], row[east]) + d3.mean(row) / hops.length);
+  const north = d3.maxIndex(hops, distances => {
+    const tieBreaker = d3.mean(distances) / hops.length; // below 1, and largest for the least central row
+    return Math.min(distances[west], distances[east]) + tieBreaker;
+  });
   const south = farthestFrom(north);
-  return ring(hops.length).map(({x, y}, i) => ({
-    x: (hops[i][west] - hops[i][east]) / 2 + x / 10,
-    y: (hops[i][north] - hops[i][south]) / 2 + y / 10,
+  return ring(hops.length).map((offset, row) => ({
+    x: (hops[row][west] - hops[row][east]) / 2 + offset.x / 10,
+    y: (hops[row][north] - hops[row][south]) / 2 + offset.y / 10,
   }));
 }
 
 /** Moves the points until their distances are close to their hops. Near pairs count most, as in stress majorization. */
-function relax(points, hops) {
-  const pairs = hops.flatMap((row, source) => d3.range(source).map(target => ({source, target, hops: row[target]})));
+function relaxSprings(points, hops) {
+  const pairs = [];
+  for (let source = 0; source < hops.length; source++) {
+    for (let target = 0; target < source; target++) {
+      pairs.push({source, target, hops: hops[source][target]});
+    }
+  }
   const springs = d3.forceLink(pairs).distance(pair => pair.hops).strength(pair => 0.5 / pair.hops ** 2);
   const steps = Math.min(MAX_STEPS, Math.ceil(MAX_PAIR_STEPS / pairs.length));
   d3.forceSimulation(points).force("springs", springs).stop().tick(steps);
 }
 
 /** Turns the points so that their links run as nearly along the axes as possible. */
-function upright(points, links) {
-  // Four times its angle is the same for a link in each of the four directions of a grid.
+function alignWithAxes(points, links) {
+  // The four directions of a grid are 90° apart. Multiplied by four, they coincide, so their circular mean is defined.
   const angles = links.map(({a, b}) => 4 * Math.atan2(points[b].y - points[a].y, points[b].x - points[a].x));
   const turn = -Math.atan2(d3.sum(angles, Math.sin), d3.sum(angles, Math.cos)) / 4;
   const [cos, sin] = [Math.cos(turn), Math.sin(turn)];
@@ -108,7 +133,7 @@ function upright(points, links) {
 }
 
 /** Returns the points in pixels, enlarged to fill a box, and centred in it. */
-function fitted(points, {left, top, width, height}) {
+function fitIntoBox(points, {left, top, width, height}) {
   const [minX, maxX] = d3.extent(points, point => point.x);
   const [minY, maxY] = d3.extent(points, point => point.y);
   const fillsWidth = Math.min(MAX_HOP_PIXELS, Math.max(1, width) / (maxX - minX));
@@ -128,21 +153,25 @@ function fitted(points, {left, top, width, height}) {
  * @param sides the rows of each side
  * @param gap   the free space on both sides of a wall, and below the services
  */
-function separated(points, sides, box, gap) {
+function separateSides(points, sides, box, gap) {
   const places = [];
   const services = d3.range(points.length).filter(row => !sides.some(side => side.includes(row)));
   services.forEach((row, i) => places[row] = {x: box.left + box.width * (i + 1) / (services.length + 1), y: box.top});
 
   const top = box.top + (services.length > 0 ? 2 * gap : 0);
-  const shares = sides.map(side => Math.sqrt(side.length));
-  const unit = (box.width - 2 * gap * (sides.length - 1)) / d3.sum(shares);
+  const height = box.top + box.height - top;
+  const weights = sides.map(side => Math.sqrt(side.length)); // n circles stand about √n abreast
+  const widthPerWeight = (box.width - 2 * gap * (sides.length - 1)) / d3.sum(weights);
   const walls = [];
   let left = box.left;
   sides.forEach((side, i) => {
-    const column = {left, top, width: unit * shares[i], height: box.top + box.height - top};
-    fitted(side.map(row => points[row]), column).forEach((place, j) => places[side[j]] = place);
-    walls.push(left + column.width + gap);
-    left += column.width + 2 * gap;
+    const width = widthPerWeight * weights[i];
+    const placesOfSide = fitIntoBox(side.map(row => points[row]), {left, top, width, height});
+    side.forEach((row, j) => places[row] = placesOfSide[j]);
+    if (i < sides.length - 1) {
+      walls.push(left + width + gap);
+    }
+    left += width + 2 * gap;
   });
-  return {places, walls: walls.slice(0, -1), wallTop: top - gap};
+  return {places, walls, wallTop: top - gap};
 }

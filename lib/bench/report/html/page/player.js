@@ -4,9 +4,9 @@
 
 /** At normal speed, a usual message travels for this long. */
 const FLIGHT_MILLIS = 900;
-/** What remains of an idle stretch shrinks by about two thirds in this time. */
+/** The playback skips ahead while nothing happens. In this time, it skips about two thirds of what remains. */
 const IDLE_MILLIS = 80;
-/** After a slow frame, or a while in a hidden tab, the playback goes on where it was. */
+/** A longer frame counts as this long, so that the playback goes on where it was after a while in a hidden tab. */
 const MAX_FRAME_MILLIS = 100;
 
 class Player {
@@ -22,6 +22,8 @@ class Player {
     /** Runs while the view plays, and is null otherwise. */
     this.timer = null;
     this.slider = byId("cluster-time");
+    /** The first and the last time that the slider covers. */
+    this.range = [run.begin, run.end];
     this.follow(new Filter(), null);
 
     byId("play").addEventListener("click", () => this.timer === null ? this.play() : this.pause());
@@ -30,9 +32,10 @@ class Player {
     this.offerValues(knowledge);
   }
 
-  offerValues({isSet, typical, slowestValue}) {
+  /** Sets up the controls that choose the value to follow. Only a set workload has them. */
+  offerValues({isSet, typicalValue, slowestValue}) {
     byId("value-choice").hidden = !isSet;
-    for (const [id, value] of [["typical-value", typical], ["slowest-value", slowestValue]]) {
+    for (const [id, value] of [["typical-value", typicalValue], ["slowest-value", slowestValue]]) {
       byId(id).hidden = value === undefined;
       byId(id).addEventListener("click", () => this.listener.valueChosen(value));
     }
@@ -66,18 +69,20 @@ class Player {
     this.draw();
   }
 
+  /** Goes to the moment to which the user has dragged the slider. */
   slide() {
     const share = this.slider.valueAsNumber / Number(this.slider.max);
     this.pause();
-    this.listener.moved(d3.interpolate(...this.range)(share), false);
+    this.listener.moved(d3.interpolate(...this.range)(share), /* isPlaying= */ false);
   }
 
   /** Plays from the current moment, or from the beginning if the followed value or the run has come to its end. */
   play() {
     const [from, to] = this.range;
     const hasSpread = this.spread?.hasReachedAll && this.time >= this.spread.end;
-    if (hasSpread || this.time >= to || this.time < from) {
-      this.listener.moved(from, true);
+    const isOutsideRange = this.time < from || this.time >= to;
+    if (hasSpread || isOutsideRange) {
+      this.listener.moved(from, /* isPlaying= */ true);
     }
     let lastMillis = 0;
     this.timer = d3.timer(millis => {
@@ -90,21 +95,23 @@ class Player {
   /** Moves on by as much of the run as fits into this much real time. */
   advance(realMillis) {
     const end = this.range[1];
-    this.listener.moved(Math.min(end, this.time + this.nanosIn(realMillis)), true);
+    this.listener.moved(Math.min(end, this.time + this.nanosIn(realMillis)), /* isPlaying= */ true);
     if (this.time >= end) {
       this.pause();
     }
   }
 
-  /** Real time suits a run whose messages take no time to speak of: there are too many to watch each of them. */
+  /** Returns how much of the run is played in this much real time, at the speed that the user has chosen. */
   nanosIn(realMillis) {
     const speed = byId("speed").value;
-    if (speed === "real") {
+    if (speed === "real") { // for a run whose messages take almost no time, and are too many to watch each of them
       return realMillis * NANOS_PER_SECOND / 1000;
     }
     const millis = realMillis * Number(speed);
+    const steadyNanos = this.traffic.usualFlightNanos * millis / FLIGHT_MILLIS;
     const idleNanos = Math.min(this.traffic.idleNanosAt(this.time), this.range[1] - this.time);
-    return Math.max(this.traffic.travel * millis / FLIGHT_MILLIS, idleNanos * Math.min(1, millis / IDLE_MILLIS));
+    const skippedNanos = idleNanos * Math.min(1, millis / IDLE_MILLIS);
+    return Math.max(steadyNanos, skippedNanos);
   }
 
   pause() {
@@ -112,7 +119,7 @@ class Player {
       this.timer.stop();
       this.timer = null;
       byId("play").textContent = "Play";
-      this.listener.moved(this.time, false);
+      this.listener.moved(this.time, /* isPlaying= */ false);
     }
   }
 
@@ -127,8 +134,7 @@ class Player {
   }
 
   describeMoment() {
-    const facts = this.run.faults.filter(({begun, ended}) => begun <= this.time && this.time < (ended ?? Infinity))
-        .map(fault => fault.words);
+    const facts = faultsAt(this.run, this.time).map(fault => fault.words);
     if (this.spread !== null) {
       facts.unshift(this.describeSpread());
     } else if (!this.filter.none) {
@@ -139,16 +145,18 @@ class Player {
 
   /** Returns a text such as "value 7 is at 3 of 5 nodes after 120 ms". */
   describeSpread() {
-    const {value, added} = this.spread;
+    const {value, addedAt} = this.spread;
     const nodes = this.run.rows.filter(row => !row.service).length;
     const count = this.spread.spansAt(this.time).filter(({row}) => !this.run.rows[row].service).length;
-    const age = this.time > added ? ` after ${duration(this.time - added)}` : "";
+    const age = this.time > addedAt ? ` after ${duration(this.time - addedAt)}` : "";
     return `value ${value} is at ${count} of ${plural(nodes, "node")}${age}`;
   }
 
+  /** Returns a note on what the picture does not show, or an empty string. */
   describeOmissions() {
     const {all, drawn} = this.picture.inFlight;
-    if (this.lacksMessages || this.lacksBodies && this.filter.value !== "") { // the filter needs a message's body
+    const isFilterIncomplete = this.lacksBodies && this.filter.value !== ""; // it searches the bodies for the value
+    if (this.lacksMessages || isFilterIncomplete) {
       return "The moving messages are only a sample, because this run is too large for one page.";
     }
     if (drawn < all) {

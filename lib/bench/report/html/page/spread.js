@@ -7,22 +7,27 @@ class Spread {
   /** @param filter names the value, which a client must have added */
   constructor(run, knowledge, filter) {
     this.value = filter.value;
+    /** The operation with which a client has added the value. */
     this.addition = knowledge.additions.get(this.value);
     const spansByRow = run.rows.map((_, row) => knowledge.spans(row, this.value).map(span => ({...span, row})));
-    /** When each node had the value, and its `sender`. That is null if no message explains the arrival. */
+    /** `from` and `to` when each `row` had the value, and its `sender`. That is null if no message explains it. */
     this.spans = spansByRow.flat();
     /** When the client's request arrived at the first node. */
-    this.added = d3.min(this.spans, span => span.from);
-    this.hasUnexplainedArrivals =
-        this.spans.some(({sender, row}) => sender === null && run.rows[row].name !== this.addition.node);
-    const neverHas = row => run.rows[row]?.service === false && spansByRow[row].length === 0;
-    this.hasReachedAll = ![...run.rows.keys()].some(neverHas);
+    this.addedAt = d3.min(this.spans, span => span.from);
+
+    const isOrigin = row => run.rows[row].name === this.addition.node;
+    this.hasUnexplainedArrivals = this.spans.some(({sender, row}) => sender === null && !isOrigin(row));
+
+    const unreachedNodes = [...run.rows.keys()].filter(row => !run.rows[row].service && spansByRow[row].length === 0);
+    this.hasReachedAll = unreachedNodes.length === 0;
 
     const firstLoss = run.messages.find(({fate, to, line, body}) =>
-        fate === LOST && neverHas(to) && filter.mentionedIn(line, body));
-    /** From the client's request until the last node first had the value, or it was lost on its way to a node. */
+        fate === LOST && unreachedNodes.includes(to) && filter.mentionedIn(line, body));
+    const firstArrivals = spansByRow.map(spans => spans[0]?.from);
+    /** When the client sent its request. */
     this.begin = this.addition.begun;
-    this.end = d3.max([this.begin, firstLoss?.ended, ...spansByRow.map(spans => spans[0]?.from)]);
+    /** The last of the first arrivals. A later loss on the way to a node that never gets the value extends it. */
+    this.end = d3.max([this.begin, firstLoss?.ended, ...firstArrivals]);
     this.carriers = this.findCarriers(run);
   }
 
@@ -40,9 +45,9 @@ class Spread {
     return this.spans.filter(({from, to}) => from <= time && time < to);
   }
 
-  /** Returns the first and the last time of a picture of the spread, with some room on both sides. */
+  /** Returns the first and the last time of a picture of the spread, with a margin on both sides. */
   view(run) {
-    const room = Math.max((this.end - this.begin) / 8, run.usualTravel / 2, CLOSEST_NANOS);
-    return [this.begin - room, this.end + room];
+    const margin = Math.max((this.end - this.begin) / 8, run.usualTravel / 2, CLOSEST_NANOS);
+    return [this.begin - margin, this.end + margin];
   }
 }

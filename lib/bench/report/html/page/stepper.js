@@ -21,10 +21,7 @@ class Stepper {
     this.sequence = new Sequence(this.steps, run, index => this.choose(index));
     byId("trace-extent").textContent = describeExtent(trace);
     document.addEventListener("keydown", event => this.press(event));
-    const {steps} = this;
-    this.show((steps.findLast(step => step.role === "FAILURE") ?? steps.findLast(step => step.isProof)
-        ?? steps.find(step => step.remarks.some(remark => remark["is-fault"]))
-        ?? steps.find(step => step.role === "CAUSE") ?? steps.at(-1)).index);
+    this.show(openingStep(this.steps).index);
     byId("sequence").focus({preventScroll: true});
   }
 
@@ -34,7 +31,7 @@ class Stepper {
         .map(({message, index, nanos}) => ({of: message.operation ?? message, number: index + 1, time: nanos}));
   }
 
-  /** Keys that scroll a page count only in the diagram. The other two pictures keep their own keys. */
+  /** Keys that scroll a page count only in the diagram. The timeline and the cluster view keep their own keys. */
   press(event) {
     const [back, on] = [this.index - 1, this.index + 1];
     const inside = {arrowup: back, arrowdown: on, home: 0, end: this.steps.length - 1};
@@ -122,6 +119,14 @@ class Stepper {
     return messages.map(id => this.run.messagesById.get(id)).filter(message => message !== undefined)
         .flatMap(message => entry(describe(message), shortenJson(jsonOf(message, this.run), MAX_JSON_LENGTH)));
   }
+}
+
+function openingStep(steps) {
+  return steps.findLast(step => step.role === "FAILURE")
+      ?? steps.findLast(step => step.isProof)
+      ?? steps.find(step => step.remarks.some(remark => remark["is-fault"]))
+      ?? steps.find(step => step.role === "CAUSE")
+      ?? steps.at(-1);
 }
 
 /** Each step gets the fields of its flow. A node that only a fault has hit gets no lane. */

@@ -37,42 +37,52 @@ function shorten(text, length) {
   return text.length <= length ? text : `${text.slice(0, length)}…`;
 }
 
-/** A string, a number or a word, or a single other character. */
+/** Matches a string, a number or a word, or a single other character. */
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[\w.+-]+|[^]/g;
 
 /** Less than this leaves nothing to recognize a string or a list by. */
 const MIN_PART_LENGTH = 16;
 
+/** The share of a shortened text that one string or list may take at first. The rest is for the other fields. */
+const MAX_PART_SHARE = 0.9;
+
 /**
  * Shortens a JSON text. It cuts strings and lists first, so that numbers and booleans stay, and it never cuts a number.
  * It works on tokens, because JSON.parse would round large integers.
  */
-function shortenJson(json, length) {
-  if (json.length <= length) {
+function shortenJson(json, maxLength) {
+  if (json.length <= maxLength) {
     return json;
   }
   const tokens = json.match(JSON_TOKEN);
+  const longestPart = Math.floor(maxLength * MAX_PART_SHARE);
   let kept = tokens;
-  for (const objectRoom of [Infinity, length / 2]) { // inner objects are cut only if strings and lists are not enough
-    for (let room = Math.floor(length * 0.9); room >= MIN_PART_LENGTH; room = Math.floor(room / 2)) {
-      kept = cutParts(tokens, room, objectRoom);
-      if (kept.join("").length <= length) {
-        return kept.join("");
+  for (const objectLength of [Infinity, maxLength / 2]) { // inner objects are cut only if the other cuts are not enough
+    for (let partLength = longestPart; partLength >= MIN_PART_LENGTH; partLength = Math.floor(partLength / 2)) {
+      kept = cutParts(tokens, partLength, objectLength);
+      const text = kept.join("");
+      if (text.length <= maxLength) {
+        return text;
       }
     }
   }
+  return `${joinLeadingTokens(kept, maxLength)}…`;
+}
+
+/** Joins as many of the first tokens as fit. */
+function joinLeadingTokens(tokens, maxLength) {
   let text = "";
-  for (const token of kept) {
-    if (text.length + token.length > length) {
+  for (const token of tokens) {
+    if (text.length + token.length > maxLength) {
       break;
     }
     text += token;
   }
-  return `${text}…`;
+  return text;
 }
 
-/** Returns the tokens with each string and list cut to about room characters, and each inner object to objectRoom. */
-function cutParts(tokens, room, objectRoom) {
+/** Returns the tokens with each string and list cut to about `partLength`, and each inner object to `objectLength`. */
+function cutParts(tokens, partLength, objectLength) {
   const kept = [];
   let length = 0;
   const limits = []; // for each open list or object, the length at which the rest of it is left out
@@ -88,14 +98,16 @@ function cutParts(tokens, room, objectRoom) {
     }
     let text = token;
     if (opens) {
-      limits.push(limits.length === 0 ? Infinity : length + (token === "[" ? room : objectRoom));
+      const isOutermost = limits.length === 0;
+      const allowedLength = token === "[" ? partLength : objectLength;
+      limits.push(isOutermost ? Infinity : length + allowedLength);
     } else if (closes) {
       limits.pop();
     } else if (token === "," && length > limits.at(-1)) {
       text = ",…";
       skippedDepth = 1;
-    } else if (token.startsWith('"') && token.length > room) {
-      text = `${token.slice(0, room).replace(/[\uD800-\uDBFF]$/, "")}…"`; // without half of a surrogate pair
+    } else if (token.startsWith('"') && token.length > partLength) {
+      text = `${token.slice(0, partLength).replace(/[\uD800-\uDBFF]$/, "")}…"`; // without half of a surrogate pair
     }
     kept.push(text);
     length += text.length;

@@ -24,19 +24,29 @@ function latency(millis) {
  */
 function showTrends({levels, runs, table}) {
   const testOf = run => run.level ?? run.test;
-  const position = ([name]) => {
-    const index = levels.findIndex(level => level.name === name);
+  const position = ([test]) => {
+    const index = levels.findIndex(level => level.name === test);
     return index < 0 ? levels.length : index;
   };
   const groups = d3.groups(runs.filter(run => run.test !== null), testOf, run => personOf(run, table));
-  const tests = d3.sort(groups, position);
-  const shown = tests.flatMap(([name, people]) => d3.sort(people, ([person]) => person ?? "").map(([person, own]) => {
-    const {name: heading, ...rest} = levels.find(level => level.name === name)
-        ?? {name: own[0].workload, title: name.replace(/^-w \S+ /, ""), limits: {}};
-    return trends({name: person === undefined ? heading : `${heading}, ${shorten(person, 40)}`, ...rest}, own);
-  })).filter(each => each !== null);
+  const shown = [];
+  for (const [test, runsByPerson] of d3.sort(groups, position)) {
+    for (const [person, ownRuns] of d3.sort(runsByPerson, ([name]) => name ?? "")) {
+      const level = levels.find(({name}) => name === test) ?? levelForPlainTest(test, ownRuns[0].workload);
+      const heading = person === undefined ? level.name : `${level.name}, ${shorten(person, 40)}`;
+      const section = trends({...level, name: heading}, ownRuns);
+      if (section !== null) {
+        shown.push(section);
+      }
+    }
+  }
   byId("trends").hidden = shown.length === 0;
   byId("levels").replaceChildren(...shown);
+}
+
+/** Describes a test that is no level as if it were one. Its title is its arguments, without the workload. */
+function levelForPlainTest(test, workload) {
+  return {name: workload, title: test.replace(/^-w \S+ /, ""), limits: {}};
 }
 
 /**
