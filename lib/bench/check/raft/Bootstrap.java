@@ -32,15 +32,15 @@ final class Bootstrap {
         }
     }
 
-    private void noteEntry(Position named) {
-        if (includes(named)) {
-            lastIndex = Math.max(lastIndex, named.index());
+    private void noteEntry(Position position) {
+        if (includes(position)) {
+            lastIndex = Math.max(lastIndex, position.index());
         }
     }
 
-    /** Whether a position, which some request has named, is a bootstrap entry. */
-    boolean includes(Position named) {
-        return named.isEntry() && named.term() < firstElectionTerm;
+    /** Whether a position is a bootstrap entry. Ask only after noting the request that names it. */
+    boolean includes(Position position) {
+        return position.isEntry() && position.term() < firstElectionTerm;
     }
 
     /** Returns the index of the last bootstrap entry that a request has named, or -1 if there is none. */

@@ -34,6 +34,9 @@ record Delivery(
      * <li>A new leader sends it the entries 6 to 9.
      * <li>n1 ignores them, as etcd's raft does, and reports a success with index 7. It need not have entries 8 and 9.
      * </ol>
+     *
+     * <p>The name of that field varies, so of several indexes, the lowest one counts. An index before the entries says
+     * nothing about them: it may be an unused field that holds 0.
      */
     Delivery confirmedBy(Reply reply) {
         if (!(request instanceof AppendEntries append)) {

@@ -48,36 +48,41 @@ final class Elections {
         checkElectionRestriction(voter, reply, delivery);
     }
 
+    /** Checks a vote against the voter's earlier votes in its term, and adds it to them. */
     private void checkOneVotePerTerm(Server voter, long term, Vote vote) {
-        Optional<Vote> sameVote = voter.votes.forCandidate(vote.candidate(), term);
-        boolean isRepetition = sameVote.isPresent() && !voter.mayHaveForgotten(sameVote.get(), term);
-        if (isRepetition) {
+        if (isBoundToCandidate(voter, term, vote.candidate())) {
+            return; // the vote is only repeated
+        }
+        for (Vote earlier : voter.votes.in(term)) {
+            if (!earlier.candidate().equals(vote.candidate())) {
+                checkSecondVote(voter, term, earlier, vote);
+            }
+        }
+        voter.votes.put(term, vote); // a candidate that asks again after a restart is bound by its new request
+    }
+
+    private static boolean isBoundToCandidate(Server voter, long term, String candidate) {
+        Optional<Vote> vote = voter.votes.forCandidate(candidate, term);
+        return vote.isPresent() && !voter.mayHaveForgotten(vote.get(), term);
+    }
+
+    /** Reports two votes for different candidates: as a breach, unless a kill may have erased the first vote. */
+    private void checkSecondVote(Server voter, long term, Vote first, Vote second) {
+        if (voter.mayHaveForgotten(first, term)) {
+            if (firstForgottenVote.isEmpty()) {
+                firstForgottenVote = Optional.of(new ForgottenVote(voter.id, term, second.candidate()));
+            }
             return;
         }
 
-        for (Vote earlier : voter.votes.in(term)) {
-            if (earlier.candidate().equals(vote.candidate())) {
-                continue;
-            }
-            if (!voter.mayHaveForgotten(earlier, term)) {
-                reportSecondVote(voter, term, earlier, vote);
-            } else if (firstForgottenVote.isEmpty()) {
-                firstForgottenVote = Optional.of(new ForgottenVote(voter.id, term, vote.candidate()));
-            }
-        }
-        voter.votes.put(term, vote);
-    }
-
-    private void reportSecondVote(Server voter, long term, Vote first, Vote second) {
         String claim =
                 "%s votes for %s in term %d, in which it has already voted for %s."
                         .formatted(voter.id, candidateName(second, voter), term, candidateName(first, voter));
         claim += voter.describeRestartSince(first.evidence());
         List<Send> evidence = new ArrayList<>(first.evidence());
 
-        boolean isOwnVoteBeforeRestart =
-                first.candidate().equals(voter.id) && voter.hasRestartedSince(first.evidence());
-        if (isOwnVoteBeforeRestart) {
+        boolean isOwnVoteBeforeKill = first.candidate().equals(voter.id) && voter.wasKilledSince(first.evidence());
+        if (isOwnVoteBeforeKill) { // such a vote binds only a node that has led the term
             claim += "\nIt has led that term, so it has counted its own vote, and must remember it.";
             evidence.add(voter.firstAppendEntriesOf(term));
         }
@@ -87,7 +92,8 @@ final class Elections {
 
     /**
      * Checks a node's first {@code append_entries} of a term. A leader has counted its vote for itself, so that vote
-     * now binds it, even if it was cast before a restart.
+     * now binds it, even if it was cast before a restart. Without a restart between the two votes, the second one has
+     * already been reported.
      */
     void checkOwnVoteOfLeader(Server leader, Send appendEntries, long term) {
         Optional<Vote> ownVote = leader.votes.forCandidate(leader.id, term);

@@ -35,8 +35,8 @@ final class Promises {
 
     /** Notes that the node has accepted this request. */
     void noteAccepted(Request request, List<Send> evidence) {
-        boolean isDurable = request instanceof RequestVote || request.end().term() == request.term();
-        if (isDurable) {
+        boolean namesEntryOfItsTerm = request.end().term() == request.term();
+        if (request instanceof RequestVote || namesEntryOfItsTerm) {
             addDurable(request.term(), evidence);
         } else {
             addUntilKill(request.term(), evidence);
@@ -52,9 +52,12 @@ final class Promises {
 
     /** Adds a promise that the node must keep after a restart, too. */
     void addDurable(long term, List<Send> evidence) {
-        addUntilKill(term, evidence);
+        Promise given = new Promise(term, evidence);
+        if (term > latest.term) {
+            latest = given;
+        }
         if (term > latestDurable.term) {
-            latestDurable = new Promise(term, evidence);
+            latestDurable = given;
         }
     }
 

@@ -285,7 +285,7 @@ public final class RaftChecker implements Journal {
 
         if (reply.isAccepted()) {
             sender.noteTerm(delivery.request().term());
-            onAcceptance(sender, send, delivery, delivery.confirmedBy(reply));
+            onAcceptance(sender, send, reply, delivery);
         } else {
             sender.noteTerm(reply.term());
             followerRules.onRefusal(sender, send, reply, delivery);
@@ -308,19 +308,20 @@ public final class RaftChecker implements Journal {
      * Handles a granted vote or an acknowledgement. Both sides get the benefit of the doubt: the sender is bound only
      * to the part that it has confirmed, but a leader may count the whole request.
      */
-    private void onAcceptance(Server sender, Send reply, Delivery delivery, Delivery confirmed) {
-        checkStaleTerm(reply, delivery);
+    private void onAcceptance(Server sender, Send send, Reply reply, Delivery delivery) {
+        checkStaleTerm(send, delivery);
         Request request = delivery.request();
-        List<Send> evidence = List.of(delivery.send(), reply);
+        Delivery confirmed = delivery.confirmedBy(reply);
+        List<Send> evidence = List.of(delivery.send(), send);
         sender.promises.noteAccepted(confirmed.request(), evidence);
 
         if (request instanceof RequestVote) {
-            elections.checkGrantedVote(sender, reply, delivery);
-            onArrival.put(reply.id(), () -> onVoteArrival(reply, delivery));
+            elections.checkGrantedVote(sender, send, delivery);
+            onArrival.put(send.id(), () -> onVoteArrival(send, delivery));
         } else {
-            followerRules.onAcceptance(sender, reply, confirmed);
+            followerRules.onAcceptance(sender, send, confirmed);
             Term.Ack ack = new Term.Ack(request.end().index(), evidence);
-            onArrival.put(reply.id(), () -> replication.noteAckArrival(request.term(), sender.id, ack));
+            onArrival.put(send.id(), () -> replication.noteAckArrival(request.term(), sender.id, ack));
         }
     }
 

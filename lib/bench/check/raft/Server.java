@@ -221,30 +221,30 @@ final class Server {
         return isKnown ? Optional.of(logEnd) : Optional.empty();
     }
 
-    boolean hasLed(long term) {
-        return firstAppendEntries.containsKey(term);
+    boolean hasLed(long someTerm) {
+        return firstAppendEntries.containsKey(someTerm);
     }
 
     /** Returns the node's first {@code append_entries} of a term that it has led. */
-    Send firstAppendEntriesOf(long term) {
-        return firstAppendEntries.get(term);
+    Send firstAppendEntriesOf(long ledTerm) {
+        return firstAppendEntries.get(ledTerm);
     }
 
     /**
      * Whether a correct node may have forgotten this vote. A candidate may ask for votes before it has saved its own,
      * if it counts its own only afterwards. So a kill can erase its vote for itself, unless it has led that term.
      */
-    boolean mayHaveForgotten(Vote vote, long term) {
-        return vote.candidate().equals(id) && hasRestartedSince(vote.evidence()) && !hasLed(term);
+    boolean mayHaveForgotten(Vote vote, long termOfVote) {
+        return vote.candidate().equals(id) && wasKilledSince(vote.evidence()) && !hasLed(termOfVote);
     }
 
     /** Returns a sentence to append if the node was killed after it had sent one of these messages, or else "". */
     String describeRestartSince(List<Send> evidence) {
-        return hasRestartedSince(evidence) ? " It has restarted in between." : "";
+        return wasKilledSince(evidence) ? " It has restarted in between." : "";
     }
 
     /** Whether the node was killed after it had sent one of these messages. */
-    boolean hasRestartedSince(List<Send> evidence) {
+    boolean wasKilledSince(List<Send> evidence) {
         return evidence.stream().anyMatch(send -> send.src().equals(id) && send.id() <= lastMessageIdBeforeKill);
     }
 }

@@ -9,7 +9,7 @@ final class Votes {
     /** A vote, with the messages that show it. */
     record Vote(String candidate, List<Send> evidence) {}
 
-    /** By term and then by candidate, in the order of the votes. A correct node has one candidate in each term. */
+    /** By term and then by candidate, in the order of the votes. */
     private final Map<Long, SequencedMap<String, Vote>> votesByTerm = new HashMap<>();
 
     /** Notes a vote. It replaces the node's earlier vote for the same candidate in this term. */
@@ -19,7 +19,7 @@ final class Votes {
 
     /** Returns the node's votes in a term, with one for each candidate. */
     Collection<Vote> in(long term) {
-        return votesByTerm.getOrDefault(term, Collections.emptyNavigableMap()).values();
+        return votesByTerm.containsKey(term) ? votesByTerm.get(term).values() : List.of();
     }
 
     /** Returns the node's vote for this candidate in a term, or empty if it has cast none. */
