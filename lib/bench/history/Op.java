@@ -22,8 +22,14 @@ public record Op(int index, long time, Type type, int process, String f, Object 
     /** The process of the nemesis, which injects faults. */
     public static final int NEMESIS = -1;
 
+    /** The flag of a request that the bench repeats until it is served. */
+    public static final String PROBE = "probe?";
+
+    /** The flag of each repetition of a probe. */
+    public static final String RETRY = "retry?";
+
     /** All flags that an operation can have. */
-    public static final List<String> FLAGS = List.of("final?", "seek-to-beginning?", "probe?", "retry?");
+    public static final List<String> FLAGS = List.of("final?", "seek-to-beginning?", PROBE, RETRY);
 
     public enum Type {
         INVOKE, OK, FAIL, INFO;
@@ -74,12 +80,12 @@ public record Op(int index, long time, Type type, int process, String f, Object 
 
     /** Whether this is a try of a probe, which the bench repeats until it is served. */
     public boolean isProbe() {
-        return flags.contains("probe?");
+        return flags.contains(PROBE);
     }
 
     /** Whether this is a try of a probe, but not its first. */
     public boolean isRetry() {
-        return flags.contains("retry?");
+        return flags.contains(RETRY);
     }
 
     /** Whether this is an {@code assign} after which polls read each log from its beginning. */

@@ -34,7 +34,7 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
 
         /** Whether it is repeated until it is served, while all later steps wait. */
         public boolean isProbe() {
-            return invocation.flags().contains("probe?");
+            return invocation.flags().contains(Op.PROBE);
         }
 
         /** Returns this call at another time. */

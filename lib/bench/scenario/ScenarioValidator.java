@@ -26,7 +26,7 @@ public final class ScenarioValidator {
     private static final int MAX_LISTED_NAMES = 10;
 
     /** The flags that a scenario may give an operation. Only the bench marks a retry. */
-    private static final List<String> ALLOWED_FLAGS = Op.FLAGS.stream().filter(flag -> !flag.equals("retry?")).toList();
+    private static final List<String> ALLOWED_FLAGS = Op.FLAGS.stream().filter(flag -> !flag.equals(Op.RETRY)).toList();
 
     private final String workload;
     private final Settings settings;

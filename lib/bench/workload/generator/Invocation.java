@@ -1,6 +1,7 @@
 package bench.workload.generator;
 
 import module java.base;
+import bench.history.Op;
 
 /**
  * An operation that a client is to invoke. The components have the names that they have in a Jepsen history.
@@ -31,11 +32,11 @@ public record Invocation(String f, Object value, List<String> flags) {
 
     /** Returns a copy that is the first try of a probe, which the bench repeats until it is served. */
     public Invocation asProbe() {
-        return new Invocation(f, value, List.of("probe?"));
+        return new Invocation(f, value, List.of(Op.PROBE));
     }
 
     /** Returns a copy that is a later try of a probe. */
     public Invocation asRetry() {
-        return new Invocation(f, value, List.of("probe?", "retry?"));
+        return new Invocation(f, value, List.of(Op.PROBE, Op.RETRY));
     }
 }
