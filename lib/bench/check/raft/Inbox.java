@@ -17,12 +17,16 @@ final class Inbox {
     /** In the order of arrival. */
     private final List<Delivery> unanswered = new ArrayList<>();
 
+    /** The deliveries that an unmatched reply may have answered. They stay in the inbox, since it may not have. */
+    private final Set<Delivery> possiblyAnswered = Collections.newSetFromMap(new IdentityHashMap<>());
+
     void add(Delivery delivery) {
         unanswered.add(delivery);
     }
 
     void clear() {
         unanswered.clear();
+        possiblyAnswered.clear();
     }
 
     List<Delivery> unanswered() {
@@ -50,6 +54,7 @@ final class Inbox {
         List<Delivery> matches = candidateRequests(send, reply, inReplyTo);
         boolean isUnambiguous = matches.stream().map(Delivery::request).distinct().limit(2).count() == 1;
         if (!isUnambiguous) {
+            possiblyAnswered.addAll(matches);
             return Optional.empty();
         }
 
@@ -78,7 +83,10 @@ final class Inbox {
 
         boolean hasNoLink = identified.isEmpty() && inReplyTo.isMissingNode();
         if (hasNoLink) {
-            return narrowByTerm(possible, reply);
+            // A node may acknowledge an old request in a new term. So the term is no proof that a reply belongs to a
+            // request which may already have its answer.
+            List<Delivery> ofSameTerm = narrowByTerm(possible, reply);
+            return possiblyAnswered.containsAll(ofSameTerm) ? List.of() : ofSameTerm;
         }
         // Even in_reply_to can fit several requests, because a restarted node uses its msg_ids again.
         return narrowByTerm(identified, reply);

@@ -220,7 +220,6 @@ public final class RaftChecker implements Journal {
     // ---- Requests ----
 
     private void onRequest(Server sender, Send send, Request request, MessageReader.Body body) {
-        bootstrap.noteRequest(request);
         switch (request) {
             case RequestVote vote when !vote.isPreVote() -> onVoteRequest(sender, send, vote);
             case AppendEntries append -> onAppendEntries(sender, send, append, body.get(Field.ENTRIES));
@@ -233,12 +232,18 @@ public final class RaftChecker implements Journal {
 
     private void onVoteRequest(Server candidate, Send send, RequestVote request) {
         candidate.lastReplicatedEntry().ifPresent(implied -> indexBase.noteLastIndex(request.end(), implied));
+        bootstrap.noteVoteRequest(candidate.id, request, canReadLogEnds());
         candidate.noteVoteRequest(request, send);
         elections.checkVoteRequest(candidate, send, request);
         electionLog.noteVoteRequest(request.term(), new TimedMessage(send, nowNanos));
     }
 
+    private boolean canReadLogEnds() {
+        return reader.hasRead(Field.LAST_LOG_INDEX) && reader.hasRead(Field.LAST_LOG_TERM);
+    }
+
     private void onAppendEntries(Server leader, Send send, AppendEntries request, JsonNode entries) {
+        bootstrap.noteAppendEntries(leader.id, request);
         if (!leader.hasLed(request.term())) {
             elections.checkOwnVoteOfLeader(leader, send, request.term());
         }

@@ -124,6 +124,10 @@ consistency check    | -          | 2-1 ask 1 0@0; 0>1 ask 2 1@1; 1>0 vote 2 yes
                                     0>1 append 2 1@1 0 2; 1>0 ack 2 yes
 consistency check    | bootstrap  | 0>1 append 2 4@2 0 2; 1>0 ack 2 yes
 commitment           | bootstrap  | 0>1 append 2 3@1 0 2; 1>0 ack 2 no; 0>1 append 2 3@1 4 2
+commitment           | bootstrap  | 0>1 append 2 3@1 3 1; 1>0 ack 2 no; 0>1 append 2 3@1 4 1
+consistency check    | bootstrap  | 0>2 append 2 5@1 0 2; 2>0 ack 2 yes
+commitment           | -          | 2>1 ask 2 3@1; 1>2 vote 2 no; 0>1 ask 3 1@1; 1>0 vote 3 yes; \
+                                    0>1 append 3 1@1 1 3; 1>0 ack 3 no; 0>1 append 3 1@1 2 3
 persistent log       | replicated | 0>1 append 1 0@0 0 1; 1>0 ack 1 yes; 0>1 append 1 2@1 2; 1>0 ack 1 no
 commitment           | replicated | 0>1 append 1 2@1 0 1; 1-0 ack 1 yes; 0>2 append 1 0@0 3
 commitment           | elected    | 0-2 append 1 0@0 0 1; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
@@ -167,6 +171,9 @@ a pre-vote names their term  | -          | 2>1 poll 1 1@1; 0>1 ask 2 1@1; 1>0 v
                                             0>1 append 2 1@1 0 2; 1>0 ack 2 yes
 only a part is acknowledged  | replicated | 0>1 append 1 1@1 2 1 1; 1>0 {'term':1,'success':true,'matchIndex':2}; \
                                             2>1 ask 2 2@1; 1>2 vote 2 yes
+no vote names the bootstrap  | -          | 0>1 {'type':'request_vote','term':2}; 1>0 vote 2 yes; \
+                                            0>1 append 2 0@0 0; 1>0 ack 2 yes; 0>1 append 2 1@1 1 2; 1>0 ack 2 yes
+a silent leader's bootstrap  | bootstrap  | 0>1 ask 3 4@2; 1>0 vote 3 yes; 0>1 append 3 3@1 3 2; 1>0 ack 3 yes
 a commit is inherited        | replicated | 1>2 ask 2 2@1; 2>1 vote 2 yes; 1>2 append 2 2@1 2
 an old entry is on all nodes | elected    | 0-2 append 1 0@0 0 1; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
                                             0>1 append 2 0@0 0 1; 1>0 ack 2 yes; 0>2 append 2 0@0 0 1; \
@@ -196,6 +203,14 @@ keys have another order      | elected    | 0>1 {'type':'AppendEntries','Term':1
 
         RaftChecker laterTerm = after("elected", "kill 0; 2>0 ask 2 0@0; 0>2 vote 2 yes");
         assertEquals(Optional.empty(), laterTerm.forgottenVote());
+    }
+
+    @Test
+    void aLateAcknowledgementIsNotGivenToARequestThatMayBeRefused() {
+        String refusedHeartbeat = "0>2 snapshot 1 1@1; 0>1 ask 2 2@1; 1>0 vote 2 yes; 0>2 append 2 2@1 1; 2>0 ack 2 no";
+        RaftChecker checker = after("replicated", refusedHeartbeat + "; 2>0 ack 2 yes");
+        assertEquals("none", headline(checker));
+        assertEquals(1, checker.unlinkedReplyCount());
     }
 
     @Test
