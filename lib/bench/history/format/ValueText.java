@@ -226,7 +226,12 @@ public final class ValueText {
             }
         }
 
-        if (nestedNumbers.size() > MAX_REDUCED_OBJECTS || !selection.hasRoomFor(nestedNumbers.values())) {
+        if (nestedNumbers.size() > MAX_REDUCED_OBJECTS) {
+            return;
+        }
+        // A large map of numbers is cut like a list, and must not push out a small object, such as a term and an index.
+        nestedNumbers.values().removeIf(numbers -> !selection.hasRoomFor(List.of(numbers)));
+        if (!selection.hasRoomFor(nestedNumbers.values())) {
             return;
         }
         nestedNumbers.forEach(selection::keep);

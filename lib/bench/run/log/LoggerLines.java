@@ -32,6 +32,7 @@ final class LoggerLines {
                             THREAD + LEVEL + "\\b", // slf4j-simple
                             "\\[" + LEVEL + " *]",
                             LEVEL + " +(?:\\S+ )?- ", // slf4j-simple and log4j, without a thread
+                            "(?:TRACE|DEBUG|INFO|WARN|WARNING) ", // only a level, below ERROR
                             LEVEL + ":\\S+:", // Python's logging
                             "(?:FINE|FINER|FINEST|CONFIG|INFO|WARN|WARNING|SEVERE): ", // java.util.logging
                             "\\p{L}{3} \\d\\d, \\d{4} \\d+:\\d\\d", // its first line, with the time and the method

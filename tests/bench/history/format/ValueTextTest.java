@@ -38,6 +38,13 @@ class ValueTextTest {
         assertEquals(json, shorten(json));
     }
 
+    @Test
+    void aLargeMapOfNumbersDoesNotPushOutASmallObject() {
+        String map = "{" + repeat(100, "'%d':7") + "}";
+        assertHas(shorten("{'values':" + map + ",'meta':{'term':3,'index':9}}"), "'meta':{'term':3,'index':9}");
+        assertHas(shorten("{'meta':{'term':3,'index':9},'values':" + map + "}"), "'meta':{'term':3,'index':9}");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -21,6 +21,7 @@ class LibraryLogTest {
             List.of(
                     "[main] WARN org.example.Peer - %s",
                     "[] INFO org.example.Peer - %s",
+                    "WARN %s",
                     "[handler] WARN org.example.Peer - %s",
                     "153 [pool-1-thread-2] ERROR org.example.Peer - %s",
                     "ERROR org.example.Peer - %s",
