@@ -44,6 +44,21 @@ class MicroRaftExampleTest {
         // n0 loses its leader twice, but notices only the first time.
         Stream<String> timeouts = stored("node-logs/n0.log").lines().filter(line -> line.contains("are timed-out"));
         assertEquals(1, timeouts.count());
+
+        // The library's timers send heartbeats, for which the call of Maelstrom.serve is not the reason.
+        List<String> script = Files.readAllLines(NODE);
+        int serveLine = script.indexOf("    Maelstrom.serve(this::setUp);") + 1;
+        assertTrue(serveLine > 0);
+        assertFalse(stored("trace.txt").contains("microraft_kv.java:" + serveLine));
+    }
+
+    @Test
+    void theSearchFindsTheStallAndNoBrokenRule() {
+        String options = "--search-seed=1v6 --other-runs=70 --shrink-time=1";
+        List<String> command = new ArrayList<>(List.of("challenge", "7c", NODE.toString()));
+        command.addAll(List.of(options.split(" ")));
+        JsonResult result = JsonResult.run(folder, command.toArray(String[]::new));
+        assertEquals("stalled-majority", result.codes().getFirst(), result::toString);
     }
 
     @Test

@@ -8,8 +8,8 @@ import io.microraft.executor.RaftNodeExecutor;
 record EventLoopExecutor(Maelstrom.Node node) implements RaftNodeExecutor {
 
     /**
-     * Runs the task at once, which the library allows. A reply is then sent by the handler of its request, so traces
-     * and {@code --invariants raft} can tell which request it answers.
+     * Runs the task at once, which the library allows. A reply then leaves before the next request is handled, so
+     * {@code --invariants raft} can usually tell which request it answers.
      */
     @Override
     public void execute(Runnable task) {

@@ -59,9 +59,13 @@ public record CallStack(ThreadedProgram program) {
         return Stream.of(trace).filter(this::isInProgram).map(Frame::of).toList();
     }
 
-    /** Returns the program's own frames of the current thread, innermost first. */
+    /**
+     * Returns the program's own frames of the current thread, innermost first. In a script on the helper, they end with
+     * the running handler or timer: the call of {@code Maelstrom.serve} below it has no part in what that does.
+     */
     List<Frame> currentFrames() {
-        return programFrames(new Throwable().getStackTrace());
+        List<StackTraceElement> ofTask = HelperInternals.framesOfTask(new Throwable().getStackTrace());
+        return programFrames(ofTask.toArray(StackTraceElement[]::new));
     }
 
     /** Returns the innermost line of the program in a stack trace, such as {@code Node.java:12}. */
