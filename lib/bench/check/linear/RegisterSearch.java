@@ -58,7 +58,7 @@ final class RegisterSearch {
     Finding run() {
         Map<Integer, Integer> slots = new HashMap<>();
         Op previous = null;
-        Set<Op> surplus = surplusWrites();
+        Set<Op> surplus = surplusRetries();
         for (Op op : ops) {
             if (op.isInvoke() && matters(op) && !surplus.contains(op)) {
                 if (Long.bitCount(open) == SLOTS) {
@@ -90,11 +90,12 @@ final class RegisterSearch {
     }
 
     /**
-     * Returns the writes that never ended, and that no order needs. Such a write is needed only to explain an operation
-     * that sees its value, and an earlier write of that value serves as well as a later one. Leaving the others out
-     * keeps a write that is repeated for minutes from using up the slots.
+     * Returns the retries of a probe's write that never ended, and that no order needs. Such a write is needed only to
+     * explain an operation that sees its value, and an earlier write of that value serves as well as a later one.
+     * Leaving the others out keeps a probe that is repeated for minutes from using up the slots. Other writes always
+     * stay, so that a history without probes keeps its released verdict.
      */
-    private Set<Op> surplusWrites() {
+    private Set<Op> surplusRetries() {
         List<Op> invocations = ops.stream().filter(op -> op.isInvoke() && matters(op)).toList();
         Map<Object, Integer> unexplainedByValue = new HashMap<>();
         for (Op invocation : invocations) {
@@ -108,7 +109,7 @@ final class RegisterSearch {
         for (Op invocation : invocations) {
             if (invocation.f().equals("write") && !history.completionOf(invocation).isOk()) {
                 int stillUnexplained = unexplainedByValue.merge(RegisterCall.of(invocation).left(), -1, Integer::sum);
-                if (stillUnexplained < 0) {
+                if (stillUnexplained < 0 && invocation.isRetry()) {
                     surplus.add(invocation);
                 }
             }
