@@ -45,6 +45,8 @@ class CommandWriterTest {
             --stress --stall-at main.go:7 --stall-at ../store/log.go:12
             --stress --chaos
             --bulk-input
+            -w lin-kv --node-count 3 --time-limit 9 --rate 7 --nemesis kill --aim --rounds idle --stress \
+            --concurrency 2n --chaos --sim-version 6
             --allow-starvation --sim-version 6
             --added-clients 2
             --writes 50
