@@ -253,7 +253,8 @@ final class NodeReplay {
     private NodeState readState() {
         long copiedBefore = plan.stateBudget().copiedValues();
         NodeState state = NodeState.of(id, node.orElseThrow(), disks.existingDisk(id), plan.stateBudget());
-        plan.replayBudget().spendOnStateCopy(plan.stateBudget().copiedValues() - copiedBefore, state.filesRead());
+        plan.stateBudget().spendOnFiles(state.filesRead());
+        plan.replayBudget().spendOnStateCopy(plan.stateBudget().copiedValues() - copiedBefore);
         return state;
     }
 

@@ -33,9 +33,6 @@ public final class ReplayBudget {
     /** The further cost of each value in such a copy. */
     private static final long VALUE_NANOS = 2_000;
 
-    /** The further cost of each file in such a copy. */
-    private static final long FILE_NANOS = 50_000;
-
     private volatile long spentNanos;
     private Runnable whenExhausted = () -> {};
 
@@ -56,9 +53,9 @@ public final class ReplayBudget {
         spend(TURN_NANOS);
     }
 
-    /** Charges one copy of a node's state that has this many values and files. */
-    void spendOnStateCopy(long values, int files) {
-        spend(READING_NANOS + values * VALUE_NANOS + files * FILE_NANOS);
+    /** Charges one copy of a node's state that has this many values, as {@link StateBudget} counts them. */
+    void spendOnStateCopy(long values) {
+        spend(READING_NANOS + values * VALUE_NANOS);
     }
 
     private void spend(long nanos) {

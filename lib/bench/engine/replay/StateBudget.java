@@ -21,6 +21,9 @@ public final class StateBudget {
      */
     private static final long VALUES_PER_TRAIL = 2_000_000;
 
+    /** Reading one file of a node's disk takes as long as copying this many values. */
+    private static final long VALUES_PER_FILE = 25;
+
     private final long maxValues;
     private final ReplayBudget totalWork;
     private long copiedValues;
@@ -43,6 +46,10 @@ public final class StateBudget {
 
     void spend(int values) {
         copiedValues += values;
+    }
+
+    void spendOnFiles(int files) {
+        copiedValues += files * VALUES_PER_FILE;
     }
 
     /** Returns the number of values that have been copied so far. */

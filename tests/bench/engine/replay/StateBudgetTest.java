@@ -40,4 +40,40 @@ class StateBudgetTest {
         assertEquals("source-lines-missing", findings.at("/1/code").asString(), screen);
         assertTrue(findings.at("/1/title").asString().contains("main steps"), screen);
     }
+
+    /** Keeps each value in a file of its own, which it does not sync. */
+    private static final String FILE_FOR_EACH_VALUE =
+            """
+            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //SOURCES %s
+            record Topology() {} record TopologyOk() {} record Read() {} record ReadOk(Set<Long> messages) {}
+            record Broadcast(long message) {} record BroadcastOk() {}
+            final Set<Long> values = new TreeSet<>();
+            void main() { Maelstrom.serve(node -> {
+                for (File file : node.disk().toFile().listFiles(each -> each.length() > 0)) {
+                    values.add(Long.valueOf(file.getName()));
+                }
+                node.on(Topology.class, _ -> new TopologyOk());
+                node.on(Read.class, _ -> new ReadOk(values));
+                node.on(Broadcast.class, request -> {
+                    store(node.disk().resolve("" + request.message()));
+                    values.add(request.message());
+                    return new BroadcastOk();
+                });
+            }); }
+            void store(Path file) {
+                try { Files.writeString(file, "1"); } catch (IOException e) { throw new UncheckedIOException(e); }
+            }
+            """;
+
+    @Test
+    void manyFilesDoNotCostTheTraceItsLines(@TempDir Path folder) throws IOException {
+        Path helper = Shell.home().resolve("lib/Maelstrom.java");
+        Files.writeString(folder.resolve("node.java"), FILE_FOR_EACH_VALUE.formatted(helper));
+
+        String load = "test -w broadcast --bin node.java --node-count 1 --rate 200 --time-limit 40 --require safety";
+        String faults = " --nemesis kill --nemesis-interval 5 --power-loss --seed 1v6";
+        JsonResult result = JsonResult.run(folder, (load + faults).split(" "));
+        assertEquals("node.java", result.json().at("/findings/0/source/0/file").asString(""), result::toString);
+    }
 }
