@@ -1,6 +1,7 @@
 package bench.report.explain;
 
 import module java.base;
+import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Header;
@@ -11,8 +12,9 @@ import bench.report.explain.MissedValue.Progress;
  * Finds out how far a {@link MissedValue} got, from the messages between the write and the read. The value's
  * <i>origin</i> is the node that got it from a client.
  */
-final class MissedValueTracker implements Journal {
+public final class MissedValueTracker implements Journal {
 
+    private final Run run;
     private final ClientWrite write;
     private final String reader;
     private final long readNanos;
@@ -25,27 +27,34 @@ final class MissedValueTracker implements Journal {
 
     private boolean wasSentToService;
 
-    private MissedValueTracker(MissedValue missed, List<String> nodes) {
+    private MissedValueTracker(MissedValue missed, Run run) {
+        this.run = run;
         this.write = missed.write();
         this.reader = missed.reader();
         this.readNanos = missed.readNanos();
-        this.nodes = nodes;
+        this.nodes = run.nodes();
     }
 
-    /** Returns the furthest point that a value has reached. Empty if that does not explain why it was missed. */
-    static Optional<Progress> progressOf(MissedValue missed, Run run) {
-        if (missed.reader().equals(missed.write().origin())) {
+    /** Returns a tracker if the finding is that a read has missed a value. The caller must give it the run's events. */
+    public static Optional<MissedValueTracker> forFinding(Finding finding, Run run) {
+        return finding.detail(ViolationDetail.class)
+                .flatMap(detail -> MissedValue.find(detail.violation(), run))
+                .map(missed -> new MissedValueTracker(missed, run));
+    }
+
+    /** Returns the furthest point that the value has reached. Empty if that does not explain why it was missed. */
+    public Optional<Progress> progress() {
+        if (reader.equals(write.origin())) {
             return Optional.of(Progress.NOT_KEPT);
         }
-        MissedValueTracker tracker = run.replay(new MissedValueTracker(missed, run.nodes()));
-        Progress furthest = tracker.reachedFurthestFirst.first();
+        Progress furthest = reachedFurthestFirst.first();
 
         // The origin rightly leaves out a write that a later one has replaced before it could be sent.
-        boolean mayBeOverwritten = furthest == Progress.LEFT_OUT && hasOtherWriteOfKey(missed.write(), run);
-        return tracker.mayStillArrive() || mayBeOverwritten ? Optional.empty() : Optional.of(furthest);
+        boolean mayBeOverwritten = furthest == Progress.LEFT_OUT && hasOtherWriteOfKey();
+        return mayStillArrive() || mayBeOverwritten ? Optional.empty() : Optional.of(furthest);
     }
 
-    private static boolean hasOtherWriteOfKey(ClientWrite write, Run run) {
+    private boolean hasOtherWriteOfKey() {
         if (write.key().isEmpty()) {
             return false;
         }

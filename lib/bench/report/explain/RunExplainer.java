@@ -101,8 +101,7 @@ public final class RunExplainer {
         if (!(finding.detail() instanceof ViolationDetail detail)) {
             return finding;
         }
-        Optional<MissedValue.Progress> progress =
-                MissedValue.find(detail.violation(), run).flatMap(missed -> MissedValueTracker.progressOf(missed, run));
+        Optional<MissedValue.Progress> progress = tracerOf(finding).missedValueProgress();
         return progress.isPresent() ? finding.with(detail.withMissedValueProgress(progress.get())) : finding;
     }
 
@@ -117,10 +116,13 @@ public final class RunExplainer {
             boolean getsTrace = true;
             return trace(explain(violation, getsTrace).finding(), replay, crash);
         }
-        TracerKey key = new TracerKey(finding.code(), finding.operations(), finding.messages());
-        Tracer tracer = tracers.computeIfAbsent(key, _ -> new Tracer(run, finding));
-        Trace trace = tracer.buildTrace(replay, crash);
+        Trace trace = tracerOf(finding).buildTrace(replay, crash);
         return raftNodes.isEmpty() ? trace : RaftTables.addTo(trace, run, raftNodes);
+    }
+
+    private Tracer tracerOf(Finding finding) {
+        TracerKey key = new TracerKey(finding.code(), finding.operations(), finding.messages());
+        return tracers.computeIfAbsent(key, _ -> new Tracer(run, finding));
     }
 
     /**

@@ -21,6 +21,7 @@ import bench.report.explain.mistake.BulkReadNote;
 import bench.report.explain.mistake.MapKeyNote;
 import bench.report.explain.mistake.WaitingHandlerNote;
 import bench.report.explain.source.AnnotatingReplay.Annotation;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 
@@ -88,7 +89,9 @@ public record SourceLocator(SimEngine engine, Request request, TestOptions test,
         List<Finding> all = findings.ranked().stream().map(Explanation::finding).toList();
         List<String> notes = new ArrayList<>(waitingHandler.linesFor(leading.finding(), all));
         notes.addAll(new MapKeyNote(explainer.run, turns, annotator.sources()).linesFor(leading));
-        notes.addAll(new BulkReadNote(explainer.run).lines());
+        if (request.options().has(TestOption.BULK_INPUT)) {
+            notes.addAll(new BulkReadNote(explainer.run).lines());
+        }
         if (!notes.isEmpty()) {
             annotated.set(0, withAdvice(annotated.getFirst(), notes));
         }

@@ -2,7 +2,10 @@ package bench.report.explain.trace;
 
 import module java.base;
 import bench.finding.Finding;
+import bench.history.Journal;
 import bench.history.Op;
+import bench.report.explain.MissedValue;
+import bench.report.explain.MissedValueTracker;
 import bench.report.explain.Run;
 import bench.report.explain.trace.Trace.Extent;
 import bench.report.explain.trace.choose.Choice;
@@ -38,13 +41,23 @@ public final class Tracer {
     /** Present if the failure is a read that has missed an earlier write. */
     private final Optional<WriteRoute> route;
 
+    private final Optional<MissedValueTracker> missedValue;
+
     public Tracer(Run run, Finding finding) {
-        List<Op> invocations = ProofEvents.invocationsOf(run, finding);
         this.nodes = run.nodes();
-        this.timeline = Timeline.read(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding));
+        this.missedValue = MissedValueTracker.forFinding(finding, run);
+
+        List<Op> invocations = ProofEvents.invocationsOf(run, finding);
+        Journal observer = missedValue.isPresent() ? missedValue.get() : Journal.NOBODY;
+        this.timeline = Timeline.read(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding), observer);
         this.proof = new ProofEvents(timeline, finding, invocations);
         this.slice = proof.isPassingScenario() ? Slice.ofPass(timeline) : Slice.ofFailure(timeline, proof);
         this.route = WriteRoute.find(run, proof, slice);
+    }
+
+    /** Returns how far a value got, if the finding is that a read has missed it. */
+    public Optional<MissedValue.Progress> missedValueProgress() {
+        return missedValue.flatMap(MissedValueTracker::progress);
     }
 
     /**
@@ -53,7 +66,7 @@ public final class Tracer {
      */
     public static long staleShortfall(Run run, Finding finding) {
         List<Op> invocations = ProofEvents.invocationsOf(run, finding);
-        Timeline timeline = Timeline.read(run, new HashSet<>(invocations), OptionalLong.empty());
+        Timeline timeline = Timeline.read(run, new HashSet<>(invocations), OptionalLong.empty(), Journal.NOBODY);
         return invocations.stream().mapToLong(timeline::staleReadShortfallOf).sum();
     }
 

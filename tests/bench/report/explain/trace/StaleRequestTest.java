@@ -70,7 +70,8 @@ class StaleRequestTest {
                     }
                     call(linked, id, service, request, reply);
                 };
-        Timeline timeline = Timeline.read(new Run(new History(List.of()), events), Set.of(), OptionalLong.empty());
+        Run run = new Run(new History(List.of()), events);
+        Timeline timeline = Timeline.read(run, Set.of(), OptionalLong.empty(), Journal.NOBODY);
         return MessageEntry.messagesIn(timeline.entries)
                 .filter(MessageEntry::isToService)
                 .toList()

@@ -2,6 +2,7 @@ package bench.report.explain.trace.timeline;
 
 import module java.base;
 import bench.history.Cause;
+import bench.history.Journal;
 import bench.history.Op;
 import bench.report.explain.Run;
 import bench.report.graph.MessageGraph;
@@ -58,9 +59,10 @@ public final class Timeline {
      *
      * @param proof       the invocations of the operations that prove a finding
      * @param lastMessage if present, the timeline ends when the message with this number is sent
+     * @param observer    gets all events in the same pass, because another pass over a large journal takes seconds
      */
-    public static Timeline read(Run run, Set<Op> proof, OptionalLong lastMessage) {
-        return new Timeline(run, lastMessage, TimelineReader.read(run, proof, lastMessage));
+    public static Timeline read(Run run, Set<Op> proof, OptionalLong lastMessage, Journal observer) {
+        return new Timeline(run, lastMessage, TimelineReader.read(run, proof, lastMessage, observer));
     }
 
     /** Returns how many messages the whole run has, including those that the timeline leaves out. */

@@ -4,6 +4,7 @@ import module java.base;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.history.FaultType.Property;
+import bench.history.Journal;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.report.explain.Run;
@@ -81,9 +82,9 @@ final class TimelineReader {
     }
 
     /** Reads the whole journal. For the parameters, see {@link Timeline#read}. */
-    static Result read(Run run, Set<Op> proof, OptionalLong lastMessage) {
+    static Result read(Run run, Set<Op> proof, OptionalLong lastMessage, Journal observer) {
         TimelineReader reader = new TimelineReader(run.graph, proof, lastMessage);
-        run.replay((nanos, event) -> reader.advance(nanos, event));
+        run.replay(Journal.all(List.of(reader::advance, observer)));
         return reader.finish();
     }
 
