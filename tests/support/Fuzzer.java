@@ -57,6 +57,8 @@ final class Fuzzer {
     private static final Pattern NULL = Pattern.compile("null|\"(\\\\[nt]|\\\\u0000)*\"");
     private static final Pattern REFUSAL = Pattern.compile(
             "(?s)Not a message: .*|\\[error-reply .*] A message of .* ends with error 1[02]: .*");
+    /** A lone surrogate as the name of a field, which JSON allows, but Jackson does not read. */
+    private static final Pattern SURROGATE_NAME = Pattern.compile("(?i)\"\\\\ud[89a-f][0-9a-f]{2}\":");
     static final int LINES_A_LIFE = 500;
     /** How long a node may collect requests before it handles them, as kafka.java does. */
     private static final int BATCH_MILLIS = 3;
@@ -100,7 +102,7 @@ final class Fuzzer {
             List<String> all = new ArrayList<>();
             for (List<String> said = node.sentLines(); !said.isEmpty(); said = node.sentLines()) {
                 all.addAll(said);
-                said.stream().map(JSON::readTree).filter(message -> services.containsKey(to(message)))
+                said.stream().map(Fuzzer::readSentLine).filter(message -> services.containsKey(to(message)))
                         .forEach(this::serve);
             }
             return all;
@@ -149,7 +151,7 @@ final class Fuzzer {
                     long millis = random.nextInt(600);
                     List<String> saidMeanwhile = node.pass(millis);
                     assertEquals(twin.pass(millis), saidMeanwhile, where);
-                    saidMeanwhile.forEach(text -> judgeUnasked(JSON.readTree(text), where));
+                    saidMeanwhile.forEach(text -> judgeUnasked(readSentLine(text), where));
                 }
             }
         }
@@ -180,10 +182,12 @@ final class Fuzzer {
     private void judge(String line, List<String> said, List<String> log, String where) {
         JsonNode asked = tree(line);
         JsonNode msgId = asked.at("/body/msg_id");
-        Map<Boolean, List<JsonNode>> byIsAnswer = said.stream().map(JSON::readTree)
+        Map<Boolean, List<JsonNode>> byIsAnswer = said.stream().map(Fuzzer::readSentLine)
                 .collect(Collectors.partitioningBy(message -> message.path("body").has("in_reply_to")));
-        boolean isDigest = type(asked.path("body")).equals("digest"); // is answered, even if it comes from n0 itself
-        byIsAnswer.get(false).stream().filter(message -> !isDigest || !message.path("dest").equals(asked.path("src")))
+        // A digest is answered, and so is gossip that leaves a gap, even if the sender is n0 itself.
+        boolean mayAnswerSender = Set.of("digest", "gossip").contains(type(asked.path("body")));
+        byIsAnswer.get(false).stream()
+                .filter(message -> !mayAnswerSender || !message.path("dest").equals(asked.path("src")))
                 .forEach(message -> judgeUnasked(message, where));
         List<JsonNode> answers = byIsAnswer.get(true);
         int longest = LONGEST_LOG_LINE + asked.path("src").toString().length(); // a sender is named in full
@@ -229,6 +233,14 @@ final class Fuzzer {
     static Optional<String> sender(String line) {
         return Optional.of(tree(line)).filter(message -> !message.isMissingNode())
                 .map(message -> message.path("src").asString(""));
+    }
+
+    /**
+     * Parses a line that a node has sent, and throws if it is not JSON. A node may use a string from a peer as the name
+     * of a field, so a name that is a lone surrogate is read as a question mark.
+     */
+    private static JsonNode readSentLine(String line) {
+        return JSON.readTree(SURROGATE_NAME.matcher(line).replaceAll("\"?\":"));
     }
 
     /** The message in a line; missing if it is no JSON. */
