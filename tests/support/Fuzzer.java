@@ -184,10 +184,7 @@ final class Fuzzer {
         JsonNode msgId = asked.at("/body/msg_id");
         Map<Boolean, List<JsonNode>> byIsAnswer = said.stream().map(Fuzzer::readSentLine)
                 .collect(Collectors.partitioningBy(message -> message.path("body").has("in_reply_to")));
-        // A digest is answered, and so is gossip that leaves a gap, even if the sender is n0 itself.
-        boolean mayAnswerSender = Set.of("digest", "gossip").contains(type(asked.path("body")));
-        byIsAnswer.get(false).stream()
-                .filter(message -> !mayAnswerSender || !message.path("dest").equals(asked.path("src")))
+        byIsAnswer.get(false).stream().filter(message -> !isRepairFor(asked, message))
                 .forEach(message -> judgeUnasked(message, where));
         List<JsonNode> answers = byIsAnswer.get(true);
         int longest = LONGEST_LOG_LINE + asked.path("src").toString().length(); // a sender is named in full
@@ -216,6 +213,13 @@ final class Fuzzer {
         if (requests.contains(body)) {
             assertEquals(type + "_ok", type(answers.getFirst().path("body")), where + said);
         }
+    }
+
+    /** Whether a message answers a digest, or is the digest that answers gossip. The sender may be n0 itself. */
+    private static boolean isRepairFor(JsonNode asked, JsonNode message) {
+        String askedType = type(asked.path("body"));
+        boolean isDigestForGossip = askedType.equals("gossip") && type(message.path("body")).equals("digest");
+        return message.path("dest").equals(asked.path("src")) && (askedType.equals("digest") || isDigestForGossip);
     }
 
     /** What a node says by itself is for its peers, or for the services. */
