@@ -10,9 +10,9 @@ enum SlowGroup {
             "bench/LayersTest.java",
             "bench/DeterminismRulesTest.java",
             "bench/cli/ExpectedOutputTest.java",
-            "compatibility/RecordedRunsTest.java"),
+            "bench/RecordedRunsTest.java"),
     /** Commands, and how the bench is installed and started. */
-    COMMANDS("bench/cli", "bench/course", "bench/verify", "compatibility"),
+    COMMANDS("bench/cli", "bench/course", "bench/verify"),
     /** How programs in each language are built and run. */
     PROGRAMS("bench/engine", "bench/node", "bench/program"),
     /** The solutions, the helper, the guide, and the rest of the bench. */

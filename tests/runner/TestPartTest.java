@@ -30,7 +30,7 @@ class TestPartTest {
     @Test
     void aGroupCompilesOnlyItsOwnClasses() throws IOException {
         assertEquals(
-                Stream.of("DeterminismRulesTest", "LayersTest", "ExpectedOutputTest", "RecordedRunsTest")
+                Stream.of("DeterminismRulesTest", "LayersTest", "RecordedRunsTest", "ExpectedOutputTest")
                         .map(project.testClasses()::get)
                         .toList(),
                 part("slow:gate").sources());

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class ReportSample {
 
     /** A run that has lost the value 6, as an earlier release stored it: without {@code profile.json}. */
-    static final Path RELEASED = Shell.home().resolve("tests/released/cb090b7/stored/broadcast/20261218T182435.756");
+    static final Path RELEASED = StoredFiles.path("runs/unversioned/broadcast/20261218T182435.756");
 
     private static final long MILLI = 1_000_000;
     private static final List<String> NODES = List.of("n0", "n1", "n2");

@@ -10,7 +10,7 @@ has_history_for() {
   return 1
 }
 
-# Prints the Java files that are newer than that commit, without the fixtures of releases. It follows each file through
+# Prints the Java files that are newer than that commit, without those in tests/stored. It follows each file through
 # the history, commit by commit, so an older file stays out however often it moves, and there is no list to keep.
 newer_files() {
   {
@@ -21,5 +21,5 @@ newer_files() {
     $1 == "A" { new[$2] = 1 }
     $1 == "D" { delete new[$2] }
     $1 ~ /^R/ && $2 in new { delete new[$2]; new[$3] = 1 }
-    END { for (file in new) if (file !~ /^tests\/released\//) print file }'
+    END { for (file in new) if (file !~ /^tests\/stored\//) print file }'
 }

@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ class TemporaryFolderTest {
         try (TemporaryFolder folder = TemporaryFolder.create(parent, "work-")) {
             assertTrue(Files.exists(Files.createDirectories(folder.path().resolve("a/b"))));
         }
-        assertEquals(List.of(), Releases.files(parent));
+        assertEquals(List.of(), FileTree.children(parent).toList());
     }
 
     /** The signal meets folders at every stage, and one that a child keeps writing to. */
@@ -26,7 +27,7 @@ class TemporaryFolderTest {
         assertEquals("ready", process.inputReader().readLine());
         process.destroy();
         process.waitFor();
-        assertEquals(List.of(), Releases.files(parent));
+        assertEquals(List.of(), FileTree.children(parent).toList());
     }
 
     static final class Busy {

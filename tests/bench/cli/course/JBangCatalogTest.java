@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.cli.course.NewCommand.Starter;
 import bench.course.WorkloadPage;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +33,7 @@ class JBangCatalogTest {
         assertTrue(Files.readString(folder.resolve("my_broadcast.java")).contains("//SOURCES lib/Maelstrom.java\n"));
         Path helper = folder.resolve("lib/Maelstrom.java");
         assertEquals(-1, Files.mismatch(Shell.home().resolve("lib/Maelstrom.java"), helper));
-        assertEquals(List.of(helper), Releases.files(helper.getParent()));
+        assertEquals(List.of(helper), FileTree.children(helper.getParent()).toList());
     }
 
     @Tag("slow")

@@ -180,7 +180,7 @@ class PackageTest {
         Shell.Result run =
                 Shell.in(home)
                         .with("PATH", noRoom + ":" + Shell.path())
-                        .run("", "lib/bin/jbang", "tests/AllTests.java", "ReleasedSignaturesTest");
+                        .run("", "lib/bin/jbang", "tests/AllTests.java", "RhythmTest");
         assertEquals(0, run.status(), run.out() + run.err());
         assertTrue(run.out().endsWith(" passed, 0 failed\n"), run.out());
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.FileTree;
 import bench.base.os.CommandLauncher;
 import bench.course.grade.Classroom;
 import bench.course.grade.GradeListener;
@@ -68,7 +69,7 @@ class ClassroomTest {
     void everySolutionIsRecognized() throws IOException {
         List<Path> scripts =
                 Stream.of("", "lib/records", "lib/examples")
-                        .flatMap(each -> Releases.files(Shell.home().resolve(each)).stream())
+                        .flatMap(each -> FileTree.children(Shell.home().resolve(each)))
                         .filter(file -> file.getFileName().toString().matches("(?!my_)[a-z_]+\\.java"))
                         .toList();
         assertFalse(scripts.isEmpty());
@@ -183,7 +184,7 @@ class ClassroomTest {
     void aDamagedCacheIsIgnored() throws Exception {
         handIn("echo.java", solution("echo.java") + "does not compile");
         ClassroomTable.Person first = grade(1);
-        for (Path entry : Releases.files(folder.resolve("store/.grades"))) {
+        for (Path entry : FileTree.children(folder.resolve("store/.grades")).toList()) {
             Files.writeString(entry, Files.readString(entry).replace("echo", "ohce"));
         }
         assertEquals(first, grade(1));

@@ -138,7 +138,7 @@ class SuggestedCommandsTest {
                         new Report(
                                 "broadcast", Optional.empty(), EdnMap.NONE.with("valid?", true), Explanations.NONE)));
         Files.copy(
-                Shell.home().resolve("tests/released/cb090b7/stored/broadcast/20261218T182506.049/why.json"),
+                StoredFiles.path("runs/unversioned/broadcast/20261218T182506.049/why.json"),
                 folder.resolve("why.json"));
         assertEquals(
                 List.of("maelstrom hint", again), commands("sim", test, ReportSample.run("lost")), "why has answered");
