@@ -149,7 +149,7 @@ class DocsTest {
     @Test
     void theOptionsInTheGlossaryAreAccepted() throws IOException {
         for (String options : matches("`(--[^`]+)`", Files.readString(MANUAL.resolve("glossary.md")))) {
-            String test = "-w echo --node-count 3 --nemesis partition --sim-version 6 " + options;
+            String test = "-w echo --node-count 3 --nemesis partition " + options;
             Scripts.parse(List.of(test.split(" ")), 1).validated();
         }
     }
@@ -241,7 +241,7 @@ class DocsTest {
                         "--require",
                         "liveness,safety",
                         "--seed",
-                        "1v6");
+                        "1");
         assertEquals(0, result.status(), result::toString);
     }
 
@@ -337,7 +337,7 @@ void main() {
     }
 
     private static Shell.Result challenge(Path folder, String level) {
-        return MaelstromCommand.run(folder, "challenge", level, "my_broadcast.java", "--seed", "1v6");
+        return MaelstromCommand.run(folder, "challenge", level, "my_broadcast.java", "--seed", "1");
     }
 
     private static List<Path> pages() throws IOException {

@@ -13,12 +13,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
-import bench.course.LevelSoak;
 import bench.finding.Finding;
 import bench.node.jvm.NodeConsole;
 import bench.report.explain.FindingText;
-import bench.rules.SimVersion;
+import bench.run.RunRules;
+import bench.run.SimVersion;
 import bench.run.TestOption;
+import bench.run.TestOptions;
+import bench.scenario.CommandWriter;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -44,26 +46,25 @@ class LayersTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             base     |
-            rules    |
             launch   | base
             finding  | base
             history  | base, finding
             net      | finding, history
             check    | base, history
-            workload | base, rules, finding, history, net, check
+            workload | base, finding, history, net, check
             program  | base, launch
-            node     | base, rules, finding, history, net, program
-            run      | base, rules, finding, history, net, check, workload, node
-            scenario | base, rules, history, net, check, workload, program, run
-            engine   | base, rules, finding, history, net, check, workload, program, node, run, scenario
-            search   | base, rules, launch, finding, history, net, check, workload, program, node, run, scenario, \
+            node     | base, finding, history, net, program
+            run      | base, finding, history, net, check, workload, node
+            scenario | base, history, net, check, workload, program, run
+            engine   | base, finding, history, net, check, workload, program, node, run, scenario
+            search   | base, launch, finding, history, net, check, workload, program, node, run, scenario, \
                        engine
-            report   | base, rules, finding, history, net, check, workload, program, node, run, scenario, engine
-            verify   | base, rules, finding, history, net, check, workload, program, node, run, scenario, engine, \
+            report   | base, finding, history, net, check, workload, program, node, run, scenario, engine
+            verify   | base, finding, history, net, check, workload, program, node, run, scenario, engine, \
                        search, report
-            course   | base, rules, finding, history, net, check, workload, program, node, run, scenario, engine, \
+            course   | base, finding, history, net, check, workload, program, node, run, scenario, engine, \
                        search, report, verify
-            testkit  | base, rules, finding, history, net, check, workload, program, node, run, engine, report, \
+            testkit  | base, finding, history, net, check, workload, program, node, run, engine, report, \
                        verify, course
             """)
     void aPackageUsesOnlyThese(String layer, String below) {
@@ -144,16 +145,19 @@ class LayersTest {
 
     /** Everything else asks for a rule. */
     @Test
-    void onlyParsersPrintersAndRunRulesAskForTheVersionOrAllowSlow() {
-        Set<String> allowed = Set.of("RunRules", "SimVersion",
-                "TestOption", "TestOptions", "TestInput", "SoakCommand", "LevelSoak", "ClusterBuilder",
-                "CommandWriter", "SeedText", "ProcessReasons", "SoakTable", "Cli");
-        noClasses().that(resideInAPackage("bench..").and(DescribedPredicate.describe("neither parse nor print", type ->
-                        !allowed.contains(outermost(type).replaceFirst(".*\\.", ""))
-                                && !type.getName().endsWith("Printer"))))
+    void onlyRunRulesAsksForAllowSlow() {
+        noClasses().that(resideInAPackage("bench..").and(not(belongToAnyOf(RunRules.class, TestOption.class,
+                        TestOptions.class, CommandWriter.class))))
+                .should().accessField(TestOption.class, "ALLOW_SLOW").check(CLASSES);
+    }
+
+    /** The number is a label for commands and stored files, and must not select a behaviour. */
+    @Test
+    void noRunOrSearchKnowsTheNumberOfTheSimulator() {
+        noClasses().that(resideInAnyPackage("bench.run..", "bench.engine..", "bench.search.swarm..",
+                        "bench.search.shrink..", "bench.search.races..", "bench.verify.steps..")
+                        .and(not(belongToAnyOf(SimVersion.class, TestOption.class, TestOptions.class))))
                 .should().accessField(TestOption.class, "SIM_VERSION")
-                .orShould().accessField(TestOption.class, "ALLOW_SLOW")
-                .orShould().callMethod(LevelSoak.class, "simVersion")
                 .orShould().dependOnClassesThat().belongToAnyOf(SimVersion.class).check(CLASSES);
     }
 

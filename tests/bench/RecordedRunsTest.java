@@ -129,7 +129,6 @@ class RecordedRunsTest {
         String input = line.split(ARROW)[0];
         List<String> options = new ArrayList<>(List.of(input.split(" ")));
         String script = options.removeFirst();
-        options.addAll(List.of("--sim-version", "6"));
         return input + ARROW + summary.of(player(script), CommandReader.parse(options));
     }
 

@@ -1,24 +1,47 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.report.StoredRun;
+import bench.run.SimVersion;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A failure that an earlier release has stored is replayed, and still fails its node. */
+/** A failure that an earlier release has stored is replayed, and a pass on another simulator is never called a fix. */
 @Tag("slow")
 class StoredFailuresTest {
+
+    private static final String LEVEL = "challenge 3c flooding.java --other-runs 1";
+    private static final String LABEL = "--sim-version " + SimVersion.CURRENT + " ";
+    private static final String FIXED = "failure is fixed";
+    private static final String HAS_CHANGED = "The simulator has changed from 1";
 
     @TempDir private Path folder;
 
     @BeforeEach
     void copyTheNodes() throws IOException {
         StoredFiles.copy("workshop", folder);
+    }
+
+    private String run(int status, String command) {
+        Shell.Result result = MaelstromCommand.run(folder, command.split(" "));
+        assertEquals(status, result.status(), result::toString);
+        return result.out();
+    }
+
+    /** Returns the folder with the files of the failure. */
+    private Path remember(String format, String script) throws IOException {
+        return StoredFiles.copy("failures/" + format, folder.resolve(".maelstrom-failures").resolve(script));
+    }
+
+    private void fix(String script) throws IOException {
+        Files.copy(Shell.home().resolve("broadcast.java"), folder.resolve(script), StandardCopyOption.REPLACE_EXISTING);
     }
 
     @ParameterizedTest
@@ -31,10 +54,52 @@ class StoredFailuresTest {
                     power-loss,   disk.java,      test --bin disk.java --power-loss -- buggy
                     """)
     void aRememberedFailureIsReplayed(String format, String script, String command) throws IOException {
-        StoredFiles.copy("failures/" + format, folder.resolve(".maelstrom-failures").resolve(script));
-        Shell.Result result = MaelstromCommand.run(folder, command.split(" "));
-        assertEquals(1, result.status(), result::toString);
-        assertTrue(result.out().contains("remembered run still fails"), result::toString);
+        remember(format, script);
+        String out = run(1, command);
+        assertTrue(out.contains("remembered run still fails"), out);
+    }
+
+    @Test
+    void aFailureThatOccursAgainIsSavedAgainAndCanThenBeFixed() throws IOException {
+        Path memory = remember("unnumbered", "flooding.java");
+        run(1, LEVEL);
+        assertTrue(Files.readString(memory.resolve("3c.command")).contains(LABEL));
+        assertTrue(Files.readString(memory.resolve("3c.scenario")).contains(LABEL));
+
+        fix("flooding.java");
+        assertTrue(run(0, LEVEL).contains(FIXED));
+        assertFalse(Files.exists(memory));
+    }
+
+    /** Level 3b has no partitions, so only the scenario shows the bug. */
+    @Test
+    void aScenarioThatFailsAgainIsSavedAgainAndCanThenBeFixed() throws IOException {
+        Path memory = folder.resolve(".maelstrom-failures/flooding.java");
+        Path scenario = StoredFiles.copy("failures/unnumbered/3c.scenario", memory.resolve("3b.scenario"));
+        Files.writeString(memory.resolve("3b.command"), "test -w broadcast --node-count 2 --time-limit 2 --seed 4\n");
+        String level = LEVEL.replace("3c", "3b");
+
+        assertTrue(run(0, level).contains("remembered scenario still fails"));
+        assertTrue(Files.readString(scenario).contains(LABEL));
+
+        fix("flooding.java");
+        assertTrue(run(0, level).contains(FIXED));
+        assertFalse(Files.exists(memory));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unnumbered", "simulator-4"})
+    void aFailureThatNowPassesIsKeptAndOneLineSaysHowToForgetIt(String format) throws IOException {
+        Path memory = remember(format, "flooding.java");
+        fix("flooding.java");
+
+        String out = run(0, LEVEL);
+        assertFalse(out.contains(FIXED), out);
+        assertEquals(1, out.lines().filter(line -> line.contains("To forget it, delete")).count(), out);
+        for (String name : List.of("3c.command", "3c.scenario")) {
+            assertTrue(out.contains(".maelstrom-failures/flooding.java/" + name), out);
+            assertEquals(-1, Files.mismatch(StoredFiles.path("failures/" + format + "/" + name), memory.resolve(name)));
+        }
     }
 
     /** The scenario names no simulator, and its lines begin in the first millisecond. */
@@ -45,5 +110,23 @@ class StoredFailuresTest {
         JsonResult result = JsonResult.run(folder, "test", "--scenario", scenario, "--bin", "forgetful.java");
         assertEquals(1, result.status(), result::toString);
         assertEquals("lost", result.codes().getFirst());
+    }
+
+    @Test
+    void whyExplainsTheReplayOfAnOlderRunIfThatStillFails() throws IOException {
+        StoredFiles.copy("runs/unversioned", folder.resolve("store"));
+        String out = run(1, "why");
+        assertTrue(out.contains("The scenario is invalid: lost"), out);
+        assertFalse(out.contains(HAS_CHANGED), out);
+    }
+
+    @Test
+    void whyPrintsTheStoredExplanationIfTheReplayOfAnOlderRunPasses() throws IOException {
+        Path store = StoredFiles.copy("runs/unversioned", folder.resolve("store"));
+        fix("forgetful.java");
+
+        String out = run(1, "why");
+        assertTrue(out.contains(HAS_CHANGED), out);
+        assertTrue(out.contains(StoredRun.allIn(store).getFirst().findings().errors().getFirst().title()), out);
     }
 }

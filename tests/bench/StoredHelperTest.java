@@ -37,6 +37,19 @@ class StoredHelperTest {
         assertTrue(out.contains("node.send(peer, new News(request.message()))"), out);
     }
 
+    /** The oldest copies do not tell their host of failures. */
+    @Test
+    void aCopyThatIsTooOldGetsOneLineThatSaysToReplaceIt(@TempDir Path folder) throws IOException {
+        Path helper = StoredFiles.copy("workshop", folder).resolve("lib/Maelstrom.java");
+        Files.writeString(helper, Files.readString(helper).replace("fails(", "other("));
+
+        Shell.Result result = MaelstromCommand.run(folder, "challenge", "3c", "flooding.java");
+
+        assertEquals(254, result.status(), result::toString);
+        assertEquals(1, result.err().lines().count(), result::toString);
+        assertTrue(result.err().startsWith("lib/Maelstrom.java is from an earlier version. Replace"), result::toString);
+    }
+
     private static void assertHasStep(String out, String text, String place) {
         assertTrue(out.lines().anyMatch(step -> step.contains(text) && step.endsWith(place)), out);
     }

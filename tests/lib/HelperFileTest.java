@@ -15,7 +15,7 @@ class HelperFileTest {
         for (String file : List.of("echo.java", "lib/Maelstrom.java")) {
             Files.copy(Shell.home().resolve(file), folder.resolve(file));
         }
-        String command = "test --bin echo.java -w echo --node-count 1 --time-limit 2 --seed 1v6";
+        String command = "test --bin echo.java -w echo --node-count 1 --time-limit 2 --seed 1";
         Shell.Result result = MaelstromCommand.run(folder, command.split(" "));
         assertEquals(0, result.status(), result::toString);
     }

@@ -24,7 +24,7 @@ record LevelTrial(TestOptions level, String script, PrintStream out) {
 
     private String verdict(long seed, Path classes) {
         Player player = Scripts.in(classes).player(script);
-        TestOptions official = level.withSeed(seed).withLatestSimVersion();
+        TestOptions official = level.withSeed(seed);
         SwarmPlan search = SwarmSearch.of(official, player, CostModel.IN_JVM).plan();
         Map<String, TestOptions> runs = new LinkedHashMap<>();
         runs.put("the quiet run", official.with(TestOption.QUIET_RUN, true));

@@ -52,7 +52,7 @@ class DurableExamplesTest extends ScriptPromise {
     void aFileThatIsCutAtAnyByteGivesAnEarlierState(
             String name, String workload, String write, String read, String states, @TempDir Path folder)
             throws IOException {
-        String head = "test -w " + workload + " --nodes n0 --concurrency 2n --seed 1v6\n----\n";
+        String head = "test -w " + workload + " --nodes n0 --concurrency 2n --seed 1\n----\n";
         Path whole = Files.createDirectory(folder.resolve("whole"));
         scripts.playOnDisk(name, whole, head + "3 s n0 " + write.formatted(12) + "\n4 s n0 " + write.formatted(34));
         byte[] bytes = Files.readAllBytes(whole.resolve("n0"));

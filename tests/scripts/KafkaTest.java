@@ -104,7 +104,7 @@ class KafkaTest extends ScriptPromise {
     @Test
     void sendsOfBothNodesShareAWriteAndIdleNodesSendNothing() {
         assertEquals(List.of("cas", "cas_ok", "batch", "forward", "cas", "cas_ok", "batch"),
-                serverMessages("kafka", "-w kafka --node-count 2 --concurrency 2n --seed 1v6", """
+                serverMessages("kafka", "-w kafka --node-count 2 --concurrency 2n --seed 1", """
                         2 s n0 send [[:send "k" 1]]
                         30.000 s n1 send [[:send "k" 2]]; 30.001 s n1/1 send [[:send "k" 3]]
                         30.004 s n0 send [[:send "k" 4]]"""));

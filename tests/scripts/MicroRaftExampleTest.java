@@ -54,7 +54,7 @@ class MicroRaftExampleTest {
 
     @Test
     void theSearchFindsTheStallAndNoBrokenRule() {
-        String options = "--search-seed=1v6 --other-runs=70 --shrink-time=1";
+        String options = "--search-seed=1 --other-runs=70 --shrink-time=1";
         List<String> command = new ArrayList<>(List.of("challenge", "7c", NODE.toString()));
         command.addAll(List.of(options.split(" ")));
         JsonResult result = JsonResult.run(folder, command.toArray(String[]::new));
@@ -68,7 +68,7 @@ class MicroRaftExampleTest {
     }
 
     private JsonResult officialRun() {
-        return JsonResult.run(folder, "challenge", "7c", NODE.toString(), "--seed", "1v6");
+        return JsonResult.run(folder, "challenge", "7c", NODE.toString(), "--seed", "1");
     }
 
     private JsonResult replayOn(Path node) {

@@ -34,7 +34,7 @@ final class LostValue {
         Files.writeString(
                 folder.resolve("run.scenario"),
                 """
-                test -w broadcast --nodes n0,n1 --latency 10 --seed 1v6
+                test -w broadcast --nodes n0,n1 --latency 10 --seed 1
                 ----
                 1.1 s  n0 broadcast 1
                 12 s  n1 read nil :final?

@@ -110,8 +110,7 @@ record NodeAtLevel(Path file, Optional<Challenge> challenge) {
         return challenge
                 .map(level -> header(level).addTo(level.test()))
                 .orElseGet(() -> Scripts.parse(Specimen.of(file).options(), 1))
-                .withSeed(1)
-                .withLatestSimVersion();
+                .withSeed(1);
     }
 
     List<String> args() {

@@ -10,7 +10,6 @@ import bench.history.History;
 import bench.history.Journal;
 import bench.net.Header;
 import bench.net.Message;
-import bench.rules.SimVersion;
 import bench.testkit.Cluster;
 import bench.testkit.ClusterBuilder;
 import bench.testkit.PendingRequest;
@@ -46,9 +45,8 @@ abstract class ScriptPromise {
     /** Stands for {@code Cluster.of(script + ".java")}, with classes that tests/tools/Mutants.java can replace. */
     ClusterBuilder cluster(String script, String... args) {
         return Cluster.of(
-                        files.stream().filter(file -> file.endsWith(script + ".java")).findFirst().orElseThrow(),
-                        scripts.script(script, args))
-                .simVersion(SimVersion.LATEST);
+                files.stream().filter(file -> file.endsWith(script + ".java")).findFirst().orElseThrow(),
+                scripts.script(script, args));
     }
 
     /** Asserts that a request is served after this time from now, and the time to handle its messages. */

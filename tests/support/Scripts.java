@@ -14,7 +14,6 @@ import bench.node.LaunchSpec;
 import bench.node.NodeDisks;
 import bench.node.jvm.NodeConsole;
 import bench.node.jvm.Script;
-import bench.rules.SimVersion;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -24,7 +23,6 @@ import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.scenario.CommandReader;
 import bench.scenario.Scenario;
-import bench.scenario.SeedText;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -247,15 +245,9 @@ final class Scripts {
         return parse(scenario.command().subList(1, scenario.command().size()), 1).withPlan(scenario.plan());
     }
 
-    /** Maelstrom's options, with this seed and the simulator's latest version unless they name their own. */
+    /** Maelstrom's options, with this seed unless they name their own. */
     static TestOptions parse(List<String> options, long seed) {
-        TestOptions parsed = PARSED.computeIfAbsent(List.copyOf(options), Scripts::parseWithVersion);
+        TestOptions parsed = PARSED.computeIfAbsent(List.copyOf(options), CommandReader::parse);
         return options.contains("--seed") ? parsed : parsed.withSeed(seed);
-    }
-
-    private static TestOptions parseWithVersion(List<String> options) {
-        boolean namesVersion = !SeedText.suffixOf(SeedText.expand(options)).isEmpty();
-        return CommandReader.parse(namesVersion ? options
-                : Stream.concat(Stream.of("--sim-version=" + SimVersion.LATEST), options.stream()).toList());
     }
 }

@@ -1,7 +1,6 @@
 //RUNTIME_OPTIONS -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
 import bench.program.ShellWords;
-import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -15,7 +14,7 @@ import bench.search.swarm.SwarmSearch;
 // No run may fail, or warn of an exception that only its wording excuses. For each that does, this prints the command
 // that repeats it, and exits with 1.
 //
-//     lib/bin/jbang tests/tools/Run.java Acquittals [--sim-version N] [--seeds N] [runs] [folders and files ...]
+//     lib/bin/jbang tests/tools/Run.java Acquittals [--seeds N] [runs] [folders and files ...]
 //
 // By default, it takes the solutions, lib/records, lib/examples and tests/good, each node at each of its levels. An
 // example that is wrong on purpose needs a header line that begins with `// Buggy: `, and is then left out.
@@ -23,7 +22,6 @@ import bench.search.swarm.SwarmSearch;
 // A search keeps to its budget, as in `maelstrom challenge`. With a number of runs, it makes all runs of its plan and
 // at least that many, whatever they cost. Each processor searches one node at a time.
 
-int simVersion;
 int seeds;
 OptionalInt runs;
 
@@ -32,7 +30,6 @@ record Results(Optional<RunResult> quietRun, List<SwarmResult> searches) { }
 
 void main(String... args) throws Exception {
     ToolArguments arguments = new ToolArguments(args);
-    simVersion = arguments.takeOption("--sim-version", SimVersion.LATEST);
     seeds = arguments.takeOption("--seeds", 1);
     runs = arguments.takeNumber();
     List<NodeAtLevel> nodes = NodeAtLevel.correctIn(arguments.restOr(List.of()));
@@ -53,14 +50,13 @@ Results searchWithEachSeed(NodeAtLevel node) throws IOException, InterruptedExce
     BuiltNode built = build(node);
     List<SwarmResult> results = new ArrayList<>();
     for (int seed = 1; seed <= seeds; seed++) {
-        results.add(search(built, node.test().with(TestOption.SIM_VERSION, simVersion).withSeed(seed)));
+        results.add(search(built, node.test().withSeed(seed)));
     }
     return new Results(node.challenge().map(_ -> built.run(quietRun(node.test()))), results);
 }
 
 TestOptions quietRun(TestOptions official) {
-    return official.withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true)
-            .with(TestOption.SIM_VERSION, simVersion);
+    return official.withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true);
 }
 
 /** All nodes share one builder. */

@@ -3,7 +3,6 @@
 
 import bench.course.Catalogue;
 import bench.course.Solution;
-import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -14,7 +13,7 @@ import bench.search.swarm.SwarmSearch;
 
 // Measures how soon a search detects each buggy node and each mutant, and which kinds of runs do so.
 //
-//     lib/bin/jbang tests/tools/Run.java Detections [--sim-version N] [seeds, 10 by default] [targets ...]
+//     lib/bin/jbang tests/tools/Run.java Detections [seeds, 10 by default] [targets ...]
 //
 // A target is a file, a folder, or a level whose simple solution is mutated. A leading number is the number of seeds,
 // so level 4 alone is `10 4`. To use more processors, run several targets side by side.
@@ -42,12 +41,10 @@ record Detection(int run, String kind) {
 /** By level and cost model, which together decide a plan. */
 final Map<String, KindTally> tables = new TreeMap<>();
 final Baseline baseline = Baseline.named("detections");
-int simVersion;
 int seeds;
 
 void main(String... args) throws Exception {
     ToolArguments arguments = new ToolArguments(args);
-    simVersion = arguments.takeOption("--sim-version", SimVersion.LATEST);
     seeds = arguments.takeNumber().orElse(BASELINE_SEEDS);
     if (TestSwitch.REWRITE.isOnForTool() && seeds < BASELINE_SEEDS) {
         System.err.println("The baseline is written with " + BASELINE_SEEDS + " seeds");
@@ -71,9 +68,8 @@ void main(String... args) throws Exception {
     System.exit(baseline.report(IO::println));
 }
 
-/** The latest version has no suffix, so that a new one is compared with the one before it. */
 String subject(String name, NodeAtLevel node) {
-    return name + ", " + node.level() + (simVersion == SimVersion.LATEST ? "" : ", version " + simVersion);
+    return name + ", " + node.level();
 }
 
 void measureMutants(Catalogue.Challenge level) throws IOException, InterruptedException {
@@ -113,7 +109,7 @@ List<String> measure(String name, NodeAtLevel node, BuiltNode built, boolean fai
     List<String> misses = new ArrayList<>();
     int officialFailures = 0;
     for (int seed = 1; seed <= seeds; seed++) {
-        TestOptions official = officialTest(node).withSeed(seed);
+        TestOptions official = node.test().withSeed(seed);
         Optional<Detection> detection = search(name, built, official, kinds);
         if (detection.isPresent()) {
             detections.add(detection.get());
@@ -153,12 +149,8 @@ Optional<Detection> search(String name, BuiltNode node, TestOptions official, Ki
     }
 }
 
-TestOptions officialTest(NodeAtLevel node) {
-    return node.test().with(TestOption.SIM_VERSION, simVersion);
-}
-
 boolean failsQuietRun(NodeAtLevel node, BuiltNode built) {
-    return fails(built.run(officialTest(node).withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true)));
+    return fails(built.run(node.test().withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true)));
 }
 
 boolean fails(RunResult run) {

@@ -24,9 +24,9 @@ void main() throws Exception {
         browser.executeCdpCommand("Emulation.setScrollbarsHidden", Map.of("hidden", true));
 
         // These are the commands that the README and the guide show.
-        drawFailure(browser, report("3c", "flooding.java", "--seed", "4v6"), "report.png");
-        drawCluster(browser, report("3d", "neighbours.java", "--seed", "1v6", "--topology", "grid"), "grid.png");
-        drawCluster(browser, report("3d", "hub.java", "--seed", "1v6"), "hub.png");
+        drawFailure(browser, report("3c", "flooding.java", "--seed", "4"), "report.png");
+        drawCluster(browser, report("3d", "neighbours.java", "--seed", "1", "--topology", "grid"), "grid.png");
+        drawCluster(browser, report("3d", "hub.java", "--seed", "1"), "hub.png");
     } finally {
         browser.quit();
     }

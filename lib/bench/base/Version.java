@@ -3,8 +3,8 @@ package bench.base;
 /** The version of this project, and the version of the format of the JSON files that it stores. */
 public final class Version {
 
-    /** The number of this release: one more than the number of releases in {@code tests/support/Releases.java}. */
-    public static final String PROJECT = "15";
+    /** The number of this release. */
+    public static final String PROJECT = "16";
 
     /**
      * The current format version, which stored JSON objects carry in the field {@value #FIELD}. An object

@@ -9,7 +9,9 @@ import bench.course.LevelCommand;
 import bench.course.Progress;
 import bench.course.ProgressFiles;
 import bench.report.RunReport;
+import bench.report.StoredRun;
 import bench.report.explain.trace.print.TraceFile;
+import bench.run.SimVersion;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
@@ -42,7 +44,25 @@ public final class WhyInvestigation {
 
     /** Replays the run, and explains why it fails. If the failure depends on timing, this stores a shrunk run. */
     public TestResult explain() throws IOException, InterruptedException {
-        RecordedRun run = investigation.recordRun();
+        return explainReplay(investigation.recordRun());
+    }
+
+    /**
+     * Replays and explains the stored run that the options come from. If another simulator has made that run, the
+     * replay may be a different run. Unless the replay fails in the same way, this prints the stored explanation.
+     */
+    public TestResult explainStored(StoredRun stored) throws IOException, InterruptedException {
+        RecordedRun replay = investigation.recordRun();
+        int simVersion = SimVersion.ofStored(spec.options());
+        if (simVersion == SimVersion.CURRENT || stored.failsLike(replay.result())) {
+            return explainReplay(replay);
+        }
+        WhyPrinter.printSimulatorHasChanged(context.out(), simVersion);
+        findingPrinter.printWithFullTrace(stored.findings());
+        return investigation.finalResult(stored.ending().orElseThrow(), Optional.empty());
+    }
+
+    private TestResult explainReplay(RecordedRun run) throws IOException, InterruptedException {
         Reason cause = run.result().cause();
         printVerdictOfReplay(run.result());
 

@@ -97,7 +97,7 @@ public final class Catalogue {
 
         /** The test that this node must pass. */
         public TestSpec spec(String bin) {
-            return TestSpec.of(bin, test().withLatestSimVersion()).withLevel(level);
+            return TestSpec.of(bin, test()).withLevel(level);
         }
 
         /** The test of a program on the bench's own engines, with what its header asks for at this level. */

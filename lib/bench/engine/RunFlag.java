@@ -1,7 +1,9 @@
 package bench.engine;
 
-/** Switches that affect how a run is printed, ended or stored, but not what happens in it. All are off by default. */
+/** Switches that affect how a run is hosted, printed, ended or stored, but not its test. All are off by default. */
 public enum RunFlag {
+    /** Simulates Java as separate processes, even if it could run in-process. */
+    SEPARATE_PROCESSES,
     /** Prints what the nodes write to stderr. */
     LOG_STDERR,
     /** Prints messages as they are sent. */

@@ -45,6 +45,6 @@ public interface Detail {
     /** The finding is the cause of this violation. The violation's trace is the evidence for both. */
     record CauseOf(Finding violation) implements Detail {}
 
-    /** The finding concerns a failure that an earlier test has stored for replay in this file or folder. */
+    /** The finding concerns a failure that an earlier test has stored for replay in this file. */
     record Remembered(Path file) implements Detail {}
 }

@@ -10,6 +10,7 @@ import bench.program.go.GoBuild;
 import bench.program.java.Build;
 import bench.program.java.Compiler;
 import bench.program.java.FastStart;
+import bench.program.java.HelperInternals;
 import bench.program.java.JBang;
 import bench.program.java.MavenOrGradleProject;
 import bench.program.java.Sources;
@@ -248,8 +249,7 @@ public final class Builder {
         Path copy = script.resolveSibling("lib/Maelstrom.java");
         Path current = context.home().resolve("lib/Maelstrom.java");
         if (Files.exists(copy) && Files.exists(current) && lacksMethodOf(current, copy, messages)) {
-            return first + "\n%s is from an earlier version. Replace it with %s"
-                    .formatted(context.shown(copy), current);
+            return first + "\n" + adviceToReplace(copy);
         }
         if (OLD_JACKSON.matcher(messages).find()) {
             return first + "\nThe helper brings Jackson 3: import tools.jackson instead of com.fasterxml.jackson";
@@ -264,6 +264,11 @@ public final class Builder {
                 .filter(name -> Files.exists(script.resolveSibling(name)))
                 .map(name -> "\n%s is next to the script: add //SOURCES %s".formatted(name, name))
                 .collect(Collectors.joining());
+    }
+
+    private String adviceToReplace(Path copyOfHelper) {
+        return "%s is from an earlier version. Replace it with %s"
+                .formatted(context.shown(copyOfHelper), context.home().resolve("lib/Maelstrom.java"));
     }
 
     private Build buildWithJBang(Sources sources) throws IOException {
@@ -301,6 +306,9 @@ public final class Builder {
         List<String> options = Stream.concat(sources.needsPreview() ? Stream.of("--enable-preview") : Stream.empty(),
                 info.runtimeOptions().stream()).toList();
         try (JarFile file = new JarFile(jar.toFile())) {
+            if (HelperInternals.hasOutdatedHelper(file)) {
+                throw new BuildException(adviceToReplace(sources.helper()));
+            }
             return new Build(sources.script, jar, info.resolvedDependencies(),
                     file.getManifest().getMainAttributes().getValue(Name.MAIN_CLASS), options, info.jdk(),
                     file.getEntry("Maelstrom.class") != null);

@@ -8,7 +8,6 @@ import bench.finding.Finding.Kind;
 import bench.finding.Finding.Severity;
 import bench.node.NodeFailure;
 import bench.report.explain.RunExplainer;
-import bench.rules.Rule;
 import bench.run.result.FaultCoverage;
 import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
@@ -165,7 +164,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
 
         // Upstream has no quiet runs, and none that tolerate lag. Its own kind of run may fail the node, too, so it
         // would be wrong to say that upstream misses the failure.
-        boolean isComparable = !run.test().isQuietRun() && !run.test().follows(Rule.TOLERATE_LAG);
+        boolean isComparable = !run.test().isQuietRun() && !run.test().rules().toleratesLag();
         List<Finding> stricterChecks = isComparable ? StricterCheck.notes(run) : List.of();
         return concat(caveat.stream().toList(), stricterChecks);
     }

@@ -8,10 +8,12 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
+import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
 import bench.report.explain.RunExplainer;
 import bench.report.html.Report;
+import bench.run.result.RunResult;
 import bench.run.storage.OwnedRun;
 import bench.run.storage.Store;
 import bench.run.storage.Store.StoredCommand;
@@ -107,6 +109,15 @@ public record StoredRun(Path folder) {
         }
         return !stored.errors().isEmpty() ? stored
                 : Explanations.of(List.of(Finding.of(has("results.edn") ? Code.DAMAGED_RESULTS : Code.NO_RESULTS)));
+    }
+
+    /** Whether another run ends like this one, and shares an anomaly with it if the stored findings name any. */
+    public boolean failsLike(RunResult other) throws IOException {
+        List<String> anomalies = findings().errors().stream().map(Explanation::finding)
+                .filter(error -> error.kind() == Finding.Kind.VIOLATION || error.kind() == Finding.Kind.HANG)
+                .map(Finding::code).filter(code -> !code.isEmpty()).toList();
+        boolean sharesAnomaly = anomalies.isEmpty() || !Collections.disjoint(anomalies, other.reason().anomalies());
+        return ending().equals(Optional.of(other.ending())) && sharesAnomaly;
     }
 
     /** Nothing if {@code results.edn} is missing or damaged, as after a full disk. */

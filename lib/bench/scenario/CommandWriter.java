@@ -2,6 +2,7 @@ package bench.scenario;
 
 import module java.base;
 import bench.base.shell.Arguments;
+import bench.run.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 
@@ -61,13 +62,17 @@ public final class CommandWriter {
     /**
      * Returns the arguments that follow {@code maelstrom}.
      *
-     * @param hasSeed      whether to write the seed and the simulator's version. Only the simulator can repeat a run
+     * @param hasSeed      whether to write the seed, labelled with this simulator's number. Only the simulator can
+     *                     repeat a run
      * @param extraOptions further options to append, such as {@code --bin}
      * @param nodeArgs     the arguments of the nodes, which follow {@code --}
      */
     public static List<String> write(
             TestOptions options, boolean hasSeed, List<String> extraOptions, List<String> nodeArgs) {
-        TestOptions written = hasSeed ? options : options.reset(TestOption.SEED, TestOption.SIM_VERSION);
+        TestOptions written =
+                hasSeed && options.has(TestOption.SEED)
+                        ? options.with(TestOption.SIM_VERSION, SimVersion.CURRENT)
+                        : options.reset(TestOption.SEED, TestOption.SIM_VERSION);
         return new Arguments(toArguments(written)).with(extraOptions).withArgs(nodeArgs).all();
     }
 

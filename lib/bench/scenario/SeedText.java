@@ -3,13 +3,13 @@ package bench.scenario;
 import module java.base;
 import bench.base.UsageException;
 import bench.base.shell.Arguments;
-import bench.rules.SimVersion;
+import bench.run.SimVersion;
 import bench.run.TestOption;
-import bench.run.TestOptions;
 
 /**
- * Converts between the two ways to write a seed together with the simulator's version. People see and type the short
- * form, {@code --seed 17v2}. Parsers and stored files have the long form, {@code --sim-version 2 --seed 17}.
+ * Converts between the two ways to write a seed with its label, the {@linkplain SimVersion number of its simulator}.
+ * People see and type the short form, {@code --seed 17v6}. Parsers and stored files have the long form,
+ * {@code --sim-version 6 --seed 17}.
  */
 public final class SeedText {
 
@@ -18,7 +18,7 @@ public final class SeedText {
     /** The options whose values may have the short form. */
     private static final List<String> SEED_FLAGS = List.of("--seeds", "--seed", "--search-seed");
 
-    /** Matches an argument in the short form, such as "17v2", "1..9v2" or "--seed=17v2". */
+    /** Matches an argument in the short form, such as "17v6", "1..9v6" or "--seed=17v6". */
     private static final Pattern SHORT_FORM = Pattern.compile("(?i)(?<seed>(?:--[a-z-]+=)?-?[\\d.]+)v(?<version>.*)");
 
     /**
@@ -26,30 +26,26 @@ public final class SeedText {
      * keeps it from matching the user's own arguments, which come later and could look the same.
      */
     private static final Pattern LONG_FORM =
-            Pattern.compile(" --sim-version (?<version>\\d+)(?<seedOption> --seed -?\\d+)(?= --bin )");
+            Pattern.compile("(?: --sim-version (?<version>\\d+))?(?<seedOption> --seed -?\\d+)(?= --bin )");
+
+    private static final Pattern VERSION_NUMBER = Pattern.compile("[1-9]\\d{0,8}");
 
     private SeedText() {}
 
-    /** Returns the seed of a run, such as {@code 17v2}. Version 1 is the default, and is left out. */
-    public static String of(TestOptions options) {
-        String suffix = options.has(TestOption.SIM_VERSION) ? "v" + options.get(TestOption.SIM_VERSION) : "";
-        return options.seed() + suffix;
+    /** Returns a seed of this simulator with its label, such as {@code 17v6}. */
+    public static String of(long seed) {
+        return seed + "v" + SimVersion.CURRENT;
     }
 
-    /** Returns the seed of a search. The text always names the version, because a bare search seed means the latest. */
-    public static String ofSearch(long seed, TestOptions options) {
-        return seed + "v" + options.get(TestOption.SIM_VERSION);
-    }
-
-    /** Returns the suffix for the seeds of a command, such as "v2", or the empty string if it names no version. */
-    public static String suffixOf(List<String> command) {
-        return new Arguments(command).value(VERSION_FLAG).map(version -> "v" + version).orElse("");
+    /** Returns the label for the seeds of a stored command, such as "v6". */
+    public static String suffixOf(List<String> stored) {
+        return "v" + SimVersion.ofStored(stored);
     }
 
     /**
      * Returns the command with each seed in the long form.
      *
-     * @throws UsageException if a seed names an unknown version, or another one than {@code --sim-version} does
+     * @throws UsageException if a seed's label is no number, or another one than {@code --sim-version} has
      */
     public static List<String> expand(List<String> command) {
         Arguments typed = new Arguments(command);
@@ -58,7 +54,7 @@ public final class SeedText {
         for (int i = typed.options().size() - 1; i >= 0; i--) {
             String argument = command.get(i);
             Matcher shortForm = SHORT_FORM.matcher(argument);
-            int flagIndex = argument.startsWith("--") ? i : i - 1; // "--seed=17v2" is one argument
+            int flagIndex = argument.startsWith("--") ? i : i - 1; // "--seed=17v6" is one argument
             boolean isSeed = flagIndex >= 0 && shortForm.matches() && isSeedFlag(command.get(flagIndex));
             if (!isSeed) {
                 continue;
@@ -78,13 +74,10 @@ public final class SeedText {
         return SEED_FLAGS.contains(argument.replaceFirst("=.*", ""));
     }
 
-    /** Checks that the version of a seed exists, and that the command names no other. */
+    /** Checks that the label of a seed is a number, and that the command names no other. */
     private static void checkVersion(String version, String typedOption, Arguments command) {
-        boolean exists =
-                IntStream.rangeClosed(1, SimVersion.LATEST).mapToObj(Integer::toString).anyMatch(version::equals);
-        if (!exists) {
-            String advice = "end it with one version from 1 to %d, as in 17v2 or 1..9v2".formatted(SimVersion.LATEST);
-            throw new UsageException(typedOption + ": " + advice);
+        if (!VERSION_NUMBER.matcher(version).matches()) {
+            throw new UsageException(typedOption + ": write a plain seed, or one as it was printed, such as " + of(17));
         }
 
         String commandVersion = command.value(VERSION_FLAG).orElse(version);
@@ -94,8 +87,18 @@ public final class SeedText {
         }
     }
 
-    /** Returns a command line that repeats a run, with its seed in the short form. */
+    /** Returns a stored command line that repeats a run, with its seed in the short form. */
     public static String shorten(String command) {
-        return LONG_FORM.matcher(command).replaceFirst("${seedOption}v${version}");
+        return LONG_FORM.matcher(command).replaceFirst(SeedText::shortForm);
+    }
+
+    private static String shortForm(MatchResult longForm) {
+        String label = longForm.group("version");
+        return longForm.group("seedOption") + "v" + (label != null ? label : SimVersion.OF_UNLABELLED_FILES);
+    }
+
+    /** Returns a command line with its seed in the short form, labelled as one of the simulator with this number. */
+    public static String shorten(String command, int simVersion) {
+        return LONG_FORM.matcher(command).replaceFirst("${seedOption}v" + simVersion);
     }
 }

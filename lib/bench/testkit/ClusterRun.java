@@ -3,13 +3,15 @@ package bench.testkit;
 import module java.base;
 import bench.base.Context;
 import bench.base.text.Printable;
+import bench.engine.sim.Player;
+import bench.engine.sim.ProcessFallback;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Message;
 import bench.net.ReplyLinker;
-import bench.node.NodeFactory;
+import bench.node.NodeFailure;
 import bench.program.BinParser;
 import bench.report.RunReport;
 import bench.report.explain.Explanation;
@@ -31,6 +33,9 @@ import bench.verify.TestSpec;
  */
 final class ClusterRun {
 
+    private static final String PROCESSES_ADVICE =
+            "To run the nodes as separate processes, add asProcesses() before the cluster's start().";
+
     private final Context context;
     private final TestSpec spec;
     private final Optional<Function<RunExplainer, SourceLocator>> newLocator;
@@ -45,12 +50,13 @@ final class ClusterRun {
     /**
      * Sets up the simulation, but does not start the nodes.
      *
+     * @param player supplies the nodes
      * @param newLocator makes the object that finds the source lines for a trace; empty if traces go without them
      */
     ClusterRun(
             Context context,
             TestSpec spec,
-            NodeFactory nodes,
+            Player player,
             Optional<Function<RunExplainer, SourceLocator>> newLocator,
             List<Invariant> invariants) {
         this.context = context;
@@ -61,7 +67,21 @@ final class ClusterRun {
         Journal journal = new RunLogs.LogLimit(new ReplyLinker(inMemory), context.limits().logMegabytes());
         this.steps =
                 new SteppedRun(
-                        spec.options(), nodes, journal, context.stuckTimeout(), Invariant.conditions(invariants));
+                        spec.options(),
+                        player.nodes(),
+                        journal,
+                        context.stuckTimeout(),
+                        Invariant.conditions(invariants),
+                        failure -> adviceOn(failure, player));
+    }
+
+    /**
+     * Names the setting for processes, if a command would repeat this run with processes. A cluster cannot do that by
+     * itself, because only its test knows the steps of the run.
+     */
+    private static Optional<String> adviceOn(NodeFailure failure, Player player) {
+        boolean needsProcesses = player.fallback().isPresent() && ProcessFallback.mayAvoid(failure);
+        return needsProcesses ? Optional.of(PROCESSES_ADVICE) : Optional.empty();
     }
 
     SteppedRun steps() {

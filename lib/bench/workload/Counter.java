@@ -9,7 +9,6 @@ import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.liveness.Coordination;
 import bench.history.History;
-import bench.rules.Rule;
 import bench.workload.Checkers.Expectation;
 import bench.workload.OperationType.FailsOn;
 import bench.workload.backlog.SumBacklog;
@@ -114,7 +113,7 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
      */
     @Override
     public Audits audits() {
-        if (!settings.rules().contains(Rule.TOLERATE_LAG)) {
+        if (!settings.rules().contains(WorkloadRule.TOLERATE_LAG)) {
             return Audits.NONE;
         }
         return Audits.ofBacklogs(history -> SumBacklog.findAll(history, settings), Audits.KEEP_VALUES);

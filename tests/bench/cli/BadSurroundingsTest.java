@@ -40,7 +40,7 @@ class BadSurroundingsTest {
         Files.writeString(folder.resolve("echo.py"), Python.ECHO);
         JsonResult result = JsonResult.run(Shell.in(folder).with("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + temporary),
                 "test", "-w", "echo", "--bin", "python3 echo.py", "--node-count", "1", "--time-limit", "1",
-                "--seed", "1v6");
+                "--seed", "1");
         assertEquals(0, result.status(), result::toString);
         assertEquals("sim", result.engine());
         assertEquals(List.of(), List.of(temporary.toFile().list()));
@@ -103,7 +103,7 @@ class BadSurroundingsTest {
     @Test
     void twoComparisonsInOneFolderDoNotDisturbEachOther() {
         Background.atOnce(2, seed -> MaelstromCommand.run(folder, "test", "-w", "echo", "--bin",
-                Shell.home().resolve("echo.java").toString(), "--check-determinism", "--seed", seed + "v6",
+                Shell.home().resolve("echo.java").toString(), "--check-determinism", "--seed", String.valueOf(seed),
                 "--time-limit", "2")).forEach(run -> {
                     assertEquals(0, run.status(), run.out() + run.err());
                     assertTrue(run.out().contains("Deterministic: "), run.out());

@@ -41,7 +41,7 @@ class InterruptTest {
         Python.assumeSimulated();
         Files.writeString(folder.resolve("node.py"),
                 "import os\nopen(os.environ['MAELSTROM_DISK'] + '/state', 'w').close()\n" + Python.ECHO);
-        assertEndsPlainly("--seed 1v6 -w echo --node-count 2 --rate 1000 --time-limit 100000 --bin 'python3 node.py'");
+        assertEndsPlainly("--seed 1 -w echo --node-count 2 --rate 1000 --time-limit 100000 --bin 'python3 node.py'");
         try (Stream<Path> files = Files.walk(folder.resolve("store"))) {
             assertEquals(2, files.filter(file -> file.endsWith("state")).count());
         }
@@ -76,7 +76,7 @@ class InterruptTest {
 
     @Test
     void aFailureThatIsBeingShrunkIsPrintedAndRemembered() throws Exception {
-        assertPrintsSmallestFailure("test --search-seed 3v6", "os.path.exists('.maelstrom-failures')");
+        assertPrintsSmallestFailure("test --search-seed 3", "os.path.exists('.maelstrom-failures')");
         try (Stream<Path> files = Files.walk(folder.resolve(".maelstrom-failures"))) {
             assertEquals(List.of("command"), files.filter(Files::isRegularFile)
                     .map(file -> file.toString().replaceFirst(".*\\.", "")).toList());
@@ -84,7 +84,7 @@ class InterruptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"test --seed 3v6 --shrink", "test --seeds 3..3v6 --shrink", "why --seed 3v6"})
+    @ValueSource(strings = {"test --seed 3 --shrink", "test --seeds 3..3 --shrink", "why --seed 3"})
     void shrinkingOnRequestPrintsTheSmallestFailure(String command) throws Exception {
         assertPrintsSmallestFailure(command, "os.path.exists('answered')");
     }
@@ -117,7 +117,7 @@ class InterruptTest {
             terminal.type("echo ended with $?");
             String screen = terminal.await("ended with 130");
             assertTrue(screen.matches("(?s).*already failed.*Shrunk +operations \\d+ to 1,.*✗ .*\"no\".*"
-                    + "Repeat +maelstrom test -w echo .*--seed 3v6 .*"), screen);
+                    + "Repeat +maelstrom test -w echo .*--seed 3v\\d+ .*"), screen);
         }
     }
 
@@ -144,7 +144,7 @@ class InterruptTest {
     @Test
     void seedsTellWhatTheyHaveShown() throws Exception {
         try (Terminal terminal = Terminal.open(folder)) {
-            terminal.type("./maelstrom test --seeds 1..100000v6 --keep-going --bin "
+            terminal.type("./maelstrom test --seeds 1..100000 --keep-going --bin "
                     + Shell.home().resolve("tests/broken/counter_without_minus.java"));
             while (!Pattern.compile(" of 100000 seeds, [1-9]").matcher(terminal.screen()).find()) {
                 Thread.sleep(20);
@@ -153,7 +153,7 @@ class InterruptTest {
             terminal.type("echo ended with $?");
             String screen = terminal.await("ended with 130");
             String plain = screen.replaceAll("\\s+", " "); // a long line is wrapped, and one may follow our keys
-            assertTrue(plain.matches(".*Seeds 1\\.\\.100000v6: \\d+ valid, [1-9]\\d* invalid .*"), screen);
+            assertTrue(plain.matches(".*Seeds 1\\.\\.100000v\\d+: \\d+ valid, [1-9]\\d* invalid .*"), screen);
             assertTrue(plain.matches(".*Interrupted after [1-9]\\d* of 100,000 seeds\\. .*"), screen);
             assertFalse(screen.contains("aborted test"), screen);
         }

@@ -100,7 +100,7 @@ class LevelClaimsTest {
     }
 
     private static RunResult run(Example example, Player player) throws InterruptedException {
-        TestOptions official = Catalogue.require(example.level).test().withLatestSimVersion().withSeed(1);
+        TestOptions official = Catalogue.require(example.level).test().withSeed(1);
         return switch (example.step) {
             case "quiet" ->
                     player.play(

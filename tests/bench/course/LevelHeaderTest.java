@@ -8,7 +8,7 @@ import bench.course.Catalogue;
 import bench.course.LevelHeader;
 import bench.course.LevelSoak;
 import bench.program.BuildException;
-import bench.rules.SimVersion;
+import bench.run.SimVersion;
 import bench.run.TestOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,7 +87,7 @@ class LevelHeaderTest {
                 Optional.of("node.py"),
                 faults,
                 Optional.empty(),
-                SimVersion.LATEST,
+                SimVersion.CURRENT,
                 checksRaft,
                 false);
     }

@@ -62,7 +62,7 @@ class MissedLimitsTest {
     @Test
     @Tag("slow")
     void theNoteLeavesTheVerdictAsItIs(@TempDir Path folder) {
-        List<String> command = new ArrayList<>(List.of(("test " + FLY_IO + " --seed 1v6").split(" ")));
+        List<String> command = new ArrayList<>(List.of(("test " + FLY_IO + " --seed 1").split(" ")));
         command.addAll(List.of("--bin", Shell.home().resolve("broadcast.java").toString(), "--", "4000"));
         Shell.Result result = MaelstromCommand.run(folder, command.toArray(String[]::new));
 

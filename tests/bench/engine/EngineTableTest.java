@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.course.Catalogue;
 import bench.finding.Code;
-import bench.rules.SimVersion;
 import bench.workload.Workloads;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +60,7 @@ class EngineTableTest {
 
                 @Test
                 void idsDiffer() {
-                    try (var cluster = Cluster.of("%s").nodes(%d).simVersion(%d).start()) {
+                    try (var cluster = Cluster.of("%s").nodes(%d).start()) {
                         Assertions.assertNotEquals(cluster.request("n0", new Generate()).get("id"),
                                 cluster.request("n1", new Generate()).get("id"));
                     }
@@ -164,9 +163,9 @@ class EngineTableTest {
             case CHALLENGE ->
                     assertScreen(cell, run(cell, "challenge %s %s --engine sim".formatted(cell.level, cell.program())));
             case JSON -> json(cell);
-            case SEEDS -> series(cell, "test --seeds 1..2v6 " + cell.options());
+            case SEEDS -> series(cell, "test --seeds 1..2 " + cell.options());
             case SOAK -> series(cell, "soak %s %s --runs 1".formatted(cell.level, cell.program()));
-            case WHY -> assertTrace(cell, run(cell, "why --seed 1v6 " + cell.options()));
+            case WHY -> assertTrace(cell, run(cell, "why --seed 1 " + cell.options()));
             case WATCH -> watch(cell);
             case SCORECARD -> scorecard(cell);
             case CLUSTER -> cluster(cell);
@@ -234,8 +233,7 @@ class EngineTableTest {
     }
 
     private void cluster(Cell cell) throws IOException {
-        Files.writeString(
-                folder.resolve("IdsTest.java"), CLUSTER_TEST.formatted(cell.program(), cell.nodes, SimVersion.LATEST));
+        Files.writeString(folder.resolve("IdsTest.java"), CLUSTER_TEST.formatted(cell.program(), cell.nodes));
         String output = run(cell, "junit IdsTest.java");
         assertTrue(output.contains("expected: not equal but was: <1>"), output);
         assertTrace(cell, output);

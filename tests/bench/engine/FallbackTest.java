@@ -82,8 +82,8 @@ class FallbackTest {
     @ValueSource(
             strings = {
                 "test --bin node.go --once --test-count 2" + BRIEF,
-                "test --bin node.go --seeds 1..2v6" + BRIEF,
-                "why --bin node.go --seed 1v6" + BRIEF,
+                "test --bin node.go --seeds 1..2" + BRIEF,
+                "why --bin node.go --seed 1" + BRIEF,
                 "soak 3a 3b --bin node.go --runs 1"
             })
     void anUnsupportedGoGetsTheLibraryOnEachCommand(String command) throws IOException {
@@ -117,7 +117,7 @@ class FallbackTest {
         assumeLibrary();
         useOldGo("");
         Shell.Result result =
-                MaelstromCommand.run(shell, ("test --bin node.go --seeds 1..2v6 --shard 1/2" + BRIEF).split(" "));
+                MaelstromCommand.run(shell, ("test --bin node.go --seeds 1..2 --shard 1/2" + BRIEF).split(" "));
         assertTrue(result.out().lines().allMatch(line -> line.startsWith("{")), result::out);
         assertOnce(result.err(), OLD_GO, NO_RACES);
     }
@@ -150,7 +150,7 @@ class FallbackTest {
     void realTimeComesWithTheReasonsAgainstBothKindsOfVirtualTime() throws IOException {
         useOldGo("");
         assertOnce(run(withoutLibrary, 0, "test --bin node.go" + BRIEF), "Engine: live", OLD_GO, NO_LIBRARY, NO_SEEDS);
-        assertOnce(run(withoutLibrary, 254, "test --bin node.go --seeds 1..2v6" + BRIEF), OLD_GO, NO_LIBRARY);
+        assertOnce(run(withoutLibrary, 254, "test --bin node.go --seeds 1..2" + BRIEF), OLD_GO, NO_LIBRARY);
     }
 
     @Tag("slow")
@@ -225,22 +225,24 @@ class FallbackTest {
     void aScriptThatStaysInTheJvmIsToldWhy() throws IOException {
         writeScript("//JAVA_OPTIONS --add-modules java.sql", "");
         assertOnce(
-                run(withoutLibrary, 0, "test --bin own.java -w echo --node-count 1 --time-limit 2 --seeds 1..1v6"),
+                run(withoutLibrary, 0, "test --bin own.java -w echo --node-count 1 --time-limit 2 --seeds 1..1"),
                 CodeText.of(Code.SHARED_JVM),
                 NO_LIBRARY,
                 "--add-modules",
                 "may not repeat");
     }
 
-    /** Only an older version needs processes for a script that parks its thread. */
+    /** A script that parks its thread needs simulated threads, and these rule out the JVM option. */
     @Tag("slow")
     @Test
     void aScriptThatCannotShareTheJvmRunsInRealTime() throws IOException {
-        writeScript("", "LockSupport.parkNanos(1);");
-        String test = "test --bin own.java -w echo --node-count 1 --time-limit 1 --rate 50 --sim-version 1";
+        writeScript("//JAVA_OPTIONS --add-modules java.sql", "LockSupport.parkNanos(1);");
+        String test = "test --bin own.java -w echo --node-count 1 --time-limit 1 --rate 50";
         assertOnce(run(withoutLibrary, 0, test), "Engine: live", "needs a process", NO_LIBRARY, NO_SEEDS);
         assertOnce(run(withoutLibrary, 254, test + " --engine sim"), "LockSupport.parkNanos", NO_LIBRARY);
-        assertOnce(run(withoutLibrary, 0, test.replace("--sim-version 1", "--once")), "Engine: sim (in this JVM");
+
+        writeScript("", "LockSupport.parkNanos(1);");
+        assertOnce(run(withoutLibrary, 0, test + " --once"), "Engine: sim (in this JVM");
     }
 
     @Tag("slow")

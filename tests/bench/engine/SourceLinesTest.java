@@ -17,7 +17,7 @@ class SourceLinesTest {
 
     private static final String LOST_IN_A_PARTITION =
             """
-            test -w broadcast --nodes n0,n1 --seed 1v6
+            test -w broadcast --nodes n0,n1 --seed 1
             ----
             1.1 s  cut n0 | n1
             1.2 s  n0 broadcast 7
@@ -27,7 +27,7 @@ class SourceLinesTest {
 
     private static final String TWO_ECHOES =
             """
-            test -w echo --nodes n0 --seed 1v6
+            test -w echo --nodes n0 --seed 1
             ----
             1.1 s  n0 echo "a"
             1.2 s  n0 echo "b"
@@ -121,7 +121,7 @@ class SourceLinesTest {
         Files.writeString(
                 folder.resolve("node.py"),
                 PYTHON_ECHO.replace("BODY", "reply(request, type='echo_ok', echo=os.urandom(8).hex())"));
-        String scenario = "test -w echo --nodes n0,n1,n2 --seed 1v6\n----\n1.1 s  n0 echo \"a\"\n";
+        String scenario = "test -w echo --nodes n0,n1,n2 --seed 1\n----\n1.1 s  n0 echo \"a\"\n";
         String out = run(scenario, "python3 node.py");
         assertFalse(out.contains("differed"), out);
         assertNames(out, "A → n0", folder.resolve("node.py"), "os.urandom");
@@ -171,7 +171,7 @@ class SourceLinesTest {
                                 "--nemesis",
                                 "partition",
                                 "--seed",
-                                "1v6")
+                                "1")
                         .out();
         assertTrue(Files.readAllLines(folder.resolve("store/latest/journal.jsonl")).size() > 20_000);
         assertNames(out, "→", script, "node.send(peer");
@@ -505,7 +505,7 @@ import("node:readline").then((lines) => lines.createInterface(process.stdin).on(
                                 "--rate",
                                 "220",
                                 "--seed",
-                                "1v6")
+                                "1")
                         .out();
         assertNames(out, "→", script, "node.on(Echo.class");
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** When the faults of {@code --aim} begin and end, what they spare, and that a scenario repeats them. */
 class AimedFaultsTest {
 
-    private static final String TEST = "-w broadcast --node-count 3 --sim-version 6 --stress --aim --require safety ";
+    private static final String TEST = "-w broadcast --node-count 3 --stress --aim --require safety ";
     private static final String CHAOS = "--chaos --time-limit 3 --rate 50 --nemesis-interval 0.2 --nemesis ";
     private static final long SECOND = 1_000_000_000;
     private static final int SEEDS = 8;

@@ -24,7 +24,7 @@ class ClockBackTest {
 
     private static final String SCENARIO =
             """
-            test -w unique-ids --nodes n0 --seed 1v6
+            test -w unique-ids --nodes n0 --seed 1
             ----
             2 s  n0 generate nil
             2.5 s  begin clock-back {"n0" 1000}
@@ -98,7 +98,7 @@ class ClockBackTest {
                         "--nemesis-interval",
                         "0.2",
                         "--seed",
-                        "1v6",
+                        "1",
                         "--shrink");
         Shell.Result ahead = run(test, "--nemesis", "clock");
         assertEquals(0, ahead.status(), ahead.out() + ahead.err());

@@ -98,7 +98,7 @@ class NodeDisksTest {
                         "--nemesis-interval",
                         "1",
                         "--seed",
-                        "1v6");
+                        "1");
         assertEquals(0, run.status(), run.out() + run.err());
         int all = 0;
         for (String node : List.of("n0", "n1")) {

@@ -3,7 +3,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.rules.SimVersion;
 import bench.testkit.Cluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,7 +10,6 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a test with {@code --power-loss} says about its losses, and about what it has not tested. */
@@ -98,27 +96,21 @@ class PowerLossReportTest {
 
     @Test
     void aNodeThatNeverSyncsItsOnlyFileFailsEvenIfTheSeedSparesThatName() throws IOException {
-        Shell.Result result = test("--seed 1v6 -- lazy " + SPARED);
+        Shell.Result result = test("--seed 1 -- lazy " + SPARED);
         assertEquals(1, result.status(), result::toString);
         assertTrue(result.out().contains("power loss: the file " + SPARED), result::toString);
     }
 
-    @ParameterizedTest
-    @CsvSource({"1v5, lazy, true", "1v6, force, false"})
-    void aPassNotesUnsyncedDataThatItsSeedHasSpared(String seed, String way, boolean hasNote) throws IOException {
-        Shell.Result result = test("--seed " + seed + " -- " + way + " " + SPARED);
+    @Test
+    void aNodeThatSyncsGetsNoNoteOnASparedName() throws IOException {
+        Shell.Result result = test("--seed 1 -- force " + SPARED);
         assertEquals(0, result.status(), result::toString);
-        assertEquals(hasNote, result.out().contains("nsynced data existed in " + SPARED), result::toString);
+        assertFalse(result.out().contains("nsynced data existed in " + SPARED), result::toString);
     }
 
     @Test
     void theTestKitSparesNoName() throws IOException {
-        try (Cluster cluster =
-                Cluster.of(writeNode().toString())
-                        .args("lazy", SPARED)
-                        .powerLoss()
-                        .simVersion(SimVersion.LATEST)
-                        .start()) {
+        try (Cluster cluster = Cluster.of(writeNode().toString()).args("lazy", SPARED).powerLoss().start()) {
             cluster.request("n0", new Broadcast(7));
             cluster.restart("n0");
             assertEquals("[]", cluster.request("n0", new Read()).path("messages").toString());
@@ -132,14 +124,14 @@ class PowerLossReportTest {
         String source = sourceOf("lib/examples/write_ahead.java");
         String force = "Option.WRITE); try (var out = FileChannel.open(file)) { out.force(false); }";
         Files.writeString(folder.resolve("node.java"), callsForce ? source.replace("Option.DSYNC);", force) : source);
-        Shell.Result result = run("challenge 8 node.java --power-loss --search-seed 1v6 --other-runs 60");
+        Shell.Result result = run("challenge 8 node.java --power-loss --search-seed 1 --other-runs 60");
         assertEquals(0, result.status(), result::toString);
         assertEquals(!callsForce, result.out().matches("(?s).*\\nUnchecked .*torn\\s+writes.*"), result::toString);
     }
 
     @Test
     void theLossesOfOneRestartAreOneStep() throws IOException {
-        Shell.Result result = test("--require safety --seed 1v6 -- scatter v");
+        Shell.Result result = test("--require safety --seed 1 -- scatter v");
         assertEquals(1, result.status(), result::toString);
         List<String> times =
                 Pattern.compile("(\\S+) +n0 +power loss: ")
@@ -199,7 +191,7 @@ class PowerLossReportTest {
                         .collect(Collectors.joining());
         Files.writeString(
                 folder.resolve("saves.scenario"),
-                "test -w echo --nodes n0 --power-loss --seed 1v6\n----\n"
+                "test -w echo --nodes n0 --power-loss --seed 1\n----\n"
                         + saves
                         + "40 s n0 echo \"link\"\n41 s kill n0\n42 s restart\n43 s n0 echo \"save\"\n");
         Shell.Result result =

@@ -29,7 +29,7 @@ class PowerLossTest {
      */
     private void assertSeesSyncs(String bin, String allWays) throws IOException {
         List<String> ways = List.of(allWays.split(" "));
-        StringBuilder scenario = new StringBuilder("test -w echo --nodes n0 --power-loss --seed 1v6\n----\n");
+        StringBuilder scenario = new StringBuilder("test -w echo --nodes n0 --power-loss --seed 1\n----\n");
         for (int i = 0; i < ways.size(); i++) {
             scenario.append("%d.1 s n0 echo \"%s\"\n".formatted(i + 1, ways.get(i)))
                     .append("%d.5 s kill n0\n%1$d.6 s restart\n".formatted(i + 1));
@@ -235,7 +235,7 @@ class PowerLossTest {
                 import ("io"; "os"; "golang.org/x/sys/unix")
                 func main() { io.ReadAll(os.Stdin); unix.Sync() }
                 """);
-        Shell.Result result = run("test -w echo --nemesis kill --power-loss --seed 1v6 --bin .");
+        Shell.Result result = run("test -w echo --nemesis kill --power-loss --seed 1 --bin .");
         assertEquals(254, result.status(), result::toString);
         assertTrue(result.err().contains("calls unix.Sync"), result::toString);
     }
@@ -247,7 +247,7 @@ class PowerLossTest {
                 Files.readString(Path.of(WRITE_AHEAD))
                         .replace("Option.DSYNC", "Option.WRITE")
                         .replace("../Maelstrom", Shell.home() + "/lib/Maelstrom"));
-        Shell.Result failed = run("challenge 8 node.java --power-loss --search-seed 1v6");
+        Shell.Result failed = run("challenge 8 node.java --power-loss --search-seed 1");
         assertEquals(1, failed.status(), failed::toString);
         assertTrue(failed.out().contains("power loss: the file n"), failed::toString);
         String repeat = failed.out().replaceFirst("(?s).*\nRepeat +maelstrom ([^\n]*).*", "$1");
@@ -257,7 +257,7 @@ class PowerLossTest {
         assertEquals(1, run("test --scenario " + scenario + " --bin node.java").status());
         assertEquals(0, run("test --scenario " + scenario + " --bin " + WRITE_AHEAD).status());
 
-        Shell.Result without = run("challenge 8 node.java --search-seed 1v6 --other-runs 1");
+        Shell.Result without = run("challenge 8 node.java --search-seed 1 --other-runs 1");
         assertEquals(0, without.status(), without::toString);
         assertTrue(without.out().matches("(?s).*\nUnchecked .*--power-loss.*"), without::toString);
         assertTrue(Files.exists(scenario), "a test without the option does not forget it");
@@ -269,7 +269,7 @@ class PowerLossTest {
             delimiter = '|',
             textBlock =
                     """
-                    needs a test that kills | test -w broadcast --nemesis partition --seed 1v6 --bin
+                    needs a test that kills | test -w broadcast --nemesis partition --seed 1 --bin
                     needs a test that kills | challenge 3c
                     level 3c has none       | soak 3c --bin
                     level 3c has none       | soak 3c --nemesis all --bin

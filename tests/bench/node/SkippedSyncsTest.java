@@ -146,7 +146,7 @@ class SkippedSyncsTest {
                 """);
         String command =
                 "test -w echo --node-count 1 --concurrency 10 --time-limit 10 --nemesis kill"
-                        + " --nemesis-interval 3 --engine sim --seed 1v6 --bin node.go "
+                        + " --nemesis-interval 3 --engine sim --seed 1 --bin node.go "
                         + option;
         Shell.Result run = MaelstromCommand.run(folder, command.split(" "));
         assertEquals(0, run.status(), run::toString);
@@ -177,7 +177,7 @@ class SkippedSyncsTest {
                                 "--engine",
                                 "sim",
                                 "--seed",
-                                "1v6",
+                                "1",
                                 "--bin",
                                 bin);
         assertEquals(0, run.status(), run::toString);

@@ -300,7 +300,7 @@ class ProgramTest {
             delimiter = '|',
             textBlock =
                     """
-                    hello.java --rate 5 --seed 1v6   | --rate | --bin hello.java --rate 5 --seed 1v6
+                    hello.java --rate 5 --seed 1   | --rate | --bin hello.java --rate 5 --seed 1
                     jbang hello.java -x --rate=5     | --rate=5 | --bin 'jbang hello.java -x' --rate=5
                     hello.java -- --rate 5           | |
                     cargo run --bin kv --release     | |

@@ -17,7 +17,7 @@ class BeyondFlyIoTest {
 
     private JsonResult failure(String level, String node) {
         JsonResult result =
-                JsonResult.run(folder, "challenge", level, Shell.home().resolve(node).toString(), "--seed", "1v6");
+                JsonResult.run(folder, "challenge", level, Shell.home().resolve(node).toString(), "--seed", "1");
         assertEquals(1, result.status(), result::toString);
         return result;
     }

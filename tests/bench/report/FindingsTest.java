@@ -166,7 +166,7 @@ new News(request.message())               | new BroadcastOk()                 | 
                 Files.readString(Shell.home().resolve("lib/examples/flooding.java"))
                         .replace("../Maelstrom", Shell.home() + "/lib/Maelstrom")
                         .replace("new News(request.message())", "new BroadcastOk()"));
-        Shell.Result result = maelstrom("test -w broadcast --bin node.java --nodes a,b --time-limit 5 --seed 1v6");
+        Shell.Result result = maelstrom("test -w broadcast --bin node.java --nodes a,b --time-limit 5 --seed 1");
         assertEquals("unhandled-message", leading().finding().code(), result.out());
         assertTrue(result.out().contains("no handler"), result.out());
     }
@@ -212,7 +212,7 @@ new News(request.message())               | new BroadcastOk()                 | 
     @Test
     void aRunWhosePartitionsSeparateNothingIsRepeatedOnlyForALevel() throws IOException {
         echo("");
-        String test = "test -w echo --bin node.java --node-count 2 --time-limit 2 --nemesis partition --seed %dv6";
+        String test = "test -w echo --bin node.java --node-count 2 --time-limit 2 --nemesis partition --seed %d";
         int seed =
                 IntStream.rangeClosed(1, 20)
                         .filter(each ->
@@ -230,7 +230,7 @@ new News(request.message())               | new BroadcastOk()                 | 
     @Test
     void theFaultSlowSaysWhenItDoesNothing() {
         String test =
-                "test -w broadcast --time-limit 3 --nemesis slow --nemesis-interval 1 --seed 1v6 --bin "
+                "test -w broadcast --time-limit 3 --nemesis slow --nemesis-interval 1 --seed 1 --bin "
                         + Shell.home().resolve("broadcast.java")
                         + " --node-count ";
         Map.of("2", true, "1 --latency 5", true, "2 --latency 5", false)

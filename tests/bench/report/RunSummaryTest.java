@@ -35,7 +35,7 @@ class RunSummaryTest {
                         "--rate",
                         "10",
                         "--seed",
-                        seed + "v6",
+                        String.valueOf(seed),
                         "--test-count",
                         Integer.toString(runs));
         List<Messages> printed =

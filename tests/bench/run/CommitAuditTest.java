@@ -42,23 +42,21 @@ void main(String[] args) {
         scripts = Scripts.compile(List.of(script, Shell.home().resolve("tests/broken/Logs.java")), folder);
     }
 
-    /** An older version has no audit, and keeps its verdict. */
+    /** Only a test that requires safety has the audit. */
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
             textBlock =
                     """
-                    lags 25;    --sim-version 6 --require safety;                 valid
-                    lags 35;    --sim-version 6 --require safety;                 invalid: lost-commit
-                    lags 35;    --sim-version 6 --require safety --allow-slow;    valid
-                    lags 999;   --sim-version 6 --require safety --allow-slow;    invalid: lost-commit
-                    lags 999;   --sim-version 2 --require safety;                 valid
-                    lags 999;   --sim-version 6;                                  valid
-                    refuses 25; --sim-version 6 --require safety;                 valid
-                    crawls;     --sim-version 6 --require safety;                 valid
-                    crawls 999; --sim-version 6 --require safety;                 invalid: lost-commit
-                    forgets;    --sim-version 6 --require safety --stress;        invalid: lost-commit
-                    forgets;    --sim-version 2 --require safety --stress;        valid
+                    lags 25;    --require safety;              valid
+                    lags 35;    --require safety;              invalid: lost-commit
+                    lags 35;    --require safety --allow-slow; valid
+                    lags 999;   --require safety --allow-slow; invalid: lost-commit
+                    lags 999;   --require liveness;            valid
+                    refuses 25; --require safety;              valid
+                    crawls;     --require safety;              valid
+                    crawls 999; --require safety;              invalid: lost-commit
+                    forgets;    --require safety --stress;     invalid: lost-commit
                     """)
     void aNodeMayLagButNotLoseACommit(String behaviour, String options, String expected) {
         String test = "-w kafka --node-count 1 --concurrency 2n --rate 200 --time-limit 2 " + options;

@@ -65,7 +65,7 @@ void main() {
                 Scripts.parse(
                         Scripts.scenario(
                                 """
-                                test -w echo --nodes n0 --sim-version 6
+                                test -w echo --nodes n0
                                 ----
                                 2 s  n0 {"type":"plan","before":%d,"after":%d}
                                 3 s  kill n0
@@ -89,7 +89,7 @@ void main() {
                 Scripts.parse(
                         Scripts.scenario(
                                 """
-                                test -w echo --nodes n0 --sim-version 6
+                                test -w echo --nodes n0
                                 ----
                                 3 s  kill n0
                                 4 s  restart
@@ -111,7 +111,8 @@ void main() {
                         nodes,
                         Journal.NOBODY,
                         Scripts.PATIENCE,
-                        List.of())) {
+                        List.of(),
+                        _ -> Optional.empty())) {
             run.start();
             run.hold("n0", "lin-tso");
             run.restart("n0");

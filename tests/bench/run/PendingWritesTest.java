@@ -45,26 +45,18 @@ class PendingWritesTest {
         scripts = Scripts.compile(List.of(script, Shell.home().resolve("tests/broken/Registers.java")), folder);
     }
 
-    /** An older version does not read again, so it needs the late reply. */
     @ParameterizedTest
-    @CsvSource({
-        "replies, 3, valid",
-        "replies, 4, valid",
-        "silent, 4, valid",
-        "local, 3, invalid: diverged-replicas",
-        "local, 4, invalid: diverged-replicas"
-    })
-    void onlyALastingDifferenceIsDivergence(String behaviour, int version, String expected) {
+    @CsvSource({"replies, valid", "silent, valid", "local, invalid: diverged-replicas"})
+    void onlyALastingDifferenceIsDivergence(String behaviour, String expected) {
         Scenario scenario =
                 Scripts.scenario(
                         """
-                        test -w txn-rw-register --node-count 2 --consistency-models read-committed --sim-version %d
+                        test -w txn-rw-register --node-count 2 --consistency-models read-committed
                         ----
                         2 s  n0 txn [[:w 1 1]]
                         3 s  n1 txn [[:r 1 nil]]
                         4 s  n0 txn [[:w 1 2]]
-                        """
-                                .formatted(version));
+                        """);
         RunResult run = scripts.run("script", Scripts.parse(scenario), List.of(behaviour), Journal.NOBODY).outcome();
         assertEquals(expected, run.reason().toString());
     }

@@ -105,7 +105,6 @@ class ProbeRoundsTest {
         "--node-count 2 --nemesis partition --rounds majority, at least 3 nodes",
         "'--node-count 3 --nemesis partition,kill --rounds majority', no other fault",
         "--node-count 3 --nemesis kill --rounds idle --without read, the reads and writes",
-        "--node-count 3 --nemesis kill --rounds idle --seed 1v5, version 6", // an older version
         "--node-count 3 --nemesis kill --rounds busy, 'majority, idle'"
     })
     void roundsThatCannotBeAskedAreRefused(String options, String reason) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WriteCyclesTest {
 
     private static final String BUGGY = "txn_clock_for_each_key";
-    private static final String CHECKED = "--nodes n0,n1 --require safety --sim-version 6";
+    private static final String CHECKED = "--nodes n0,n1 --require safety";
 
     /** Each node is ahead on one key, and the last two transactions write both in opposite orders. */
     private static final String CROSSING =
@@ -84,11 +84,9 @@ class WriteCyclesTest {
         assertEquals("valid", reason(run(scripts, script, CHECKED, CROSSING)));
     }
 
-    /** An older version does not check the final values. */
-    @ParameterizedTest
-    @CsvSource({"--sim-version 6", "--require safety --sim-version 2"})
-    void plainTestsAndReleasedVersionsKeepTheirVerdict(String options) {
-        assertEquals("valid", reason(run(scripts, BUGGY, "--nodes n0,n1 " + options, CROSSING)));
+    @Test
+    void aTestWithoutRequirementsKeepsTheVerdictOfUpstream() {
+        assertEquals("valid", reason(run(scripts, BUGGY, "--nodes n0,n1", CROSSING)));
     }
 
     @Test
@@ -122,7 +120,7 @@ class WriteCyclesTest {
                         }
                         """,
                         folder);
-        String options = "--nodes n0 --require safety --sim-version 6";
+        String options = "--nodes n0 --require safety";
         String steps = "2.0 s  n0 txn [[:w 7 1] [:w 8 1]]\n2.1 s  n0 txn [[:w 7 2] [:w 8 2]]\n";
         assertEquals("invalid: G0", reason(run(slow, "slow", options, steps)));
         assertEquals("valid", reason(run(slow, "slow", options + " --allow-slow", steps)));

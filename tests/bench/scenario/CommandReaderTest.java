@@ -46,7 +46,8 @@ class CommandReaderTest {
         for (Catalogue.Challenge level : Catalogue.levels()) {
             TestSpec spec = level.spec("node").withEngine(EngineKind.SIM).withRandomizedRuns(3);
             List<String> command = CommandWriter.write(spec.options(), true, List.of(), List.of());
-            assertEquals(spec.options(), CommandReader.parse(command.subList(1, command.size())));
+            TestOptions parsed = CommandReader.parse(command.subList(1, command.size()));
+            assertEquals(spec.options(), parsed.reset(TestOption.SIM_VERSION));
             assertEquals(spec.options(), new TestOptions.Builder(spec.options()).build());
             JsonMapper json = JsonMapper.shared();
             assertEquals(spec, json.readValue(json.writeValueAsString(spec), TestSpec.class));
@@ -58,8 +59,8 @@ class CommandReaderTest {
         TestArguments typed = new TestArguments();
         new CommandLine(typed).parseArgs("--nodes a,b --rate 2 --topology grid".split(" "));
         assertEquals(
-                read("-w echo --nodes a,b --rate 2 --latency 5 --seed 1v6"),
-                typed.over(read("-w echo --node-count 5 --rate 9 --latency 5 --topology line --seed 1v6")));
+                read("-w echo --nodes a,b --rate 2 --latency 5 --seed 1"),
+                typed.over(read("-w echo --node-count 5 --rate 9 --latency 5 --topology line --seed 1")));
     }
 
     @Test
@@ -94,7 +95,7 @@ class CommandReaderTest {
         assertEquals(
                 plain,
                 read("-w echo --nodes n0,n1 --availability 1.0 --concurrency 2 --rate 5.0 "
-                                + "--nemesis-interval 3 --require safety --seed 9v6")
+                                + "--nemesis-interval 3 --require safety --seed 9")
                         .identity());
         assertNotEquals(plain, read("-w echo --nodes a,b --availability total").identity());
     }

@@ -3,6 +3,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.cli.test.TestCommand;
+import bench.run.SimVersion;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.CommandReader;
 import bench.scenario.CommandWriter;
@@ -12,12 +14,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * The command that a report shows has every option that says what the test is. The examples start from the defaults of
- * the parser, for which a bare seed means an older version, as it does in the stored commands of earlier releases.
- */
+/** The command that a report shows has every option that says what the test is. */
 @Tag("quick")
 class CommandWriterTest {
+
+    private static final String LABEL = "--sim-version " + SimVersion.CURRENT;
 
     /** Each line ends with an option and a value that is not its default. */
     private static final String EXAMPLES =
@@ -46,22 +47,21 @@ class CommandWriterTest {
             --stress --chaos
             --bulk-input
             -w lin-kv --node-count 3 --time-limit 9 --rate 7 --nemesis kill --aim --rounds idle --stress \
-            --concurrency 2n --chaos --sim-version 6
-            --allow-starvation --sim-version 6
+            --concurrency 2n --chaos
+            --allow-starvation
             --added-clients 2
             --writes 50
             --writes 50 --hot-node n1
-            --nemesis kill --aim --stress --sim-version 6
+            --nemesis kill --aim --stress
             --service-latency 5
             --allow-slow
-            --sim-version 2
             --quiet-run
             --without crash
             --require liveness,safety
             --invariants raft
             --nemesis kill --power-loss
             --seed 7
-            --node-count 3 --time-limit 20 --rate 100 --nemesis partition --latency 100 --max-msgs-per-op 30 --seed 7
+            --node-count 3 --time-limit 20 --rate 100 --nemesis partition --latency 100 --max-msgs-per-op 30
             """;
 
     private static List<String> written(TestOptions options) {
@@ -78,7 +78,7 @@ class CommandWriterTest {
             List<String> typed = List.of(example.split(" "));
             TestOptions options = parse(typed);
             assertTrue(Collections.indexOfSubList(written(options), typed) >= 0, () -> typed + ": " + written(options));
-            assertEquals(options, parse(written(options)));
+            assertEquals(options, parse(written(options)).reset(TestOption.SIM_VERSION));
             JsonMapper json = JsonMapper.shared();
             assertEquals(options, json.readValue(json.writeValueAsString(options), TestOptions.class));
         }
@@ -89,6 +89,7 @@ class CommandWriterTest {
     void thereIsAnExampleOfEveryOption() {
         Set<String> examples = new HashSet<>(List.of(EXAMPLES.split("\\s+")));
         examples.addAll(List.of("--node", "--nodes-file")); // their nodes are written as --nodes
+        examples.add("--sim-version"); // it is written with every seed
         assertEquals(
                 List.of(),
                 new CommandLine(new TestCommand())
@@ -102,8 +103,13 @@ class CommandWriterTest {
     @Test
     void whatMaelstromAssumesIsLeftOut() {
         assertEquals(
-                List.of("-w", "kafka", "--nodes", "n1,n2,n3,n4,n5", "--time-limit", "60", "--rate", "5", "--seed", "1"),
-                written(parse(List.of())));
+                "-w kafka --nodes n1,n2,n3,n4,n5 --time-limit 60 --rate 5 " + LABEL + " --seed 1",
+                String.join(" ", written(parse(List.of()))));
+    }
+
+    @Test
+    void aSeedIsLabelledWithThisSimulatorWhateverItsOwnLabel() {
+        assertEquals(written(parse(List.of())), written(parse(List.of("--sim-version", "2"))));
     }
 
     /** The names of remembered failures are hashes of commands. */
@@ -116,8 +122,9 @@ class CommandWriterTest {
                         --nemesis partition,kill --nemesis-interval 3 --key-count 3 --stress --stall-at main.go:7
                         --without crash --concurrency 7 --latency 20 --latency-dist uniform --topology line
                         --consistency-models read-atomic --availability 1 --max-msgs-per-op 30 --max-median 400
-                        --max-latency 600 --require liveness,safety --seed 7\
+                        --max-latency 600 --require liveness,safety %s --seed 7\
                         """
+                                .formatted(LABEL)
                                 .split("\\s"));
         assertEquals(command, written(parse(command)));
     }

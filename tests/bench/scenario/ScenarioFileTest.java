@@ -18,7 +18,7 @@ class ScenarioFileTest {
     private static final String TEXT = """
             # A value gets lost in a cut.
             # Nobody sends it again.
-            test -w broadcast --nodes n0,n1,n2 --latency 100 --seed 17v6
+            test -w broadcast --nodes n0,n1,n2 --latency 100 --seed 17
             ----
             0.0009 s  cut n2 | n0 n1
             0.001 s  n0 broadcast 0
@@ -77,7 +77,7 @@ class ScenarioFileTest {
 
     private static final String LOST = """
             # A value gets lost in a cut.
-            test -w broadcast --nodes n0,n1,n2 --latency 100 --seed 1v6
+            test -w broadcast --nodes n0,n1,n2 --latency 100 --seed 1
             ----
             0.100 s  n0 broadcast 1
             1.000 s  cut n1 n2 | n0

@@ -2,7 +2,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.rules.SimVersion;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,7 +85,7 @@ class InvariantTest {
                 junit(
                         """
                         Consumer<Invariant[]> run = invariants -> {
-                            try (var cluster = Cluster.of("%s/raft.java").nodes(3).simVersion(%d)
+                            try (var cluster = Cluster.of("%s/raft.java").nodes(3)
                                     .invariants(invariants).start()) {
                                 for (String node : cluster.nodes()) {
                                     cluster.isolate(node);
@@ -109,7 +108,7 @@ class InvariantTest {
                         assertTrue(assertThrows(IllegalArgumentException.class, () -> run.accept(typo)).getMessage()
                                 .contains("votedFor"));
                         """
-                                .formatted(EXAMPLES, SimVersion.LATEST));
+                                .formatted(EXAMPLES));
         assertEquals(0, run.status(), run.out() + run.err());
     }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.rules.SimVersion;
 import bench.testkit.Cluster;
 import bench.testkit.RequestFailedException;
 import bench.testkit.SentMessage;
@@ -77,10 +76,7 @@ class TestKitTest extends ScriptPromise {
                         }
                         """,
                         folder);
-        var cluster =
-                Cluster.of(folder.resolve("asserting.java"), script.script("asserting"))
-                        .simVersion(SimVersion.LATEST)
-                        .start();
+        var cluster = Cluster.of(folder.resolve("asserting.java"), script.script("asserting")).start();
         cluster.advance(Duration.ofSeconds(1));
         String failure = assertThrows(AssertionError.class, cluster::close).getMessage();
         assertTrue(failure.contains("broken") && failure.contains("asserting.java:"), failure);
@@ -105,10 +101,7 @@ class TestKitTest extends ScriptPromise {
                         """
                                 .formatted(call),
                         folder);
-        var cluster =
-                Cluster.of(folder.resolve("asserting.java"), script.script("asserting"))
-                        .simVersion(SimVersion.LATEST)
-                        .start();
+        var cluster = Cluster.of(folder.resolve("asserting.java"), script.script("asserting")).start();
         cluster.advance(Duration.ofSeconds(1));
         String failure = assertThrows(AssertionError.class, cluster::close).getMessage();
         assertTrue(failure.contains("broken") && failure.contains("asserting.java:1"), failure);

@@ -7,6 +7,8 @@ import module java.base;
 import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.finding.Code;
+import bench.finding.Finding;
+import bench.scenario.SeedText;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
 import bench.verify.TestService;
@@ -22,6 +24,11 @@ class FailureMemoryTest {
     private static final String STILL_FAILS = CodeText.of(Code.REMEMBERED_RUN_FAILS);
     private static final String FIXED = CodeText.of(Code.REMEMBERED_FAILURE_FIXED);
     private static final String SCENARIO_FAILS = CodeText.of(Code.REMEMBERED_SCENARIO_FAILS);
+
+    /** The seed of a failure that this simulator has saved. */
+    private static final String OWN_SEED = " --seed " + SeedText.of(1);
+
+    private static final String SAVED_RUN = "test -w broadcast --node-count 5 --time-limit 2" + OWN_SEED + "\n";
 
     @TempDir private Path folder;
 
@@ -62,7 +69,7 @@ class FailureMemoryTest {
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
     }
 
-    /** Releases with an older version of the simulator named the file after either order of the operations. */
+    /** Earlier releases named the file after either order of the operations. */
     @Tag("slow")
     @Test
     void aFailureIsFoundUnderEachOrderOfWithout() throws IOException {
@@ -73,7 +80,7 @@ class FailureMemoryTest {
             Files.writeString(
                     Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"))
                             .resolve("lin-kv-%08x.command".formatted(List.of(stored.split(" ")).hashCode())),
-                    stored + " --seed 1");
+                    stored + OWN_SEED);
             assertTrue(run(0, test.formatted("cas,read") + " --bin node.java").contains(FIXED), order);
         }
     }
@@ -82,11 +89,11 @@ class FailureMemoryTest {
     void aScenarioThatACorrectNodeFailsIsForgotten() throws IOException {
         write("broadcast.java");
         Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
-        Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1v6\n");
+        Files.writeString(kept.resolve("3b.command"), SAVED_RUN);
         Files.writeString(
                 kept.resolve("3b.scenario"),
                 """
-                test -w broadcast --nodes n0,n1 --seed 1v6
+                test -w broadcast --nodes n0,n1 --seed 1
                 ----
                 1.1 s  cut n0 | n1
                 1.2 s  n0 broadcast 1
@@ -97,14 +104,14 @@ class FailureMemoryTest {
         assertFalse(Files.exists(kept));
     }
 
-    /** Releases with an older version of the simulator shrank failures to two nodes, where this one sends nothing. */
+    /** Earlier releases shrank failures to two nodes, where this one sends nothing. */
     @Tag("slow")
     @Test
     void aScenarioThatFailsOnlyWithFewerNodesThanItsRunIsForgotten() throws IOException {
         Files.copy(Shell.home().resolve("tests/broken/RingMessages.java"), folder.resolve("RingMessages.java"));
         write("tests/good/broadcast_around_a_ring.java");
         Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
-        Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1\n");
+        Files.writeString(kept.resolve("3b.command"), SAVED_RUN);
         Files.writeString(
                 kept.resolve("3b.scenario"),
                 """
@@ -122,11 +129,11 @@ class FailureMemoryTest {
     void aScenarioWithTooFewNodesForTheFixWarnsOnlyWhileItsBugIsThere() throws IOException {
         write("lib/examples/flooding.java");
         Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
-        Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1v6\n");
+        Files.writeString(kept.resolve("3b.command"), SAVED_RUN);
         Files.writeString(
                 kept.resolve("3b.scenario"),
                 """
-                test -w broadcast --nodes n0,n1 --seed 1v6
+                test -w broadcast --nodes n0,n1 --seed 1
                 ----
                 2 s  cut n0 | n1
                 3 s  n0 broadcast 0
@@ -153,20 +160,30 @@ class FailureMemoryTest {
                                 + "    while 'n1' in body.get('node_ids', []): pass\n");
         assertTrue(node.toFile().setExecutable(true));
         Path command = Files.createDirectories(folder.resolve(".maelstrom-failures/node.py")).resolve("1.command");
-        Files.writeString(command, "test -w echo --node-count 2 --time-limit 1 --seed 1v6\n");
+        Files.writeString(command, "test -w echo --node-count 2 --time-limit 1" + OWN_SEED + "\n");
 
         Shell.Result result =
                 MaelstromCommand.runImpatiently(Shell.in(folder), "challenge", "1", "node.py", "--other-runs", "1");
         assertEquals(0, result.status(), result.out() + result.err());
-        String undecided = CodeText.of(Code.REMEMBERED_RUN_UNDECIDED);
+        Finding finding = Finding.of(Code.REMEMBERED_RUN_UNDECIDED).with("files", folder.relativize(command));
+        String undecided = CodeText.of(finding);
         assertTrue(result.out().contains("warning: " + undecided), result.out());
-        assertTrue(
-                result.out()
-                        .lines()
-                        .anyMatch(line -> line.contains(undecided) && line.endsWith(" .maelstrom-failures/node.py")),
-                result.out());
         assertFalse(result.out().contains(FIXED), result.out());
         assertTrue(Files.exists(command));
+    }
+
+    /** The saved run has no transactions that depend on each other, and so gives the checker nothing to judge. */
+    @Test
+    void aRunWithNothingToCheckFixesNothing() throws IOException {
+        write("txn.java");
+        Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
+        String command = "test -w txn-rw-register --node-count 1 --time-limit 1 --rate 0.1" + OWN_SEED;
+        Files.writeString(kept.resolve("6a.command"), command);
+
+        String out = run(0, "challenge 6a node.java --other-runs 1");
+        assertFalse(out.contains(FIXED), out);
+        assertTrue(out.contains("To forget it, delete .maelstrom-failures/node.java/6a.command"), out);
+        assertEquals(List.of("6a.command"), names());
     }
 
     private List<String> names() throws IOException {
@@ -185,7 +202,7 @@ class FailureMemoryTest {
         assertEquals(first, Files.readString(remembered().get(2)));
 
         Files.delete(remembered().getLast());
-        Files.writeString(remembered().getLast(), "test -w broadcast --node-count 5 --time-limit 2 --seed 1v6\n");
+        Files.writeString(remembered().getLast(), SAVED_RUN);
         assertTrue(run(1, "challenge 3c node.java").contains(STILL_FAILS + ": .maelstrom-failures/node.java/3c.2."));
         assertEquals(List.of("3c.2.command", "3c.2.scenario", "3c.command"), names(), "it has not been replayed");
 
@@ -223,7 +240,7 @@ class FailureMemoryTest {
         Path memory = folder.resolve(".maelstrom-failures/node.java");
         assertEquals(List.of(memory.resolve("3c.command"), memory.resolve("3c.scenario")), remembered());
         String again = run(1, "challenge 3c node.java");
-        assertTrue(again.contains("--seed 7v6") && again.contains(STILL_FAILS), again);
+        assertTrue(again.contains("--seed 7") && again.contains(STILL_FAILS), again);
 
         Files.writeString(remembered().getFirst(), "nonsense\n");
         assertTrue(run(254, "challenge 3c node.java").contains("3c.command: expected"));

@@ -54,7 +54,7 @@ counter.java                          | -w g-counter                       |    
 
     /** Runs a test to its end, when all files of the run are written. */
     private RunReport officialReport(String program, String arguments) throws Exception {
-        TestOptions options = Scripts.parse(List.of(arguments.split(" ")), 1).withLatestSimVersion();
+        TestOptions options = Scripts.parse(List.of(arguments.split(" ")), 1);
         TestSpec spec = TestSpec.of(Shell.home().resolve(program).toString(), options).withEngine(EngineKind.SIM);
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         Context context = Contexts.of(Shell.in(folder), printed, printed, 1, Context.NodeLimits.DEFAULT);

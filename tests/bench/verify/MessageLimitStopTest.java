@@ -61,7 +61,7 @@ class MessageLimitStopTest {
     @Test
     void theFailureIsTheLimitAloneWithItsProfile() throws IOException {
         writeNode(KEEPS_ALL, WASTEFUL_COPIES);
-        String out = runFailing("challenge 3e node.java --search-seed 1v6");
+        String out = runFailing("challenge 3e node.java --search-seed 1");
 
         StoredRun run = lastRun();
         LimitStop stop = LimitStop.inResults(run.readableResults()).orElseThrow();
@@ -95,7 +95,7 @@ class MessageLimitStopTest {
     @Test
     void otherCommandsShowTheStopButNoRateAsAResult() throws IOException {
         writeNode(KEEPS_ALL, WASTEFUL_COPIES);
-        runFailing("challenge 3e node.java --seed 1v6");
+        runFailing("challenge 3e node.java --seed 1");
         String headline = lastRun().findings().errors().getFirst().title();
 
         String why = runFailing("why");
@@ -112,9 +112,8 @@ class MessageLimitStopTest {
         assertTrue(html.contains("begun before the run was stopped"));
     }
 
-    /** An older version is one reason for a whole run. */
     @ParameterizedTest
-    @ValueSource(strings = {"--seed 1v6 --json result.json", "--seed 1v5", "--seed 1v6 --rate 50"})
+    @ValueSource(strings = {"--seed 1 --json result.json", "--seed 1 --rate 50"})
     void theseOptionsKeepTheWholeRun(String options) throws IOException {
         writeNode(KEEPS_ALL, WASTEFUL_COPIES);
         runFailing("challenge 3e node.java " + options);

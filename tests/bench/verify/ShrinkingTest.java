@@ -31,7 +31,7 @@ class ShrinkingTest {
 
     @Test
     void theOfficialRunIsShrunkAndStaysStored() throws IOException {
-        String out = run(1, "challenge 3c --engine sim --seed 1v6", NEVER_RETRIES);
+        String out = run(1, "challenge 3c --engine sim --seed 1", NEVER_RETRIES);
         assertTrue(out.matches("(?s).*✗ Invalid: lost.*shrunk from \\d+ operations to 2\\).*"), out);
         assertTrue(out.contains("bench → n0,n1 "), out);
         assertEquals(1, out.lines().filter(line -> line.contains("per operation")).count(), out);
@@ -44,7 +44,7 @@ class ShrinkingTest {
     /** A limit of 0 s is over at once on any machine. Without it, shrinking leaves two operations. */
     @Test
     void theTimeLimitAlsoEndsTheShrinkingThatATestStartsByItself() {
-        String command = "challenge 3c --engine sim --search-seed 1v6 --shrink-time ";
+        String command = "challenge 3c --engine sim --search-seed 1 --shrink-time ";
         String hurried = run(1, command + "0", NEVER_RETRIES);
         assertTrue(hurried.contains("✗ Invalid: lost") && hurried.contains("--shrink-time"), hurried);
         assertFalse(hurried.contains("operations to 2)"), hurried);
@@ -56,8 +56,7 @@ class ShrinkingTest {
 
     @Test
     void aSeedWithoutALevelShowsItsOwnRunAndSaysThatStepsAreSelected() throws IOException {
-        String out =
-                run(1, "test -w broadcast --nemesis partition --time-limit 20 --rate 10 --seed 1v6", NEVER_RETRIES);
+        String out = run(1, "test -w broadcast --nemesis partition --time-limit 20 --rate 10 --seed 1", NEVER_RETRIES);
         assertFalse(out.contains("Shrunk"), out);
         assertTrue(out.contains("the rest"), out);
         assertEquals(Trace.Extent.SELECTION, trace().extent());

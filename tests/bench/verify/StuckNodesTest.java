@@ -44,7 +44,7 @@ class StuckNodesTest {
 
     @Test
     void theShrunkRunHasTheFaultTheRequestAndOneRepetition() throws IOException {
-        run(1, TEST + "stuck.java --seed 1v6 --shrink");
+        run(1, TEST + "stuck.java --seed 1 --shrink");
         Files.copy(folder.resolve("store/latest/shrunk.scenario"), folder.resolve("small"));
         run(0, "test --scenario small --bin fixed.java");
 
@@ -63,14 +63,14 @@ class StuckNodesTest {
 
     @Test
     void theHeadlineIsAboutTheRecovery() {
-        JsonResult result = JsonResult.run(folder, (TEST + "stuck.java --seed 1v6").split(" "));
+        JsonResult result = JsonResult.run(folder, (TEST + "stuck.java --seed 1").split(" "));
         assertEquals(List.of("failed-requests", "never-succeeded"), result.codes().subList(0, 2));
     }
 
     @Test
     void aSweepFailsItAndAPlainTestKeepsUpstreamsVerdict() {
-        run(1, TEST + "stuck.java --seeds 1..3v6");
-        String plain = run(1, TEST.replace("--require liveness ", "") + "stuck.java --seed 1v6").out();
+        run(1, TEST + "stuck.java --seeds 1..3");
+        String plain = run(1, TEST.replace("--require liveness ", "") + "stuck.java --seed 1").out();
         assertTrue(plain.contains("Invalid: never-succeeded\n"), plain);
     }
 
@@ -116,10 +116,9 @@ class StuckNodesTest {
         assertTrue(message.contains("makes no progress"), message);
     }
 
-    /** Neither an older version nor upstream Maelstrom has one. */
+    /** Upstream Maelstrom has none. */
     @Test
     void starvationIsRefusedWhereThereIsNoRecoveryPhase() {
-        assertTrue(run(254, TEST + "stuck.java --allow-starvation --seed 1v4").err().contains("version 5"));
         assertTrue(
                 run(254, "test -w echo --bin stuck.java --allow-starvation --engine jepsen")
                         .err()

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TestServiceTest {
 
     private static final TestOptions ECHO =
-            TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).seed(1).build().withLatestSimVersion();
+            TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).seed(1).build();
     private static final TestSpec CORRECT =
             TestSpec.of(Shell.home().resolve("echo.java").toString(), ECHO)
                     .withEngine(EngineKind.SIM)
@@ -110,7 +110,7 @@ class TestServiceTest {
         int stored = 0;
         for (String command : List.of("test --shrink", "why")) {
             MaelstromCommand.run(
-                    folder, (command + " -w echo --node-count 1 --time-limit 2 --seed 1v6 --bin " + script).split(" "));
+                    folder, (command + " -w echo --node-count 1 --time-limit 2 --seed 1 --bin " + script).split(" "));
             assertEquals(++stored, StoredRun.allIn(folder.resolve("store")).size(), "shrinking stores no further run");
             String text = Files.readString(folder.resolve("store/latest/shrunk.scenario"));
             assertTrue(text.contains("IllegalStateException"), text);
@@ -135,13 +135,7 @@ class TestServiceTest {
     @Tag("slow")
     @Test
     void aStormStaysAWarningAfterTheRestartInRealTime() throws Exception {
-        TestOptions options =
-                TestOptions.builder("broadcast")
-                        .nodeCount(2)
-                        .timeLimitSeconds(1)
-                        .seed(1)
-                        .build()
-                        .withLatestSimVersion();
+        TestOptions options = TestOptions.builder("broadcast").nodeCount(2).timeLimitSeconds(1).seed(1).build();
         TestResult result =
                 service.run(
                         TestSpec.of(Shell.home() + "/tests/benchmarks/nodes/traffic.java", options)

@@ -29,9 +29,9 @@ class ValidReplayTest {
             delimiter = '|',
             textBlock =
                     """
-                    1 | --search-seed 1v6 | glob.glob("store/echo/*/results.edn")
-                    2 | --search-seed 1v6 | glob.glob("store/echo/*/results.edn")
-                    1 | --seeds 1..1v6    | nodes == 2
+                    1 | --search-seed 1 | glob.glob("store/echo/*/results.edn")
+                    2 | --search-seed 1 | glob.glob("store/echo/*/results.edn")
+                    1 | --seeds 1..1    | nodes == 2
                     """)
     void theFirstRunsExceptionIsPrinted(int processors, String runs, String condition, @TempDir Path folder)
             throws IOException {

@@ -168,7 +168,7 @@ class QuietRunTest {
                 test.startsWith("-")
                         ? Scripts.parse(List.of((test + " --require liveness,safety").split(" ")), 1)
                         : Catalogue.require(test).test().withSeed(1);
-        return options.with(TestOption.QUIET_RUN, true).withLatestSimVersion();
+        return options.with(TestOption.QUIET_RUN, true);
     }
 
     private static RunResult run(String test, String node) {
@@ -241,11 +241,6 @@ class QuietRunTest {
         String stored = new Scenario("", run.test().withPlan(plan(run)), List.of(), "").write();
         RunResult replay = run(Scripts.parse(Scripts.scenario(stored)), habit);
         assertEquals(List.of(anomaly), replay.reason().anomalies(), "as a stored scenario");
-    }
-
-    @Test
-    void anOldVersionAcceptsAListedOffsetOfNull() {
-        assertEquals("valid", run(quietRun("5a").with(TestOption.SIM_VERSION, 4), "lists-null").reason().toString());
     }
 
     @Tag("slow")

@@ -29,7 +29,7 @@
  * lasted, except for final reads. In workloads whose requests can conflict, the error codes 0, 11, 14, 20, 21, 22 and
  * 30 are allowed, and so is any failure in the bursts of a stressed run.
  *
- * <p>A run without a recovery phase, as on upstream Maelstrom or in versions 1 to 4 of the simulator, has two weaker
- * substitutes: the outage rule also applies after faults, and {@link RareFailures} warns of a key that seems stuck.
+ * <p>A run without a recovery phase, as on upstream Maelstrom, has two weaker substitutes: the outage rule also
+ * applies after faults, and {@link RareFailures} warns of a key that seems stuck.
  */
 package bench.check.liveness;

@@ -25,9 +25,9 @@ import bench.program.BinParser;
 import bench.program.BuildException;
 import bench.program.ShellWords;
 import bench.program.discover.ProgramFinder;
-import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
+import bench.run.TestOptions.Waiver;
 import bench.run.result.Judge;
 import bench.scenario.Steps;
 import bench.search.pool.Worker;
@@ -166,7 +166,7 @@ public final class CompareCommand extends Subcommand {
             Player player = cli.engines.sim().player(request);
             own = play(player, options, runs == null ? SIM_RUNS : runs);
             if (store.isPresent()) { // Maelstrom's first operations leave no time for staggered starts
-                replays = play(player, options.waiving(Rule.STAGGER_STARTS).withPlan(plan(options, store.get())),
+                replays = play(player, options.waiving(Waiver.STAGGERED_STARTS).withPlan(plan(options, store.get())),
                         REPLAYS);
             }
         } else {

@@ -39,7 +39,7 @@ public final class HuntOptions {
     private String otherRuns;
 
     @Option(names = "--search-seed", paramLabel = "N", description = OURS + "Repeats a test with its search.%nThe "
-            + "same N gives the same runs on every machine with the same --sim-version. Default: random, or "
+            + "same N gives the same runs on every machine with this simulator. Default: random, or "
             + FIXED_SEED + " where the variable CI is set.")
     private Long searchSeed;
 
@@ -53,7 +53,7 @@ public final class HuntOptions {
 
     @Option(names = "--seeds", paramLabel = "FROM..TO", description = OURS + "Runs these seeds on all cores, and stops "
             + "at the first failure (sim). Only a failing run is stored. With --scenario, each seed drops or delays a "
-            + "different message between nodes. 1..9v2 are seeds of --sim-version 2.")
+            + "different message between nodes.")
     private String seeds;
 
     @Option(names = "--keep-going", description = OURS + "With --seeds, continues after a failure. The first 20 "

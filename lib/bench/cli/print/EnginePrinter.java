@@ -18,7 +18,7 @@ record EnginePrinter(Context context) {
         switch (engine) {
             case SimEngine sim -> {
                 String place = sim.runsInProcess(request) ? "in this JVM, " : "";
-                String seed = SeedText.of(request.options());
+                String seed = SeedText.of(request.options().seed());
                 String repeats = sim.isDeterministic(request) ? "repeats" : "may not repeat";
                 out.printf("Engine: sim (%svirtual time; --seed %s %s this run)%n", place, seed, repeats);
             }

@@ -25,7 +25,7 @@ record FailureCommand(Context context, TestSpec spec, TestResult result) {
         }
         TestOptions options = origin().runBeforeElectionCheck().orElseGet(origin()::originalRun).test();
         if (result.ranOn(EngineKind.SIM)) {
-            return commandArguments(options, List.of("--seed", SeedText.of(options)));
+            return commandArguments(options, List.of("--seed", SeedText.of(options.seed())));
         }
         return commandArguments(options, List.of("--engine", result.engine()));
     }

@@ -84,7 +84,7 @@ final class FailureOrigin {
 
     /** Returns the value for {@code --search-seed}. Only for a test that the search has failed. */
     String searchSeed() {
-        return SeedText.ofSearch(runs.finder().orElseThrow().seed(), spec.options());
+        return SeedText.of(runs.finder().orElseThrow().seed());
     }
 
     /** Returns what the race detector has found. Only for a test that the search has failed with a data race. */

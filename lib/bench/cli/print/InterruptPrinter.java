@@ -73,7 +73,7 @@ public final class InterruptPrinter implements TestListener {
 
     private void onRun(RunResult run, boolean isSimulated) {
         if (run.ending().isFailure() && !run.simulatorGaveUp()) {
-            TestOptions options = isSimulated ? run.test() : run.test().reset(TestOption.SEED, TestOption.SIM_VERSION);
+            TestOptions options = isSimulated ? run.test() : run.test().reset(TestOption.SEED);
             failure = Optional.of(new Failure(run, options, Optional.empty()));
         }
     }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.course.LevelSoak;
 import bench.report.explain.FindingText;
+import bench.run.SimVersion;
 import bench.run.result.Reason;
 import bench.scenario.SeedText;
 import bench.search.seeds.Tally;
@@ -33,9 +34,8 @@ public final class SoakTable {
     public SoakTable(Function<List<String>, Optional<SoakTask>> tasks, List<Tally> totals) {
         this.tasks = tasks;
         for (Tally total : totals) {
-            this.totals.put(LevelSoak.parse(total.command()).stream()
-                    .flatMap(soak -> Stream.of(soak.title(), soak.title() + ", sim version " + soak.simVersion()))
-                    .filter(title -> !this.totals.containsKey(title)).findFirst()
+            this.totals.put(LevelSoak.parse(total.command()).map(LevelSoak::title)
+                    .filter(title -> !this.totals.containsKey(title))
                     .orElse(String.join(" ", total.command())), total);
         }
     }
@@ -78,7 +78,7 @@ public final class SoakTable {
             out.println("\n" + heading + ", run " + failure.seed() + ": " + failure.describe());
             Optional.ofNullable(failure.test()) // earlier versions have not written it down
                     .or(() -> repeat(total, failure.seed()))
-                    .ifPresent(command -> out.println("  " + SeedText.shorten(command)));
+                    .ifPresent(command -> out.println("  " + labelled(command, total)));
         }
         if (failures.size() > MOST_NAMED) {
             out.println("\n  and " + (failures.size() - MOST_NAMED) + " more");
@@ -92,8 +92,12 @@ public final class SoakTable {
         runs.forEach((warning, some) -> {
             out.println("\n! " + title + ", run " + some.getFirst()
                     + (some.size() > 1 ? " and " + (some.size() - 1) + " more" : "") + ": valid, but " + warning);
-            repeat(total, some.getFirst()).ifPresent(command -> out.println("  " + SeedText.shorten(command)));
+            repeat(total, some.getFirst()).ifPresent(command -> out.println("  " + labelled(command, total)));
         });
+    }
+
+    private static String labelled(String command, Tally total) {
+        return SeedText.shorten(command, SimVersion.ofStored(total.command()));
     }
 
     private Optional<String> repeat(Tally total, long run) {

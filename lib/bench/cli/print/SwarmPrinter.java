@@ -30,7 +30,7 @@ record SwarmPrinter(Context context, TestSpec spec) {
         TerminalStream out = context.out();
         boolean isOverLimits = verdictSoFar == VerdictSoFar.OVER_LIMITS;
         String runs = describeRuns(result, swarm, isOverLimits).map(text -> text + "; ").orElse("");
-        String seed = SeedText.ofSearch(result.seed(), spec.options());
+        String seed = SeedText.of(result.seed());
         out.println("Search      " + runs + "--search-seed " + seed + " repeats it");
 
         if (result.error().isPresent()) {

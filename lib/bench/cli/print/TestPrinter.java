@@ -185,7 +185,7 @@ public final class TestPrinter implements TestListener {
 
         boolean isSimulated = result.ranOn(EngineKind.SIM);
         if (options.isQuietRun()) {
-            TestOptions repeated = isSimulated ? options : options.reset(TestOption.SEED, TestOption.SIM_VERSION);
+            TestOptions repeated = isSimulated ? options : options.reset(TestOption.SEED);
             String repeatLine = RepeatLine.of(plan().spec(), repeated);
             pendingErrors.setRepeatLine(repeatLine);
             out.println(repeatLine);
@@ -199,7 +199,7 @@ public final class TestPrinter implements TestListener {
 
         boolean hasWrongAnswer = run.failure().isEmpty() && !Judge.exceedsOnlyLimits(result.results());
         if (isSimulated && hasWrongAnswer) {
-            Arguments withSeed = whyCommand.with(List.of("--seed", SeedText.of(options)));
+            Arguments withSeed = whyCommand.with(List.of("--seed", SeedText.of(options.seed())));
             out.println("Find the step that caused it:  " + ShellWords.join(withSeed.all()));
         }
     }

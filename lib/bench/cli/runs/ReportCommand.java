@@ -8,7 +8,6 @@ import bench.cli.Subcommand;
 import bench.report.StoredRun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom report}: makes the report of a run again, and opens it. */
@@ -18,9 +17,6 @@ public final class ReportCommand extends Subcommand {
     @Parameters(arity = "0..1", paramLabel = "RUN",
             description = "The folder of the run. Default: store/latest, the last run that finished.")
     private Path folder;
-
-    @Option(names = "--open", hidden = true, description = "Does nothing: the report is opened anyway.")
-    private boolean open;
 
     @Override
     public Integer call() throws IOException {

@@ -105,11 +105,11 @@ public final class ChallengeCommand extends Subcommand {
     }
 
     /**
-     * Returns the first option that makes the test differ from the level's test, if there is one. A seed, a version of
-     * the simulator and additional requirements make no difference.
+     * Returns the first option that makes the test differ from the level's test, if there is one. A seed, its label and
+     * additional requirements make no difference.
      */
     private Optional<String> optionThatChangesTest(TestOptions official) {
-        TestOptions actual = flags.test.over(official.withLatestSimVersion()).validated();
+        TestOptions actual = flags.test.over(official).validated();
         if (!actual.required().containsAll(official.required())) {
             return Optional.of("--require");
         }

@@ -10,6 +10,7 @@ import bench.cli.DebugLauncher;
 import bench.cli.RootCommand;
 import bench.cli.options.Validation;
 import bench.cli.print.FindingPrinter;
+import bench.run.SimVersion;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 import bench.verify.plan.TestPlan;
@@ -63,12 +64,15 @@ final class CompletedCommand {
     }
 
     ManyRuns manyRuns(TestPlan plan) {
-        return new ManyRuns(cli, plan, input.flags.search, argumentsOfOneRun().startingWith("test"));
+        Arguments stored = SimVersion.labelled(argumentsOfOneRun().startingWith("test"));
+        return new ManyRuns(cli, plan, input.flags.search, stored);
     }
 
-    /** Prints the notes on the options, except with {@code --shard}, whose stdout must be JSON. */
+    /** Prints the notes on the options. The stdout of {@code --shard} must be JSON, so a shard only warns on stderr. */
     void printNotes() {
-        if (!input.flags.search.isShard()) {
+        if (input.flags.search.isShard()) {
+            input.noteOnOtherSimulator().ifPresent(context.err()::println);
+        } else {
             context.out().print(notes);
         }
     }

@@ -26,6 +26,6 @@ public final class TestCommand extends Subcommand {
     public static TestOptions parse(List<String> words) {
         TestFlags flags = new TestFlags();
         flags.parser().parseArgs(words.toArray(String[]::new));
-        return flags.test.over(TestOptions.DEFAULTS.withLatestSimVersion()).validated();
+        return flags.test.over(TestOptions.DEFAULTS).validated();
     }
 }

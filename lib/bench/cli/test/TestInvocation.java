@@ -7,6 +7,7 @@ import bench.cli.RootCommand;
 import bench.cli.Subcommand;
 import bench.cli.options.Validation;
 import bench.program.ShellWords;
+import bench.report.StoredRun;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
@@ -75,9 +76,13 @@ final class TestInvocation {
         return new TestDispatcher(completeWithDefaults(), service, grading).run();
     }
 
-    /** Runs the command {@code why}, and returns its exit status. */
-    int explain() throws IOException, InterruptedException {
-        return new WhyRunner(completeWithDefaults(), service).run();
+    /**
+     * Runs the command {@code why}, and returns its exit status.
+     *
+     * @param stored the run that the options come from; empty if the user has typed them
+     */
+    int explain(Optional<StoredRun> stored) throws IOException, InterruptedException {
+        return new WhyRunner(completeWithDefaults(), service).run(stored);
     }
 
     private CompletedCommand completeWithDefaults() throws IOException {

@@ -29,7 +29,7 @@ public final class WhyCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!typed().all().isEmpty()) {
-            return explain(flags, typed());
+            return explain(flags, typed(), Optional.empty());
         }
         return explainStoredRun(lastFailure(context().resolve("store")));
     }
@@ -48,14 +48,16 @@ public final class WhyCommand extends Subcommand {
 
         List<String> command = StoredCommand.read(failed.folder()).orElseThrow().command();
         Arguments arguments = new Arguments(command.subList(1, command.size())); // without the subcommand
-        return explain(TestFlags.parse("the last failing run", arguments.all(), context()), arguments);
+        TestFlags storedFlags = TestFlags.parse("the last failing run", arguments.all(), context());
+        return explain(storedFlags, arguments, Optional.of(failed));
     }
 
-    private int explain(TestFlags testFlags, Arguments arguments) throws IOException, InterruptedException {
+    private int explain(TestFlags testFlags, Arguments arguments, Optional<StoredRun> stored)
+            throws IOException, InterruptedException {
         String bin = testFlags.requireBin("why", "maelstrom why alone explains the last failing run. For another one, "
                 + "give it the options of maelstrom test, with --bin", context());
         TestInvocation invocation = new TestInvocation(this, new TestInput(testFlags, bin, arguments));
-        return invocation.reportingErrors(invocation::name, invocation::explain);
+        return invocation.reportingErrors(invocation::name, () -> invocation.explain(stored));
     }
 
     /** Returns the run that failed last in a store, and prints which run that is. */

@@ -7,6 +7,7 @@ import bench.base.Context;
 import bench.check.Status;
 import bench.cli.WhyInvestigation;
 import bench.cli.options.HuntOptions;
+import bench.report.StoredRun;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
@@ -27,8 +28,12 @@ final class WhyRunner {
         this.input = command.input;
     }
 
-    /** Runs the command, and returns its exit status. */
-    int run() throws IOException, InterruptedException {
+    /**
+     * Runs the command, and returns its exit status.
+     *
+     * @param stored the run that the options come from; empty if the user has typed them
+     */
+    int run(Optional<StoredRun> stored) throws IOException, InterruptedException {
         HuntOptions search = input.flags.search;
         Optional<String> simOnly = Optional.of("why");
         search.check(input.optionThatDisablesSearch(simOnly));
@@ -54,7 +59,8 @@ final class WhyRunner {
         if (hasSeeds) {
             return explainFirstFailingSeed(plan);
         }
-        TestResult result = new WhyInvestigation(service, plan).explain();
+        WhyInvestigation investigation = new WhyInvestigation(service, plan);
+        TestResult result = stored.isPresent() ? investigation.explainStored(stored.get()) : investigation.explain();
         return publishExplanation(result);
     }
 

@@ -42,7 +42,12 @@ public final class ProcessFallback {
 
     /** Whether the simulator gave up on an in-process run, for a reason that processes may not have. */
     static boolean isNeededAfter(RunResult run) {
-        return run.simulatorGaveUp() && !NOT_HELPED_BY_PROCESSES.contains(run.failure().orElseThrow().kind());
+        return run.failure().filter(ProcessFallback::mayAvoid).isPresent();
+    }
+
+    /** Whether separate processes may avoid this failure of an in-process node. */
+    public static boolean mayAvoid(NodeFailure failure) {
+        return failure.mayPassInRealTime() && !NOT_HELPED_BY_PROCESSES.contains(failure.kind());
     }
 
     /**

@@ -13,10 +13,10 @@ import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.external.ExternalSimNode;
-import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.Simulator;
 import bench.run.TestOptions;
+import bench.run.TestOptions.Waiver;
 import bench.run.TestRun;
 import bench.run.result.RunResult;
 
@@ -113,7 +113,7 @@ final class StartupTrial {
     private RunResult simulate(int nodeCount, Journal journal) {
         List<String> ids = options.settings().nodes().subList(0, nodeCount);
         // Staggered starts would let timers fire, and a bug in a timer would then fail the trial.
-        TestOptions idle = options.withNodes(ids).withPlan(NO_OPERATIONS).waiving(Rule.STAGGER_STARTS);
+        TestOptions idle = options.withNodes(ids).withPlan(NO_OPERATIONS).waiving(Waiver.STAGGERED_STARTS);
         try (NodeDisks disks = NodeDisks.temporary();
                 var _ = context.activities().begin(activity)) {
             NodeFactory observedNodes = processes.madeBy(this::createObservedNode);

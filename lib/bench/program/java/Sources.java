@@ -185,6 +185,11 @@ public final class Sources {
         return hidingHelper().filter(line -> line.startsWith("package"));
     }
 
+    /** The included file that is the helper. If none has the helper's name, the script itself has its code. */
+    public Path helper() {
+        return contents.keySet().stream().filter(file -> file.endsWith("Maelstrom.java")).findFirst().orElse(script);
+    }
+
     /** All source files, the script first. */
     List<Path> files() {
         return List.copyOf(contents.keySet());

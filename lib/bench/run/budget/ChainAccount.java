@@ -2,6 +2,7 @@ package bench.run.budget;
 
 import module java.base;
 import bench.history.Event;
+import bench.net.Header;
 import bench.net.Message;
 
 /**
@@ -41,7 +42,6 @@ final class ChainAccount {
     private static final int MESSAGES_PER_LOSS = 2;
 
     private final int nodes;
-    private final Predicate<String> isReplyBody;
 
     /** The size of one flood: a message and its reply between all pairs of nodes. */
     private final long floodMessages;
@@ -83,8 +83,7 @@ final class ChainAccount {
         }
     }
 
-    ChainAccount(int nodes, Predicate<String> isReplyBody) {
-        this.isReplyBody = isReplyBody;
+    ChainAccount(int nodes) {
         this.nodes = nodes;
         this.floodMessages = 2L * nodes * nodes;
     }
@@ -95,7 +94,7 @@ final class ChainAccount {
      * @param isForClient whether a client is waiting. The message is then free, unless the client times out
      */
     Link extendChain(Link cause, Event.Send send, boolean isForClient) {
-        boolean isReply = isReplyBody.test(send.body());
+        boolean isReply = Header.isReply(send.body());
         int depth = isReply ? Math.max(0, cause.depth - 1) : cause.depth + 1;
         Chain chain = cause.chain;
         Link link = new Link(chain, depth);

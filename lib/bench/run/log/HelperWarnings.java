@@ -25,7 +25,7 @@ final class HelperWarnings {
     private static final Pattern REFUSAL =
             Pattern.compile("(?:.*? error \\d+: )?(?<refusal>(?<general>.*?)(?:(?:; it was| in \\{).*)?)");
 
-    /** A misuse that is recognized by its text, because released helpers have no code that tells it from others. */
+    /** A misuse that is recognized by its text, because the helper has no code that tells it from others. */
     private static final Pattern MISREAD_REPLY = Pattern.compile("the reply (?<type>\\S+) is read as ");
 
     /** Maelstrom's error code for a type that has no handler at all. */

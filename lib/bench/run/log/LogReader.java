@@ -8,8 +8,8 @@ import bench.history.Thrown.Fate;
 /**
  * Reads the log lines of all nodes of a run, and returns the exceptions that they report.
  *
- * <p>For a node that runs in-process, the log event already carries the exception. For processes, earlier helpers and
- * stored runs, there is only text: either a {@link HelperLine}, or whatever the node's language prints, which {@link
+ * <p>For a node that runs in-process, the log event already carries the exception. For processes and stored
+ * runs, there is only text: either a {@link HelperLine}, or whatever the node's language prints, which {@link
  * LoggedExceptions} recognizes. This class is the one place that turns such text into a {@link Thrown}.
  *
  * <p>The <i>helper</i> is the library that JBang scripts use to be a node. It logs the exceptions of their handlers.

@@ -11,7 +11,6 @@ import bench.history.Thrown;
 import bench.net.Header;
 import bench.net.Message;
 import bench.net.ReplyLinker;
-import bench.rules.Rule;
 import bench.run.TestOptions;
 import bench.run.log.LogReader;
 import bench.run.log.LostReplies;
@@ -22,8 +21,9 @@ import bench.run.log.Occurrence.Effect;
  * Fails a run in which a bug in a handler has made a client's request fail.
  *
  * <p>This class reads the exceptions and the ends of operations from the journal, and passes them to two independent
- * checks: the {@link ExceptionChecker} under {@link Rule#CHECK_HANDLERS}, and the {@link ConcurrentModificationChecker}
- * under {@link Rule#CHECK_CONCURRENT_MODIFICATION}.
+ * checks. The {@link ExceptionChecker} is for runs that tolerate failed requests, which would otherwise hide a
+ * malformed reply or an exception. The {@link ConcurrentModificationChecker} is for tests with requirements; a test
+ * without any keeps upstream Maelstrom's verdict.
  */
 public final class HandlerChecker implements Journal {
 
@@ -39,8 +39,8 @@ public final class HandlerChecker implements Journal {
     private final Map<String, String> lastRequestByClient = new HashMap<>();
 
     public HandlerChecker(TestOptions options) {
-        this.checksHandlers = options.follows(Rule.CHECK_HANDLERS);
-        this.checksRaces = options.follows(Rule.CHECK_CONCURRENT_MODIFICATION);
+        this.checksHandlers = options.rules().toleratesFailedRequests();
+        this.checksRaces = !options.required().isEmpty();
         this.exceptions = new ExceptionChecker(replies, options.newWorkload());
     }
 

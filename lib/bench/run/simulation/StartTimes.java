@@ -3,8 +3,8 @@ package bench.run.simulation;
 import module java.base;
 import bench.net.DeliveryCost;
 import bench.net.nemesis.Fates;
-import bench.rules.Rule;
 import bench.run.TestOptions;
+import bench.run.TestOptions.Waiver;
 
 /**
  * Decides when each simulated node starts and gets {@code init}.
@@ -26,9 +26,18 @@ public final class StartTimes {
 
     private StartTimes() {}
 
+    /**
+     * Whether the nodes start at different times. They do not in a scenario with a line before 1 s: that line would
+     * have to wait for the last node, and a partition from 0.1 s to 0.9 s would heal as soon as it begins.
+     */
+    public static boolean areStaggered(TestOptions options) {
+        boolean hasEarlyLine = options.hasPlan() && options.plan().hasStepBefore(SPREAD_NANOS);
+        return !hasEarlyLine && !options.waived().contains(Waiver.STAGGERED_STARTS);
+    }
+
     /** Returns when the last node starts. Clients begin once all nodes have answered {@code init}. */
     public static long lastNanos(TestOptions options) {
-        return options.follows(Rule.STAGGER_STARTS) ? SPREAD_NANOS : 0;
+        return areStaggered(options) ? SPREAD_NANOS : 0;
     }
 
     /**

@@ -39,6 +39,7 @@ public final class SteppedRun implements AutoCloseable {
     private final EventLoop loop;
     private final Journal journal;
     private final Testbed bed;
+    private final Function<NodeFailure, Optional<String>> adviser;
     private final Deque<Client> idleClients = new ArrayDeque<>();
     private final Set<String> killedNodes = new HashSet<>();
     private int nextProcess;
@@ -51,8 +52,8 @@ public final class SteppedRun implements AutoCloseable {
 
     /** A node has crashed, is stuck, or floods the network, so the simulation cannot go on. */
     public static final class BrokenException extends RuntimeException {
-        private BrokenException(NodeFailure failure) {
-            super(failure.node() + " " + failure.reason());
+        private BrokenException(NodeFailure failure, Optional<String> advice) {
+            super(failure.node() + " " + failure.reason() + advice.map("\n"::concat).orElse(""));
         }
     }
 
@@ -61,13 +62,16 @@ public final class SteppedRun implements AutoCloseable {
      *
      * @param events gets all events of the run
      * @param stuckTimeout how long a node may compute, or wait for anything but input, before it counts as stuck
+     * @param adviser returns what the user can do about a failure of a node, for the message of the exception
      */
     public SteppedRun(
             TestOptions options,
             NodeFactory nodes,
             Journal events,
             Duration stuckTimeout,
-            List<Supplier<InvariantChecker.Condition>> invariants) {
+            List<Supplier<InvariantChecker.Condition>> invariants,
+            Function<NodeFailure, Optional<String>> adviser) {
+        this.adviser = adviser;
         launcher = new SimulatedLauncher(options, nodes, disks::of, events, stuckTimeout, invariants);
         loop = launcher.loop;
         journal = Journal.all(List.of(events, launcher.budget, launcher.invariants));
@@ -273,7 +277,7 @@ public final class SteppedRun implements AutoCloseable {
             throw new AssertionError(String.join("\n", violation.get().proof().lines(Violation.Clients.BY_PROCESS)));
         }
         if (bed.failure().isPresent()) {
-            throw new BrokenException(bed.failure().get());
+            throw new BrokenException(bed.failure().get(), adviser.apply(bed.failure().get()));
         }
     }
 

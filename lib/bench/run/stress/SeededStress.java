@@ -8,7 +8,6 @@ import bench.net.nemesis.Fates.Delays;
 import bench.net.nemesis.Fates.Dice;
 import bench.net.nemesis.Fates.Latency;
 import bench.net.nemesis.Faults;
-import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.client.Stagger;
@@ -174,7 +173,7 @@ record SeededStress(TestOptions options) implements Stress {
     @Override
     public long recoveryNanos() {
         boolean isVeryLong = options.timeLimitSeconds() > LONGEST_OFFICIAL_TEST_SECONDS;
-        if (isVeryLong && !options.hasPlan() && !options.follows(Rule.TOLERATE_LAG)) {
+        if (isVeryLong && !options.hasPlan() && !options.rules().toleratesLag()) {
             return TimeUnit.SECONDS.toNanos(options.timeLimitSeconds());
         }
         return Faults.RECOVERY_NANOS;

@@ -11,9 +11,9 @@ import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.external.ExternalSimNode;
 import bench.node.go.RaceBuild;
-import bench.rules.Rule;
 import bench.run.Simulator;
 import bench.run.TestOptions;
+import bench.run.TestOptions.Waiver;
 import bench.run.TestRun;
 import bench.search.pool.SimulationPool;
 
@@ -90,7 +90,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration no
         int runCount = Math.clamp(NODE_STARTS / nodeCount, 1, MAX_RUNS);
         TestOptions usual =
                 official.stressed(RUN_SECONDS, OPERATIONS_PER_SECOND, FAULT_INTERVAL_SECONDS)
-                        .waiving(Rule.STAGGER_STARTS); // nodes that start early would use up the messages of a run
+                        .waiving(Waiver.STAGGERED_STARTS); // nodes that start early would use up the messages of a run
         TestOptions overlapping = usual.withClients(Math.max(2 * nodeCount, usual.settings().ownClients()));
 
         RandomGenerator random = new SplittableRandom(official.seed());

@@ -2,7 +2,6 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.check.liveness.Coordination;
-import bench.rules.Rule;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 
@@ -57,7 +56,7 @@ final class ElectionBugShrinker {
         }
         // A few seconds from the middle of the run cannot replace the whole run if the expected replies depend on
         // earlier requests, or if the bug may need a certain amount of data.
-        return !scenario.hasOwnRequests() && !scenario.follows(Rule.SHRINK_SIZES);
+        return !scenario.hasOwnRequests() && !scenario.rules().shrinksSizes();
     }
 
     /**

@@ -8,7 +8,6 @@ import bench.check.liveness.LivenessChecker;
 import bench.check.liveness.MajorityChecker;
 import bench.history.FaultType.Property;
 import bench.net.nemesis.MessageFault;
-import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.RequirementChecker;
@@ -87,8 +86,8 @@ final class PostRecoveryRequests {
 
     /** Whether the test repeats failed requests by itself, as a quiet run does, or a test that tolerates them. */
     private static boolean repeatsFailedRequests(TestOptions scenario) {
-        return scenario.follows(Rule.TOLERATE_FAILED_REQUESTS)
-                || scenario.follows(Rule.TOLERATE_STARVATION)
+        return scenario.rules().toleratesFailedRequests()
+                || scenario.rules().toleratesStarvation()
                 || scenario.hasOwnRequests();
     }
 

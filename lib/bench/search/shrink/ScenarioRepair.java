@@ -6,7 +6,6 @@ import bench.history.FaultType;
 import bench.history.Partition;
 import bench.net.nemesis.Faults;
 import bench.net.nemesis.MessageFault;
-import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.workload.generator.FinalPhase;
@@ -82,7 +81,7 @@ public final class ScenarioRepair {
      * {@link #complete} makes them again.
      */
     static TestOptions shrinkablePart(TestOptions scenario) {
-        if (scenario.follows(Rule.OPTIONAL_FINAL_READS)) {
+        if (!scenario.rules().needsFinalReads()) {
             return scenario;
         }
         List<Plan.Call> calls = scenario.plan().calls();
@@ -202,7 +201,7 @@ public final class ScenarioRepair {
     /** Returns the operations that each node gets in a scenario's final phase. Empty if it needs no final phase. */
     static List<Invocation> finalOperations(TestOptions scenario) {
         List<Invocation> work = scenario.plan().calls().stream().map(Plan.Call::invocation).toList();
-        if (work.isEmpty() || scenario.follows(Rule.OPTIONAL_FINAL_READS)) {
+        if (work.isEmpty() || !scenario.rules().needsFinalReads()) {
             return List.of();
         }
         Optional<FinalPhase> finalPhase = scenario.newWorkload().requests().finalPhase();

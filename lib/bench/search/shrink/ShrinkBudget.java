@@ -2,7 +2,6 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.engine.CostModel;
-import bench.rules.Rule;
 import bench.run.result.RunResult;
 import bench.search.Deadline;
 import bench.search.RecordedRun;
@@ -64,7 +63,7 @@ final class ShrinkBudget {
 
     private static double budgetMillis(RecordedRun original, CostModel costs) {
         double usualMillis = costs.shrinkBudgetMillis();
-        if (!original.test().follows(Rule.SHRINK_SIZES)) {
+        if (!original.test().rules().shrinksSizes()) {
             return usualMillis;
         }
         double sizeSearchMillis = SIZE_SEARCH_RUNS * costs.millis(original.result());

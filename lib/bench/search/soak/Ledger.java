@@ -1,6 +1,7 @@
 package bench.search.soak;
 
 import module java.base;
+import bench.run.SimVersion;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally;
 
@@ -13,7 +14,9 @@ public final class Ledger {
     private static final int RUNS_OF_A_PIECE = 10;
 
     private final Map<List<String>, Account> accounts = new LinkedHashMap<>();
-    private long end;
+
+    /** The number of the last run, by simulator. The soak of another simulator cannot be continued. */
+    private final Map<Integer, Long> ends = new HashMap<>();
 
     /** The numbers of the runs, and the pieces that they came in. */
     private record Account(BitSet ran, List<Tally> pieces) {
@@ -36,7 +39,7 @@ public final class Ledger {
                     + runs.range() + " are in two lines");
         }
         runs.stream().forEach(run -> account.ran.set((int) run));
-        end = Math.max(end, runs.last());
+        ends.merge(SimVersion.ofStored(piece.command()), runs.last(), Math::max);
         account.pieces.add(piece);
         accounts.put(piece.command(), account);
     }
@@ -54,9 +57,16 @@ public final class Ledger {
         }).toList();
     }
 
-    /** The sum of each challenge, in the order in which they came. All have the runs up to the last of any of them. */
+    /**
+     * The sum of each challenge, in the order in which they came. All of one simulator have the runs up to the last of
+     * any of them.
+     */
     public List<Tally> totals() {
-        return accounts.values().stream().map(account -> Tally.sum(new Seeds(1, end, 1, 1), account.pieces))
-                .map(Tally::excusingChance).toList();
+        return accounts.keySet().stream().map(this::total).toList();
+    }
+
+    private Tally total(List<String> command) {
+        Seeds all = new Seeds(1, ends.get(SimVersion.ofStored(command)), 1, 1);
+        return Tally.sum(all, accounts.get(command).pieces).excusingChance();
     }
 }

@@ -5,7 +5,6 @@ import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.node.NodeFailure;
-import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -235,8 +234,7 @@ public final class SwarmSearch {
      * catching up on a large backlog can look like a message storm.
      */
     static boolean isOverwhelmed(RunResult run) {
-        return run.test().follows(Rule.TOLERATE_LAG)
-                && run.failure().filter(NodeFailure::isExcessiveTraffic).isPresent();
+        return run.test().rules().toleratesLag() && run.failure().filter(NodeFailure::isExcessiveTraffic).isPresent();
     }
 
     /**

@@ -4,8 +4,5 @@
  * <p>{@link RunTable} lists the kinds of runs, {@link WorkBudget} decides how many runs each kind gets, and
  * {@link SwarmPlan} puts these runs in order. {@link SwarmSearch} then executes the plan, and returns a
  * {@link SwarmResult}.
- *
- * <p>Released seeds and soak files depend on every number that shapes a run here, so a change needs a new
- * {@link bench.rules.Rule}.
  */
 package bench.search.swarm;

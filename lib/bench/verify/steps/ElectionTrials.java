@@ -111,7 +111,6 @@ final class ElectionTrials {
                 .with(TestOption.RATE, 0.0)
                 .with(TestOption.REQUIRE, liveness)
                 .with(TestOption.TIME_LIMIT, length.toSeconds())
-                .withLatestSimVersion()
                 .withSeed(SEED);
     }
 

@@ -7,7 +7,6 @@ import bench.engine.sim.Player;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.report.RunReport;
-import bench.rules.Rule;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.Deadline;
@@ -116,11 +115,11 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
     }
 
     /**
-     * Adds a note on the sizes that a failure needs, such as the number of overlapping requests. There is none under
-     * simulator versions whose shrinking does not reduce these sizes.
+     * Adds a note on the sizes that a failure needs, such as the number of overlapping requests. There is none for a
+     * run whose shrinking does not reduce these sizes.
      */
     private static RunResult withNoteOnSizes(RunResult replay, Counterexample counterexample) {
-        if (!replay.test().follows(Rule.SHRINK_SIZES)) {
+        if (!replay.test().rules().shrinksSizes()) {
             return replay;
         }
         Optional<String> sizes = replay.describeSizes();

@@ -15,7 +15,6 @@ import bench.node.go.RaceBuild;
 import bench.node.go.StallingBuild;
 import bench.program.BuildException;
 import bench.program.Builder;
-import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.search.RecordedRun;
@@ -112,8 +111,9 @@ final class RaceCheck {
      */
     private Optional<RecordedRun> provokeViolation(RaceResult races, int cores) throws InterruptedException {
         // Some races appear only with more clients than the test has. Those can be provoked only in the "larger" runs,
-        // which go beyond the test's sizes. Runs of the usual sizes can provoke only the other races.
-        boolean usesLargerRuns = request.options().follows(Rule.PROVOKE_RACES_IN_LARGER_RUNS);
+        // which go beyond the test's sizes. Runs of the usual sizes can provoke only the other races. A test without
+        // requirements keeps upstream Maelstrom's verdict, and so stays within its sizes.
+        boolean usesLargerRuns = !request.options().required().isEmpty();
         List<DataRace> racesAtUsualSizes = races.races();
         boolean usesUsualRuns = !racesAtUsualSizes.isEmpty();
         Predicate<RunKind> isWorthRunning = kind -> kind.isLarger() ? usesLargerRuns : usesUsualRuns;

@@ -44,6 +44,16 @@ record RememberedRuns(TestRuns runs) {
         changeMemory(Code.NOT_REMEMBERED, memory -> memory.saveScenario(original, scenario, runs.plan.spec().args()));
     }
 
+    /** Notes that the run of a saved failure has failed on this simulator. */
+    void saveRunAgain(Entry entry) {
+        changeMemory(Code.NOT_REMEMBERED, memory -> memory.saveRunAgain(entry));
+    }
+
+    /** Notes that the scenario of a saved failure has failed on this simulator. */
+    void saveScenarioAgain(Entry entry) {
+        changeMemory(Code.NOT_REMEMBERED, memory -> memory.saveScenarioAgain(entry, runs.plan.spec().args()));
+    }
+
     /** Deletes a saved failure. */
     void forget(Entry entry) {
         changeMemory(Code.NOT_FORGOTTEN, memory -> memory.forget(entry));

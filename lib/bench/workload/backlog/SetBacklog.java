@@ -6,9 +6,9 @@ import bench.check.Violation;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
-import bench.rules.Rule;
 import bench.workload.ClientStep;
 import bench.workload.Settings;
+import bench.workload.WorkloadRule;
 
 /**
  * The elements of a set that are missing from a node's final read. The bench checks each node in this way, whereas
@@ -57,7 +57,7 @@ public final class SetBacklog implements Backlog {
      * @param readField the field of a read's reply that has the elements
      */
     public static List<Backlog> findAll(History history, Settings settings, String readField) {
-        boolean mayLag = settings.rules().contains(Rule.TOLERATE_LAG);
+        boolean mayLag = settings.rules().contains(WorkloadRule.TOLERATE_LAG);
 
         Map<String, Backlog> byNode = new TreeMap<>();
         for (FinalRead read : FinalRead.allIn(history)) {

@@ -39,7 +39,7 @@ class LineWrapperTest {
             terminal.type(
                     "stty cols 60; ./maelstrom challenge 3c "
                             + Shell.home().resolve("tests/broken/broadcast_sent_once.java")
-                            + " --engine sim --seed 1v6");
+                            + " --engine sim --seed 1");
             String screen = terminal.await("Repeat  ");
             String story = screen.substring(screen.indexOf("✗ The value"), screen.indexOf("Repeat  "));
             assertEquals(0, story.lines().filter(line -> line.length() > 60).count(), story);

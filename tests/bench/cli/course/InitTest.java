@@ -53,7 +53,7 @@ class InitTest {
 
         Scripts starters = Scripts.in(classes);
         for (Catalogue.Challenge level : Catalogue.challenges()) {
-            TestOptions shortened = level.test().withLatestSimVersion().with(TestOption.TIME_LIMIT, 2L).withSeed(1);
+            TestOptions shortened = level.test().with(TestOption.TIME_LIMIT, 2L).withSeed(1);
             Scripts.Run run = starters.run(level.script().replace(".java", ""), shortened, Journal.NOBODY);
             assertEquals(Status.INVALID, run.ending(), level.level());
         }

@@ -84,7 +84,7 @@ class RaftCourseTest {
         assertEquals(Map.of("7c-raft", 1, "7c", 1), progress().hints());
 
         Files.writeString(file, solution());
-        JsonResult pass = JsonResult.run(folder, "challenge", "7c", "lin_kv.java", "--seed", "1v6");
+        JsonResult pass = JsonResult.run(folder, "challenge", "7c", "lin_kv.java", "--seed", "1");
         pass.finding("raft-rules-held");
         assertEquals(Set.of("7c"), progress().passed().keySet());
     }
@@ -108,7 +108,7 @@ class RaftCourseTest {
         Files.writeString(
                 folder.resolve("write.scenario"),
                 """
-                test -w lin-kv --node-count 3 --concurrency 2n --seed 1v6
+                test -w lin-kv --node-count 3 --concurrency 2n --seed 1
                 ----
                 1.000 s  n1 write [0 1]
                 """);
@@ -117,7 +117,7 @@ class RaftCourseTest {
                 List.of(
                         "soak 7b --shard 2/2",
                         "test --scenario write.scenario --exhaustive",
-                        "test --scenario write.scenario --seeds 1..2v6")) {
+                        "test --scenario write.scenario --seeds 1..2")) {
             Shell.Result result = run(2, command + node);
             assertTrue((result.out() + result.err()).contains("has checked nothing"), result::toString);
         }

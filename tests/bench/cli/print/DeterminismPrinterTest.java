@@ -25,9 +25,9 @@ class DeterminismPrinterTest {
             delimiter = '|',
             textBlock =
                     """
-                    1  | echo.java                   | ✓ Valid \\(both runs of seed 4v6\\)
-                    3c | lib/examples/flooding.java  | ✗ Invalid: lost \\(both runs of seed 4v6\\)
-                    6b | tests/broken/txn_alone.java | ✗ Invalid: .* \\(the quiet run; both runs of seed 4v6 are .*\\)
+                    1  | echo.java                   | ✓ Valid \\(both runs of seed 4v.\\)
+                    3c | lib/examples/flooding.java  | ✗ Invalid: lost \\(both runs of seed 4v.\\)
+                    6b | tests/broken/txn_alone.java | ✗ Invalid: .* \\(the quiet run; both runs of seed 4v. are .*\\)
                     """)
     void theEngineAndTheVerdictFollowTheComparison(String level, String script, String verdict) {
         Shell.Result result =
@@ -37,7 +37,7 @@ class DeterminismPrinterTest {
                         level,
                         Shell.home().resolve(script).toString(),
                         "--seed",
-                        "4v6",
+                        "4",
                         "--check-determinism");
         assertEquals(0, result.status(), result::toString);
         assertLinesMatch(

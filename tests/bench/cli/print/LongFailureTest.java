@@ -46,11 +46,11 @@ class LongFailureTest {
     static Stream<Arguments> commands() {
         String test = " -w broadcast --node-count 1 --time-limit 3 --bin node.java ";
         return Stream.of(
-                arguments("Repeat", "challenge 3a node.java --seed 1v6"),
+                arguments("Repeat", "challenge 3a node.java --seed 1"),
                 arguments("Repeat", "test" + test + "--engine sim --search-seed 1"),
-                arguments("Replay", "test" + test + "--seed 1v6 --shrink"),
-                arguments("Replay", "why" + test + "--seed 1v6"),
-                arguments("Repeat", "test" + test + "--seeds 1..2v6 --shrink"));
+                arguments("Replay", "test" + test + "--seed 1 --shrink"),
+                arguments("Replay", "why" + test + "--seed 1"),
+                arguments("Repeat", "test" + test + "--seeds 1..2 --shrink"));
     }
 
     private static Path writeNode(int lines) throws IOException {

@@ -67,7 +67,7 @@ class SearchPrinterTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Context context =
                 Contexts.of(Shell.in(folder), out, OutputStream.nullOutputStream(), 1, Context.NodeLimits.DEFAULT);
-        String options = "-w broadcast --node-count 5 --rate 10 --time-limit 5 --max-msgs-per-op 1 --seed 1v6";
+        String options = "-w broadcast --node-count 5 --rate 10 --time-limit 5 --max-msgs-per-op 1 --seed 1";
         TestSpec spec =
                 TestSpec.of(script.toString(), CommandReader.parse(List.of(options.split(" "))))
                         .withEngine(EngineKind.SIM);

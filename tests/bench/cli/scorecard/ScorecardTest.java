@@ -41,7 +41,7 @@ class ScorecardTest {
     void aLevelWithARememberedFailureGetsItsOwnTest(@TempDir Path folder) throws IOException {
         copySolution("echo.java", folder.resolve("kafka_bc.java"));
         Path memory = Files.createDirectories(folder.resolve(".maelstrom-failures/kafka_bc.java"));
-        Files.writeString(memory.resolve("5c.command"), "test -w kafka --node-count 2 --time-limit 1 --seed 1v6\n");
+        Files.writeString(memory.resolve("5c.command"), "test -w kafka --node-count 2 --time-limit 1 --seed 1\n");
         assertEquals(2, rows(folder).stream().map(row -> row.path("store")).distinct().count());
     }
 

@@ -20,7 +20,7 @@ class ForgottenVoteTest {
 
     private JsonResult challenge(String... changes) throws IOException {
         Files.writeString(folder.resolve("node.java"), PlainRaft.edited(changes));
-        return JsonResult.run(folder, "challenge 7d node.java --search-seed 1v6 --other-runs 40".split(" "));
+        return JsonResult.run(folder, "challenge 7d node.java --search-seed 1 --other-runs 40".split(" "));
     }
 
     @Test

@@ -31,7 +31,7 @@ class InvariantsOptionTest {
                         .replaceAll("(?m)^// test.*$", "//")
                         .replace("../Maelstrom", Shell.home() + "/lib/Maelstrom");
         Files.writeString(folder.resolve("buggy.java"), source);
-        JsonResult failed = run("challenge 7c buggy.java --invariants raft --search-seed 1v6");
+        JsonResult failed = run("challenge 7c buggy.java --invariants raft --search-seed 1");
         assertEquals("broken-invariant", failed.codes().getFirst(), failed::toString);
         assertTrue(failed.output().out().matches("(?s).*\nRepeat [^\n]*--invariants raft.*"), failed::toString);
 
@@ -46,7 +46,7 @@ class InvariantsOptionTest {
         assertEquals(1, run("test --scenario " + scenario + " --bin buggy.java").status());
         assertEquals(0, run("test --scenario " + scenario + " --bin " + PLAIN).status());
 
-        JsonResult without = run("challenge 7c buggy.java --search-seed 1v6 --other-runs 1");
+        JsonResult without = run("challenge 7c buggy.java --search-seed 1 --other-runs 1");
         assertEquals(0, without.status(), without::toString);
         assertFalse(without.codes().contains("broken-invariant"), without::toString);
         assertTrue(Files.exists(scenario), "a test without the option does not forget it");
@@ -56,7 +56,7 @@ class InvariantsOptionTest {
     void theOptionChangesNoHistory() throws IOException {
         List<String> histories = new ArrayList<>();
         for (String option : List.of("", " --invariants raft")) {
-            JsonResult result = run(SHORT + PLAIN + " --nemesis partition --nemesis-interval 1 --seed 1v6" + option);
+            JsonResult result = run(SHORT + PLAIN + " --nemesis partition --nemesis-interval 1 --seed 1" + option);
             assertEquals(!option.isEmpty(), result.codes().contains("raft-rules-held"), result::toString);
             histories.add(Files.readString(folder.resolve("store/latest/history.edn")));
         }
@@ -71,11 +71,11 @@ class InvariantsOptionTest {
     @Test
     void aLevelWarnsOfNeedlessElectionsWhicheverRunHasThem() throws IOException {
         edit(PlainRaft.RESET_BY_HEARTBEAT, "leaderId = request.leaderId();");
-        JsonResult result = run("challenge 7c edited.java --seed 1v6");
+        JsonResult result = run("challenge 7c edited.java --seed 1");
         assertEquals(0, result.status(), result::toString);
         assertTrue(result.finding("needless-elections").toString().contains("reset the election timer"));
         assertFalse(
-                run(SHORT + "edited.java --invariants raft --latency 5 --seed 1v6")
+                run(SHORT + "edited.java --invariants raft --latency 5 --seed 1")
                         .codes()
                         .contains("needless-elections"));
     }
@@ -83,19 +83,19 @@ class InvariantsOptionTest {
     @Test
     void aHalfReadRaftGetsAWarningAndNoTable() throws IOException {
         edit("prevLogIndex", "before");
-        JsonResult pass = run("challenge 7c edited.java --seed 1v6");
+        JsonResult pass = run("challenge 7c edited.java --seed 1");
         assertEquals(0, pass.status(), pass::toString);
         assertTrue(pass.output().out().matches("(?s).*\nWarning .* before.* needs prev_log_index.*"), pass::toString);
 
         edit("prevLogIndex", "before", "return new ReadOk(value);", "return new ReadOk(-1);");
-        String failure = run("challenge 7c edited.java --seed 1v6").output().out();
+        String failure = run("challenge 7c edited.java --seed 1").output().out();
         assertTrue(failure.contains("needs prev_log_index") && !failure.contains("messages imply"), failure);
     }
 
     @Test
     void aRunThatIsShrunkToOneNodeSaysSo() throws IOException {
         edit("Class<R> replyType) {", "Class<R> replyType) { if (true) throw new IllegalStateException();");
-        JsonResult result = run("challenge 7c edited.java --seed 1v6");
+        JsonResult result = run("challenge 7c edited.java --seed 1");
         assertTrue(result.output().out().contains("shrunk from 3 nodes to one"), result::toString);
         assertFalse(result.output().out().contains("single node"), result::toString);
     }
@@ -105,7 +105,7 @@ class InvariantsOptionTest {
         Files.writeString(
                 folder.resolve("null.scenario"),
                 """
-                test --nodes n0 --seed 1v6
+                test --nodes n0 --seed 1
                 ----
                 3 s  n0 {"type":"write","key":1,"value":null} -> {"type":"write_ok"}
                 4 s  n0 {"type":"read","key":1} -> {"type":"read_ok"}
@@ -119,7 +119,7 @@ class InvariantsOptionTest {
     @Test
     void messagesThatItCannotReadGetNoVerdict() {
         for (String program : List.of("raft.java", "quorum.java")) {
-            JsonResult result = run(SHORT + EXAMPLES.resolve(program) + " --seed 1v6 --invariants raft");
+            JsonResult result = run(SHORT + EXAMPLES.resolve(program) + " --seed 1 --invariants raft");
             assertEquals(2, result.status(), result::toString);
             assertTrue(result.finding("unknown").toString().contains("maelstrom help raft"));
         }
@@ -128,13 +128,13 @@ class InvariantsOptionTest {
     @Test
     void theNoteOnARaftThatNoSearchHasCheckedNamesTheOption() throws IOException {
         Files.writeString(folder.resolve("edited.java"), PlainRaft.edited().replaceAll("(?m)^// test.*$", "//"));
-        JsonResult result = run("challenge 7c edited.java --seed 1v6");
+        JsonResult result = run("challenge 7c edited.java --seed 1");
         assertTrue(result.finding("no-invariants").toString().contains("--invariants raft"), result::toString);
     }
 
     @Test
     void theNoteOnOtherAlgorithmsDoesNotNameTheOption() {
-        JsonResult result = run("challenge 7c " + EXAMPLES.resolve("raft.java") + " --search-seed 1v6 --other-runs 1");
+        JsonResult result = run("challenge 7c " + EXAMPLES.resolve("raft.java") + " --search-seed 1 --other-runs 1");
         assertFalse(result.finding("no-invariants").toString().contains("--invariants"), result::toString);
     }
 }

@@ -106,7 +106,7 @@ class JepsenOptionsTest {
         String buggy = Shell.home().resolve("tests/broken/echo_in_upper_case.java").toString();
         Shell.Result result =
                 run(
-                        ("challenge 1 --seed 1v6 --nodes-file nodes --json out.json --junit out.xml --no-ssh "
+                        ("challenge 1 --seed 1 --nodes-file nodes --json out.json --junit out.xml --no-ssh "
                                         + "--username me --password %1$s --password=%1$s --ssh-private-key none "
                                         + "--strict-host-key-checking "
                                         + "--leave-db-running --logging-json")
@@ -120,8 +120,7 @@ class JepsenOptionsTest {
                 assertFalse(Files.readString(file, StandardCharsets.ISO_8859_1).contains(SECRET), file::toString);
             }
         }
-        String shard =
-                run("challenge 1 --seeds 1..1v6 --shard 1/1 --nodes-file nodes --password " + SECRET, buggy).out();
+        String shard = run("challenge 1 --seeds 1..1 --shard 1/1 --nodes-file nodes --password " + SECRET, buggy).out();
         assertTrue(shard.contains("\"--nodes\",\"a,b\""), shard);
         assertFalse(Stream.of("--node-count", "--nodes-file", "--password").anyMatch(shard::contains), shard);
         Files.delete(nodes);
@@ -135,7 +134,7 @@ class JepsenOptionsTest {
         Files.writeString(
                 folder.resolve("one.scenario"),
                 """
-                test -w echo --seed 1v6 --nodes-file nodes --password %s
+                test -w echo --seed 1 --nodes-file nodes --password %s
                 ----
                 0.1 s  a echo "hi"
                 """

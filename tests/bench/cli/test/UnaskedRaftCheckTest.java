@@ -29,7 +29,7 @@ class UnaskedRaftCheckTest {
         String[] changes = {
             "entries, commitIndex)", "entries, commitIndex + 1)", "request.leaderCommit()", "request.leaderCommit() - 1"
         };
-        JsonResult result = challenge("--search-seed 1v6 --other-runs 2", changes);
+        JsonResult result = challenge("--search-seed 1 --other-runs 2", changes);
         JsonNode warning = result.finding("raft-rule-broken");
         assertEquals("warning", warning.get("severity").asString());
         assertTrue(warning.get("title").asString().contains("\"commitment\""), warning::toString);
@@ -44,7 +44,7 @@ class UnaskedRaftCheckTest {
 
     @Test
     void aCorrectRaftIsNotCalledUnchecked() throws IOException {
-        JsonResult result = challenge("--search-seed 1v6 --other-runs 2");
+        JsonResult result = challenge("--search-seed 1 --other-runs 2");
         assertTrue(result.codes().contains("raft-checked-in-search"), result::toString);
         assertFalse(result.codes().contains("no-invariants"), result::toString);
         assertFalse(result.output().out().contains("Warning"), result::toString);
@@ -52,7 +52,7 @@ class UnaskedRaftCheckTest {
 
     @Test
     void aHalfReadRaftIsCalledPartlyChecked() throws IOException {
-        JsonResult result = challenge("--search-seed 1v6 --other-runs 2", "prevLogIndex", "before");
+        JsonResult result = challenge("--search-seed 1 --other-runs 2", "prevLogIndex", "before");
         assertTrue(result.codes().contains("raft-partly-checked"), result::toString);
         assertFalse(result.codes().contains("no-invariants"), result::toString);
         assertFalse(result.output().out().contains("Warning"), result::toString);

@@ -22,7 +22,7 @@ class WarmUpTest {
         WarmUp warmUp = new WarmUp(Contexts.of(Shell.in(folder), printed, printed, 1, Context.NodeLimits.DEFAULT));
         assertFalse(warmUp.nextRound().isPresent());
 
-        warmUp.chooseLevelFor(TestSpec.of("missing.java", TestOptions.minimal("echo", 1).withLatestSimVersion()));
+        warmUp.chooseLevelFor(TestSpec.of("missing.java", TestOptions.minimal("echo", 1)));
         warmUp.nextRound().orElseThrow().cancel(true);
         int rounds = 0;
         for (; warmUp.nextRound().orElse(null) instanceof FutureTask<Boolean> round; rounds++) {

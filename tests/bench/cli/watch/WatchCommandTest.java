@@ -356,7 +356,7 @@ class WatchCommandTest {
     @ValueSource(
             strings = {"TERM=dumb ./maelstrom watch", "./maelstrom watch 2>&1 | cat", "./maelstrom watch --log-stderr"})
     void otherwiseOutputIsAppendedAndAFailingSaveDoesNotSayPassed(String command) throws IOException {
-        MaelstromCommand.run(folder, "challenge", "1", Shell.home().resolve("echo.java").toString(), "--seed", "1v6");
+        MaelstromCommand.run(folder, "challenge", "1", Shell.home().resolve("echo.java").toString(), "--seed", "1");
         try (Terminal terminal = watch("echo.java", command)) {
             assertShows(terminal, "q quit", "does not pass level 1 yet", "This save fails; an earlier one passed.");
             assertFalse(terminal.isTaken());

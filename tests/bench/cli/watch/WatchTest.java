@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.scenario.SeedText;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,7 @@ class WatchTest {
 
     @Test
     void aTestIsRunAgainWhenAFileIsSavedOrAKeyIsPressed() throws IOException {
-        try (Terminal terminal = watch("--bin my_echo.java --engine sim --seed 7v6")) {
+        try (Terminal terminal = watch("--bin my_echo.java --engine sim --seed 7")) {
             terminal.await(READY);
             save("Shout.java", LOUD);
             terminal.await("Shout.java saved");
@@ -76,7 +77,7 @@ class WatchTest {
             save("my_echo.java", RIGHT);
             terminal.await("Changed     nothing");
             terminal.press("n");
-            terminal.await("--seed 8v6 ");
+            terminal.await("--seed " + SeedText.of(8) + " ");
             terminal.await("n next seed (9)");
             terminal.press("q");
             terminal.await("ended with 1");
@@ -124,7 +125,7 @@ class WatchTest {
     /** Each save interrupts the run of the one before it, wherever that is: in a build, in the run, on the disk. */
     @Test
     void savesInQuickSuccessionAreNoFailures() throws Exception {
-        try (Terminal terminal = watch("--bin my_echo.java --engine sim --seed 7v6")) {
+        try (Terminal terminal = watch("--bin my_echo.java --engine sim --seed 7")) {
             terminal.await(READY);
             for (int i = 0; i < 20; i++) {
                 save("Shout.java", QUIET + "// " + i + "\n");

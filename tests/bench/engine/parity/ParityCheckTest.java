@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ParityCheckTest {
 
     private static final String TEST = "-w echo --node-count 1 --time-limit 2 --bin node.java ";
-    private static final String ONCE = "test " + TEST + "--seed 1v6";
+    private static final String ONCE = "test " + TEST + "--seed 1";
     private static final String SEARCH = "test " + TEST + "--engine sim --search-seed 1 --other-runs 1";
     private static final String PROCESSES = CodeText.of(Code.PROCESSES);
 
@@ -190,16 +190,16 @@ class ParityCheckTest {
         for (String command :
                 List.of(
                         SEARCH + " --rate 10000",
-                        "why " + TEST + "--seeds 1..1v6",
+                        "why " + TEST + "--seeds 1..1",
                         "soak 1 node.java --runs 1",
-                        "why " + TEST + "--seed 1v6")) {
+                        "why " + TEST + "--seed 1")) {
             assertOnProcesses(run(0, command), "wrongly answers");
         }
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures/node.java")));
         Files.writeString(
                 folder.resolve("one.scenario"),
                 """
-                test -w echo --nodes n0 --seed 1v6
+                test -w echo --nodes n0 --seed 1
                 ----
                 2 s  n0 echo "Please echo 1"
                 """);
@@ -254,7 +254,7 @@ class ParityCheckTest {
                 """);
         assertOnProcesses(run(0, ONCE), "IllegalStateException");
         assertInJvm(run(1, "challenge 1 node.java --engine sim --search-seed 1"));
-        assertHas(run(1, "test " + TEST + "--stress --seeds 1..20v6"), "a wrong echo");
+        assertHas(run(1, "test " + TEST + "--stress --seeds 1..20"), "a wrong echo");
     }
 
     @ParameterizedTest

@@ -64,7 +64,6 @@ class TrialRequestsTest {
                 TestSpec.of(
                         "node.java",
                         TestOptions.minimal(workload, 1)
-                                .withLatestSimVersion()
                                 .with(TestOption.WITHOUT, without == null ? Set.of() : Set.of(without))
                                 .validated());
         try (ParityCheck check = new ParityCheck(service.engines().sim(), service.prepare(spec).request())) {

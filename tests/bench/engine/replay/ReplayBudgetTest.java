@@ -57,7 +57,7 @@ class ReplayBudgetTest {
         String requests = "1.1 s  n0 echo \"early\"\n".repeat(requestsBeforeLast) + "1.2 s  n0 echo \"last\"\n";
         Files.writeString(folder.resolve("node.java"), source);
         Files.writeString(
-                folder.resolve("run.scenario"), "test -w echo --nodes n0 --seed 1v6\n----\n" + requests + "----\n");
+                folder.resolve("run.scenario"), "test -w echo --nodes n0 --seed 1\n----\n" + requests + "----\n");
         return JsonResult.run(folder, "test", "--scenario", "run.scenario", "--bin", "node.java");
     }
 

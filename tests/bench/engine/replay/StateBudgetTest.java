@@ -29,8 +29,7 @@ class StateBudgetTest {
     void theFailingStepKeepsItsChangeAndItsLine(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("node.java"), SCRIPT.formatted(Shell.home().resolve("lib/Maelstrom.java")));
 
-        String command =
-                "test -w echo --bin node.java --node-count 1 --rate 200 --time-limit 6 --seed 1v6 --json r.json";
+        String command = "test -w echo --bin node.java --node-count 1 --rate 200 --time-limit 6 --seed 1 --json r.json";
         String screen = MaelstromCommand.run(folder, command.split(" ")).toString();
 
         JsonNode findings = JsonMapper.shared().readTree(folder.resolve("r.json")).path("findings");
@@ -72,7 +71,7 @@ class StateBudgetTest {
         Files.writeString(folder.resolve("node.java"), FILE_FOR_EACH_VALUE.formatted(helper));
 
         String load = "test -w broadcast --bin node.java --node-count 1 --rate 200 --time-limit 40 --require safety";
-        String faults = " --nemesis kill --nemesis-interval 5 --power-loss --seed 1v6";
+        String faults = " --nemesis kill --nemesis-interval 5 --power-loss --seed 1";
         JsonResult result = JsonResult.run(folder, (load + faults).split(" "));
         assertEquals("node.java", result.json().at("/findings/0/source/0/file").asString(""), result::toString);
     }

@@ -4,14 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.engine.EngineKind;
-import bench.engine.sim.JvmProbe;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.program.BinParser;
 import bench.program.discover.WatchedFiles;
 import bench.program.java.Build;
-import bench.rules.SimVersion;
-import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.testkit.Cluster;
 import bench.testkit.Invariant;
@@ -138,7 +135,7 @@ class JvmProbeTest {
         build("");
         TestService service = new TestService(Contexts.in(folder));
         for (String workload : Workloads.names()) {
-            TestOptions test = TestOptions.minimal(workload, 1).withLatestSimVersion().validated();
+            TestOptions test = TestOptions.minimal(workload, 1).validated();
             assertTrue(service.engines().sim().runsInProcess(service.prepare(TestSpec.of("thin.jar", test)).request()));
         }
     }
@@ -171,13 +168,6 @@ class JvmProbeTest {
         build("if (!(System.getProperty(\"user.dir\") + System.getenv(\"A\") + args[0]).endsWith(\"lib12\")) return;");
         Shell.program(folder.resolve("run.sh"), "cd \"$(dirname \"$0\")/app/lib\"; A=1 java -jar echo.jar 2");
         assertInOneJvm("./run.sh");
-
-        TestService service = new TestService(Contexts.in(folder));
-        TestOptions latest = TestOptions.minimal("echo", 1).withLatestSimVersion().validated();
-        var request = service.prepare(TestSpec.of("./run.sh", latest)).request();
-        assertEquals(
-                new JvmProbe.NoJavaCommand(),
-                service.engines().sim().jvms().probe(request.withOptions(latest.with(TestOption.SIM_VERSION, 2))));
     }
 
     /** Puts a launcher first on the PATH, which claims this version, and executes a command before Java. */
@@ -287,12 +277,7 @@ class JvmProbeTest {
         TestSpec spec =
                 TestSpec.of(
                                 command.replace("JAVA", JAVA),
-                                TestOptions.builder("echo")
-                                        .nodeCount(1)
-                                        .timeLimitSeconds(2)
-                                        .seed(1)
-                                        .build()
-                                        .withLatestSimVersion())
+                                TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).seed(1).build())
                         .withEngine(EngineKind.SIM)
                         .with(TestSpec.Policy.ONCE);
         build("");
@@ -315,28 +300,20 @@ class JvmProbeTest {
                             counts.add(step.node().get("count").asInt());
                             return true;
                         });
-        Cluster.of(folder.resolve("thin.jar").toString())
-                .nodes(2)
-                .simVersion(SimVersion.LATEST)
-                .invariants(reader)
-                .start()
-                .close();
+        Cluster.of(folder.resolve("thin.jar").toString()).nodes(2).invariants(reader).start().close();
         assertEquals(Set.of(1), counts);
     }
 
-    /** In the rows with a bare seed, the older version is the reason. */
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =
                     """
-                    thin.jar                                  | --seed 1 | use --sim-version
                     JAVA --add-modules java.sql -jar thin.jar | --once   | the options --add-modules java.sql
                     JAVA --add-modules java.sql -jar thin.jar | --debug  | the options --add-modules java.sql
                     other/bin/java -jar thin.jar              | --once   | JDK in
                     ./run.sh                                  | --once   | let the script only start java
-                    ./run.sh                                  | --seed 1 | With --sim-version
                     thin.jar socket                           | --once   | Socket at Echo.java:7
                     """)
     void aProgramThatNeedsProcessesIsToldWhy(String bin, String options, String reason) throws IOException {
@@ -366,11 +343,9 @@ class JvmProbeTest {
                 "needs the class Echo$1Odd, which the simulator cannot rewrite");
     }
 
-    /** A bare seed means an older version, for which other Java programs get the advice to choose a newer one. */
     @Tag("slow")
-    @ParameterizedTest
-    @CsvSource({"JAVA -cp classes clojure.main, --seed 1", "./run.sh, --once", "./run.sh, --seed 1"})
-    void clojureGetsNoAdviceToRunInProcess(String bin, String options) throws IOException {
+    @Test
+    void clojureGetsNoAdviceToRunInProcess() throws IOException {
         Shell.assumeThereIs("cc");
         build("");
         Scripts.compile(
@@ -387,14 +362,14 @@ class JvmProbeTest {
         Shell.program(
                 folder.resolve("run.sh"),
                 "touch '%s/started'; exec java -cp '%<s/classes' clojure.main".formatted(folder));
-        String printed = test(0, bin, options);
+        String printed = test(0, "./run.sh", "--once");
         assertOnce(printed, PROCESSES, "Clojure's launcher");
         assertFalse(printed.contains("in-process"), printed);
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"--once, 1", "--other-runs 2 --search-seed 1, 2", "--seeds 1..2v6, 1"})
+    @CsvSource({"--once, 1", "--other-runs 2 --search-seed 1, 2", "--seeds 1..2, 1"})
     void aRunThatGetsFurtherThanTheTrialIsMadeAgainOnProcesses(String options, int notes) throws IOException {
         Shell.assumeThereIs("cc");
         build("if (count == 30) " + SOCKET);
@@ -439,7 +414,7 @@ class JvmProbeTest {
                     """)
     void anExceptionInInitLeadsWithItsLine(String statement, String type, String steps) throws IOException {
         build(statement + " if (count > 0) continue;");
-        String printed = test(255, "thin.jar", "--seed 1v6");
+        String printed = test(255, "thin.jar", "--seed 1");
         assertTrue(
                 printed.contains(" init: java.lang." + type)
                         && printed.contains("points to Echo.java:7")
@@ -487,7 +462,7 @@ class JvmProbeTest {
                         "--time-limit",
                         "2",
                         "--seed",
-                        "1v6",
+                        "1",
                         "--bin",
                         "%s -cp %s Echo".formatted(JAVA, classpath));
         assertEquals(0, run.status(), run::toString);
@@ -499,7 +474,7 @@ class JvmProbeTest {
     void aBugBehindTheFallbackIsFound() throws IOException {
         Shell.assumeThereIs("cc");
         build("if (count == 30) { %s System.exit(7); }".formatted(SOCKET));
-        String printed = test(255, "thin.jar", "--rate 50 --seed 1v6");
+        String printed = test(255, "thin.jar", "--rate 50 --seed 1");
         assertTrue(printed.contains("status 7") && printed.contains(CodeText.of(Code.SOME_PROCESSES)), printed);
     }
 
@@ -509,7 +484,7 @@ class JvmProbeTest {
         build("if (count == 30) java.util.stream.LongStream.range(0, Long.MAX_VALUE).boxed().max(Long::compare);");
         Shell.Result run =
                 MaelstromCommand.alone(
-                        Shell.in(folder), "test -w echo --bin thin.jar --node-count 1 --rate 50 --seed 1v6".split(" "));
+                        Shell.in(folder), "test -w echo --bin thin.jar --node-count 1 --rate 50 --seed 1".split(" "));
         assertEquals(255, run.status(), run::toString);
         assertTrue(Pattern.compile("\\.java:\\d+: does it loop").matcher(run.out()).find(), run::toString);
     }
@@ -541,11 +516,11 @@ public class JarLauncher {
                 "org.springframework.boot.loader.JarLauncher",
                 "Start-Class: Echo\nClass-Path: thin.jar\n",
                 List.of("org/springframework/boot/loader/JarLauncher.class", "BOOT-INF/classes/Echo.class"));
-        String output = test(0, "boot.jar", "--seed 1v6");
+        String output = test(0, "boot.jar", "--seed 1");
         Matcher cure =
                 Pattern.compile("Spring Boot's launcher.*?: (unzip .*?) Then test: --bin \"(.*?)\"").matcher(output);
         assertTrue(output.contains(PROCESSES) && cure.find(), output);
         assertEquals(0, shell().run("", "sh", "-c", cure.group(1)).status());
-        assertFalse(test(0, cure.group(2), "--seed 1v6").contains(PROCESSES));
+        assertFalse(test(0, cure.group(2), "--seed 1").contains(PROCESSES));
     }
 }

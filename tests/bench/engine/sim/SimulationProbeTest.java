@@ -180,18 +180,18 @@ class SimulationProbeTest {
                                 .out()
                                 .matches("(?s).* go1\\.(1\\d|2[01])\\D.*"),
                 "go (1.22 or newer)");
-        Shell.Result first = valid(language.bin(), IN_A_CUT, "--seed", "7v6");
-        assertTrue(first.out().matches("(?s)Engine: sim \\(virtual time; --seed 7v6 .*"), first::out);
+        Shell.Result first = valid(language.bin(), IN_A_CUT, "--seed", "7");
+        assertTrue(first.out().matches("(?s)Engine: sim \\(virtual time; --seed 7v\\d+ .*"), first::out);
         String journal = journal();
-        valid(language.bin(), IN_A_CUT, "--seed", "7v6");
+        valid(language.bin(), IN_A_CUT, "--seed", "7");
         assertEquals(journal, journal());
-        valid(language.bin(), IN_A_CUT, "--seed", "8v6");
+        valid(language.bin(), IN_A_CUT, "--seed", "8");
         assertNotEquals(journal, journal());
     }
 
     @Test
     void aNodeThatLosesValuesIsMadeSmall() {
-        Shell.Result result = test(Language.C.bin(), IN_A_SHORT_CUT, "--seed", "2v6", "--shrink", "--", "once");
+        Shell.Result result = test(Language.C.bin(), IN_A_SHORT_CUT, "--seed", "2", "--shrink", "--", "once");
         assertEquals(1, result.status(), result::out);
         Matcher shrunk = SHRUNK.matcher(result.out());
         assertTrue(shrunk.find(), result::out);
@@ -216,7 +216,7 @@ class SimulationProbeTest {
                         "--nemesis-interval",
                         "1",
                         "--seed",
-                        "1v6");
+                        "1");
         Shell.Result first = test(Language.C.bin(), options);
         for (String fault : List.of("kill", "pause", "clock")) {
             assertTrue(journal().contains("\"fault\":\"" + fault + "\""), fault);
@@ -547,7 +547,7 @@ class SimulationProbeTest {
                                 "--engine",
                                 "sim",
                                 "--seed",
-                                "1v6"));
+                                "1"));
         assertEquals(0, result.status(), result::out);
         assertTrue(Pattern.compile("Messages +1\\d\\b").matcher(result.out()).find(), result::out);
     }
@@ -663,7 +663,7 @@ class SimulationProbeTest {
                                         "--nemesis-interval",
                                         "1",
                                         "--seed",
-                                        "5v6"))
+                                        "5"))
                         .out();
         assertTrue(ids.startsWith("Engine: sim ") && ids.contains("killed: n"), ids);
     }

@@ -93,7 +93,7 @@ class GoLinesTest {
 
     @Test
     void eachLineOfTheModuleHasTheStepsThatExecutedIt() throws IOException {
-        assertEquals(EXECUTED, listing(MODULE, "--seed 1v6"));
+        assertEquals(EXECUTED, listing(MODULE, "--seed 1"));
     }
 
     @Test
@@ -128,7 +128,7 @@ class GoLinesTest {
                                         3) // argument
                                 }
                                 """),
-                        "--seed 1v6");
+                        "--seed 1");
         for (String executed : List.of("generic", "literal", "label", "case", "select", "call")) {
             assertEquals("2,3", listing.get(executed), executed + " in " + listing);
         }
@@ -150,7 +150,7 @@ class GoLinesTest {
                                 func init() { time.AfterFunc(1500*time.Millisecond, func() { last = 0 }) } // timer
                                 func Next() int { last++; return last } // next
                                 """),
-                        "--seed 1v6");
+                        "--seed 1");
         assertEquals(List.of("1,3", "2,4"), Arrays.asList(listing.get("timer"), listing.get("next")));
     }
 
@@ -168,7 +168,7 @@ class GoLinesTest {
         Files.writeString(other.resolve("go.mod"), "module counter\ngo 1.21\n");
         Files.writeString(other.resolve("counter.go"), "package counter\nfunc Next() int { return 1 } // bug\n");
         Files.writeString(node.resolveSibling("go.work"), "go 1.21\nuse ./node\nuse ./counter\n");
-        assertEquals("2,3", listing(node, "--seed 1v6").get("bug"));
+        assertEquals("2,3", listing(node, "--seed 1").get("bug"));
     }
 
     @Test
@@ -189,7 +189,7 @@ class GoLinesTest {
                                     return count
                                 }
                                 """),
-                        "--seed 1v6");
+                        "--seed 1");
         assertTrue(out.contains("points to deep/ids/ids.go:8") && out.contains("lines/ids.Next("), out);
     }
 
@@ -197,16 +197,16 @@ class GoLinesTest {
     void aBinaryGetsTheLinesOfItsSource() throws IOException {
         Path binary = folder.resolve("node");
         assertEquals(0, Shell.in(MODULE).run("", "go", "build", "-buildvcs=false", "-o", binary).status());
-        assertEquals(EXECUTED, listing(binary, "--seed 1v6"));
+        assertEquals(EXECUTED, listing(binary, "--seed 1"));
     }
 
     @Test
     void theLinesOfABuildWithOtherMessagesDoNotCount() throws IOException {
-        assertOnlyFunctions(listing(MODULE, "--seed 1v6", "--", "differ"));
+        assertOnlyFunctions(listing(MODULE, "--seed 1", "--", "differ"));
     }
 
     @Test
     void aRunWithStallsListsWholeFunctions() throws IOException {
-        assertOnlyFunctions(listing(MODULE, "--stress --seed 1v6"));
+        assertOnlyFunctions(listing(MODULE, "--stress --seed 1"));
     }
 }

@@ -53,12 +53,12 @@ class GoProgramsTest {
     @Test
     void clocksTimersAndRandomNumbersAreTheSimulators() throws IOException {
         String bin = Shell.home().resolve("tests/programs/time.go").toString();
-        valid(bin, ECHO, "--seed", "1v6");
+        valid(bin, ECHO, "--seed", "1");
         String journal = journal();
         assertTrue(journal.contains("\"drawn\""), "it has drawn no random numbers");
-        valid(bin, ECHO, "--seed", "1v6");
+        valid(bin, ECHO, "--seed", "1");
         assertTrue(journal.equals(journal()), "the same seed gives another run"); // too long to be printed
-        valid(bin, ECHO, "--seed", "2v6");
+        valid(bin, ECHO, "--seed", "2");
         assertFalse(journal.equals(journal()), "another seed gives the same run");
     }
 
@@ -80,13 +80,13 @@ class GoProgramsTest {
                     }
                 }
                 """);
-        valid("go run main.go child.go", ECHO, "--seed", "1v6");
+        valid("go run main.go child.go", ECHO, "--seed", "1");
     }
 
     @Test
     void aSeedRepeatsItsRunInAnyEnvironment() throws IOException {
         String bin = Shell.home().resolve("tests/programs/garbage.go").toString();
-        valid(bin, ECHO, "--seed", "1v6");
+        valid(bin, ECHO, "--seed", "1");
         String journal = journal();
         assertTrue(journal.contains("collections: 3,"), "garbage is not collected");
 
@@ -98,7 +98,7 @@ class GoProgramsTest {
         for (int i = 0; i < 500; i++) {
             shell = shell.with("PADDING_" + i, "x".repeat(i));
         }
-        valid(bin, ECHO, "--seed", "1v6");
+        valid(bin, ECHO, "--seed", "1");
         assertTrue(journal.equals(journal()), "another environment gives another run");
     }
 }

@@ -50,20 +50,7 @@ class InJvmEligibilityTest {
                 """
                         .formatted(Shell.home().resolve("lib/Maelstrom.java")));
         assertTrue(valid("--once").contains(CodeText.of(Code.PROCESSES)));
-        assertTrue(valid("--seeds", "1..2v6").contains("2 valid"));
-    }
-
-    @Test
-    void aClassThatIsNamedLikeOneOfAnEarlierHelperIsNotShared() throws IOException {
-        Path classes = Files.createDirectory(folder.resolve("classes"));
-        Scripts.compile(
-                List.of(
-                        Files.writeString(
-                                folder.resolve("Ids.java"),
-                                "class MaelstromProtocol { static int n; "
-                                        + "} class Ids { int id = MaelstromProtocol.n++; }")),
-                classes);
-        assertEquals(1, InJvmEligibility.reasonsAgainst(List.of(classes), new JavaOptions(List.of())).size());
+        assertTrue(valid("--seeds", "1..2").contains("2 valid"));
     }
 
     private String valid(String... options) {

@@ -47,7 +47,7 @@ class PythonHookTest {
                         "--rate",
                         "3",
                         "--seed",
-                        "1v6",
+                        "1",
                         "--bin",
                         "python3 node.py")
                 .out();

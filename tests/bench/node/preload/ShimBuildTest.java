@@ -56,7 +56,7 @@ class ShimBuildTest {
         Shell.Result real = Shell.in(folder).run("", "./signals");
         assertEquals(0, real.status(), real::err);
         assertTrue(real.err().contains("sem_wait(&semaphore), plain: -1, Interrupted system call"), real::err);
-        Shell.Result result = echo("./signals", "--engine", "sim", "--once", "--seed", "1v6");
+        Shell.Result result = echo("./signals", "--engine", "sim", "--once", "--seed", "1");
         assertTrue(result.out().contains("Invalid: never-succeeded"), () -> result.out() + result.err());
         String log = Files.readString(folder.resolve("store/latest/node-logs/n0.log"));
         assertIterableEquals(real.err().lines().toList(), log.replaceAll("(?m)^[\\d.]+ s +", "").lines().toList());
@@ -65,7 +65,7 @@ class ShimBuildTest {
     private void assertValidInVirtualTime(String python) throws IOException {
         Python.assumeInstalled();
         Files.writeString(folder.resolve("node.py"), python);
-        Shell.Result result = echo("python3 node.py", "--engine", "sim", "--once", "--seed", "1v6");
+        Shell.Result result = echo("python3 node.py", "--engine", "sim", "--once", "--seed", "1");
         assertEquals(0, result.status(), () -> result.out() + result.err());
     }
 

@@ -46,7 +46,7 @@ class ShimConnectionTest {
                         "--rate",
                         "10",
                         "--seed",
-                        "1v6");
+                        "1");
         assertEquals(0, result.status(), () -> result.out() + result.err());
         return Files.readString(folder.resolve("store/latest/journal.jsonl"));
     }

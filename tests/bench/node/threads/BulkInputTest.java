@@ -6,7 +6,6 @@ import module java.base;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.node.threads.NodeStdin;
-import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -99,7 +98,7 @@ class BulkInputTest {
 
     @Test
     void theSearchShrinksAndExplainsALostLine() throws IOException {
-        Shell.Result search = searchLevel1("1v6");
+        Shell.Result search = searchLevel1("1");
         assertEquals(1, search.status(), search::toString);
         assertTrue(
                 search.out().contains("operations to 2") && search.out().contains("On the stdin of n0"), search.out());
@@ -112,11 +111,6 @@ class BulkInputTest {
         assertTrue(replay.out().contains("Invalid") && replay.out().contains(BULK_READ), replay::toString);
     }
 
-    @Test
-    void theSearchOfVersion5HasNoBulkInput() {
-        assertEquals(0, searchLevel1("1v5").status());
-    }
-
     /** Gives the buggy node a whole search, which tests do not get by default. */
     private Shell.Result searchLevel1(String seed) {
         Shell shell = Shell.in(folder).with("MAELSTROM_OTHER_RUNS", "");
@@ -125,10 +119,7 @@ class BulkInputTest {
 
     /** Runs the node with this loop under bulk input, asserts that the run is valid, and returns its events. */
     private List<Event> runValid(String loop) throws IOException {
-        TestOptions options =
-                Scripts.parse(List.of(TEST.split(" ")), 1)
-                        .with(TestOption.SIM_VERSION, SimVersion.LATEST)
-                        .with(TestOption.BULK_INPUT, true);
+        TestOptions options = Scripts.parse(List.of(TEST.split(" ")), 1).with(TestOption.BULK_INPUT, true);
         List<Event> events = new ArrayList<>();
         RacyNode node = new RacyNode("reading_node", NODE.formatted(loop));
         RunResult result = node.build(folder).play(options, (_, event) -> events.add(event));

@@ -128,7 +128,7 @@ class HopWaitsTest {
         Shell.Result result =
                 MaelstromCommand.run(
                         folder,
-                        ("test -w broadcast --engine sim --node-count 2 --seed 1v6 "
+                        ("test -w broadcast --engine sim --node-count 2 --seed 1 "
                                         + "--time-limit 3 --rate 30 --latency 10 --max-latency 200 --bin "
                                         + file)
                                 .split(" "));

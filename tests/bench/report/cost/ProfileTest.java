@@ -42,7 +42,7 @@ class ProfileTest {
 
     /** Four nodes, whose round trips take 200 ms. Each test adds the limit that its node misses. */
     private static final String TEST =
-            "test -w broadcast --bin node.java --node-count 4 --time-limit 5 --rate 20 --latency 100 --seed 1v6";
+            "test -w broadcast --bin node.java --node-count 4 --time-limit 5 --rate 20 --latency 100 --seed 1";
 
     private static final int VALID = 0;
     private static final int INVALID = 1;
@@ -195,7 +195,7 @@ class ProfileTest {
                 }
                 """);
 
-        JsonResult result = run(INVALID, "challenge 3b node.java --once --seed 1v6");
+        JsonResult result = run(INVALID, "challenge 3b node.java --once --seed 1");
 
         assertShowsMatch(result, "got the same reply: \\S+\"yes\":false");
         assertShowsMatch(result, "One of those requests: \\S+offer");

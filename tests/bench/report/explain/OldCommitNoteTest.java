@@ -57,7 +57,7 @@ class OldCommitNoteTest {
     /** A client commits the offsets 0 and 1. With a new assignment, it begins again, and repeats both. */
     private static final String SCENARIO =
             """
-            test -w kafka --nodes n0 --sim-version 6 %s
+            test -w kafka --nodes n0 %s
             ----
             2 s  n0 send [[:send "k" 1]]
             3 s  n0 send [[:send "k" 2]]

@@ -49,7 +49,7 @@ class RetriesTest {
                         "--time-limit",
                         "2",
                         "--seed",
-                        "1v6",
+                        "1",
                         "--",
                         String.valueOf(tries))
                 .out();

@@ -51,7 +51,7 @@ class StarvationNoteTest {
                     silent    | 3 s begin duplicate; 4 s n0 generate nil; 12 s end duplicate       | false
                     """)
     void onlyFailuresThatAFaultCanCauseGetTheNote(String node, String steps, boolean getsNote) throws IOException {
-        String out = runScenario(node, "--sim-version 6", steps).out();
+        String out = runScenario(node, "", steps).out();
         assertTrue(out.contains("No generate ever succeeded"), out);
         assertEquals(getsNote, out.contains(OPTION), out);
     }
@@ -59,23 +59,15 @@ class StarvationNoteTest {
     @ParameterizedTest
     @CsvSource({"correct, 0", "silent, 1", "busy, 1"})
     void theOptionPassesOnlyANodeThatServesTheRequest(String node, int status) throws IOException {
-        Shell.Result result =
-                runScenario(node, "--sim-version 6 " + OPTION, "3 s kill n0; 4 s n0 generate nil; 5 s restart");
+        Shell.Result result = runScenario(node, OPTION, "3 s kill n0; 4 s n0 generate nil; 5 s restart");
         assertEquals(status, result.status(), result::toString);
     }
 
-    /** An older version has no recovery phase, so the option cannot help there. */
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    --sim-version 4 | 3 s kill n0; 4 s n0 generate nil; 5 s restart | needs version 5
-                    --sim-version 6 | 3 s kill n0; 4 s n0 generate nil              | ends all its faults
-                    """)
-    void theNoteSaysWhatTheOptionNeeds(String options, String steps, String need) throws IOException {
-        String out = runScenario("correct", options, steps).out();
-        assertTrue(out.contains(need), out);
+    /** There is no recovery phase while a fault lasts, so the option cannot help there. */
+    @Test
+    void theNoteSaysWhatTheOptionNeeds() throws IOException {
+        String out = runScenario("correct", "", "3 s kill n0; 4 s n0 generate nil").out();
+        assertTrue(out.contains("ends all its faults"), out);
     }
 
     @Test
@@ -83,7 +75,7 @@ class StarvationNoteTest {
         Shell.Result result =
                 run(
                         "test -w broadcast --node-count 1 --time-limit 20 --rate 10 --nemesis kill "
-                                + "--seeds 3..3v6 --bin",
+                                + "--seeds 3..3 --bin",
                         Shell.home().resolve("lib/examples/write_ahead.java"));
         assertEquals(1, result.status(), result::toString);
         assertTrue(result.out().contains(OPTION), result::toString);

@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 class ClusterViewBrowserTest {
 
     private static final String GRID =
-            "test -w broadcast --node-count 25 --topology grid --time-limit 2 --rate 10 --latency 100 --seed 1v6";
+            "test -w broadcast --node-count 25 --topology grid --time-limit 2 --rate 10 --latency 100 --seed 1";
 
     private static final long MILLI = 1_000_000;
 
@@ -160,7 +160,7 @@ class ClusterViewBrowserTest {
     @Test
     void aPartitionSeparatesItsSidesAndALostMessageEndsAtTheWall() throws IOException {
         Files.writeString(folder.resolve("cut.scenario"), """
-                test -w broadcast --nodes n0,n1,n2 --topology total --latency 10 --seed 1v6
+                test -w broadcast --nodes n0,n1,n2 --topology total --latency 10 --seed 1
                 ----
                 2 s  cut n2 | n0 n1
                 3 s  n0 broadcast 7
@@ -184,7 +184,7 @@ class ClusterViewBrowserTest {
     @Test
     void inTheDiagramALostMessageEndsJustBeforeItsReceiversLine() {
         runAndOpen("test -w broadcast --time-limit 5 --nemesis partition --nemesis-interval 1 --node-count 5 "
-                + "--seed 1v6", "broadcast.java");
+                + "--seed 1", "broadcast.java");
         assertEquals(List.of(true), script("""
                 const {layout} = page.diagram;
                 const nearestRow = y => d3.minIndex(page.run.rows, (_, row) => Math.abs(layout.lineY(row) - y));
@@ -208,7 +208,7 @@ class ClusterViewBrowserTest {
 
     @Test
     void aShrunkFailureOpensOnItsStepsWhichMoveTheView() {
-        runAndOpen("challenge 3c --seed 4v6", "lib/examples/flooding.java");
+        runAndOpen("challenge 3c --seed 4", "lib/examples/flooding.java");
         assertEquals(0, count("#opening #cluster"));
         element("#sequence em.fault").click();
         assertEquals(true, script("return page.player.time === page.stepper.time"));
@@ -220,7 +220,7 @@ class ClusterViewBrowserTest {
     @Test
     void aRaftsNodesShowTheirRolesAndTerms() {
         runAndOpen("test -w lin-kv --node-count 3 --concurrency 2n --time-limit 10 --rate 2 --invariants raft "
-                + "--seed 1v6", "lib/examples/plain_raft.java");
+                + "--seed 1", "lib/examples/plain_raft.java");
         moveTo(9_000 * MILLI);
         List<String> captions = texts("#cluster .captions text").stream().map(String::valueOf).sorted().toList();
         assertTrue(String.join(";", captions).matches("follower, (term \\d+);follower, \\1;leader, \\1"),
@@ -230,7 +230,7 @@ class ClusterViewBrowserTest {
 
     @Test
     void aCounterShowsItsServiceAndCanBePlayedInRealTime() {
-        runAndOpen("test -w g-counter --node-count 3 --time-limit 1 --seed 1v6", "counter.java");
+        runAndOpen("test -w g-counter --node-count 3 --time-limit 1 --seed 1", "counter.java");
         assertEquals(List.of("n0", "n1", "n2", "seq-kv"), texts("#cluster .names text"));
         assertEquals(5_000 * MILLI, script("byId('speed').value = 'real'; return page.player.nanosIn(5000)"));
     }

@@ -175,7 +175,7 @@ class ReportBrowserTest {
                 }
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java"), markup));
         MaelstromCommand.run(work, "test", "-w", "unique-ids", "--bin", "node.java", "--node-count", "1", "--seed",
-                "1v6");
+                "1");
         MaelstromCommand.run(work, "report"); // makes the page again, from the stored trace
         open(work.resolve("store/latest/report.html"));
         assertTrue(text("#sequence [aria-selected=true]").startsWith("✗ 3"), text("#trace"));
@@ -315,7 +315,7 @@ class ReportBrowserTest {
     @Test
     void faultsAreDrawnWhereTheyHappenedAndOnlyTheyAreRed(@TempDir Path work) throws IOException {
         Files.writeString(work.resolve("faults.scenario"), """
-                test -w broadcast --nodes n0,n1 --latency 10 --seed 1v6
+                test -w broadcast --nodes n0,n1 --latency 10 --seed 1
                 ----
                 1.100 s  n0 broadcast 1
                 1.200 s  n1 read nil
@@ -348,7 +348,7 @@ class ReportBrowserTest {
     @Test
     void aScenarioThatPassesOpensAtItsLostMessageAlsoInAPageThatIsMadeAgain(@TempDir Path work) throws IOException {
         Files.writeString(work.resolve("a.scenario"), """
-                test -w broadcast --nodes n0,n1 --seed 1v6
+                test -w broadcast --nodes n0,n1 --seed 1
                 ----
                 2.010 s  cut n0 | n1
                 2.011 s  n1 broadcast 1

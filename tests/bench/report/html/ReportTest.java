@@ -59,15 +59,15 @@ class ReportTest {
         Path run = Files.createDirectories(folder.resolve("store/broadcast/20260101T000000.000"));
         ReportSample.write(run, "7");
         StoredCommand test =
-                new StoredCommand("sim", List.of("test", "--seed", "1v6", "--bin", folder + "/my_node.java"));
+                new StoredCommand("sim", List.of("test", "--seed", "1", "--bin", folder + "/my_node.java"));
         String page = page(new Report("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE)
                 .write(Optional.empty(), run));
         String outside = "\\b(src|href)=\"(?!data:)|@import|url\\((?!data:|\"#)"; // # is in the page itself
         assertFalse(Pattern.compile(outside).matcher(page).find());
         assertFalse(page.contains(folder.toString()));
         assertTrue(page.contains("Content-Security-Policy"));
-        assertEquals(List.of("maelstrom hint", "maelstrom why --seed 1v6 --bin my_node.java",
-                "maelstrom test --engine sim --seed 1v6 --bin my_node.java"),
+        assertEquals(List.of("maelstrom hint", "maelstrom why --seed 1 --bin my_node.java",
+                "maelstrom test --engine sim --seed 1 --bin my_node.java"),
                 headOf(page).path("steps").valueStream().map(step -> step.path("command").asString()).toList());
     }
 

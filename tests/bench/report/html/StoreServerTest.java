@@ -71,7 +71,7 @@ class StoreServerTest {
                 {:valid? false, :net {:servers {:msgs-per-op 1.25}},
                  :workload {:valid? false, :stable-latencies {0 0, 0.5 277, 1 497}}}""");
         Files.writeString(run.resolve("test.edn"), """
-                {:version 1, :engine "live", :command ["test" "-w" "broadcast" "--rate" "100" "--seed" "7v6"
+                {:version 1, :engine "live", :command ["test" "-w" "broadcast" "--rate" "100" "--seed" "7"
                  "--bin" "/usr/bin/python3" "--" "%s/nodes/mine.py" "fast"]}""".formatted(folder));
         Files.writeString(run.resolve("stories.edn"), """
                 [{:title "7 is lost.", :lines ["n0 acknowledged it."], :hint [], :operations []}]""");

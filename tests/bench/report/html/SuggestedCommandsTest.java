@@ -121,10 +121,10 @@ class SuggestedCommandsTest {
 
     @Test
     void onlyWhatHelpsIsOffered() throws IOException {
-        List<String> test = List.of("test", "--seed", "3v6", "--bin", here + "/node.py");
-        String again = "maelstrom test --engine sim --seed 3v6 --bin node.py";
+        List<String> test = List.of("test", "--seed", "3", "--bin", here + "/node.py");
+        String again = "maelstrom test --engine sim --seed 3 --bin node.py";
         assertEquals(
-                List.of("maelstrom hint", "maelstrom why --seed 3v6 --bin node.py", again),
+                List.of("maelstrom hint", "maelstrom why --seed 3 --bin node.py", again),
                 commands("sim", test, ReportSample.run("lost")));
         EdnMap tooMany = new EdnMap(Keyword.map("valid?", false, "limits", Keyword.map("valid?", false)));
         assertEquals(

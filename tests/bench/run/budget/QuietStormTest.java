@@ -89,11 +89,7 @@ class QuietStormTest {
     private static RunResult run(String habits, Journal journal) {
         return scripts.run(
                         "shares",
-                        Catalogue.require("4")
-                                .test()
-                                .withSeed(1)
-                                .withLatestSimVersion()
-                                .with(TestOption.QUIET_RUN, true),
+                        Catalogue.require("4").test().withSeed(1).with(TestOption.QUIET_RUN, true),
                         List.of(habits.split(" ")),
                         journal)
                 .outcome();

@@ -20,7 +20,7 @@ class RunBudgetTest {
     @TempDir private Path folder;
 
     private Shell.Result run(String command, String extension, String mode) {
-        return run(command, "1v6", extension, mode);
+        return run(command, "1", extension, mode);
     }
 
     private Shell.Result run(String command, String seed, String extension, String mode) {
@@ -99,7 +99,7 @@ class RunBudgetTest {
             Shell.assumeThereIs(tool);
         }
         // With some other seeds, the replay of the leak in Go gives no source line.
-        assertFails(run("challenge " + level, "3v6", extension, mode), hint, comment);
+        assertFails(run("challenge " + level, "3", extension, mode), hint, comment);
     }
 
     @Tag("slow")

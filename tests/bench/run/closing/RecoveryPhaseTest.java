@@ -19,9 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * A node that is stuck after a fault fails, and one that recovers slowly passes. An older version keeps its verdict.
- */
+/** A node that is stuck after a fault fails, and one that recovers slowly passes. */
 class RecoveryPhaseTest {
 
     /** The second write falls into the partition, which ends after the last request. */
@@ -103,8 +101,6 @@ class RecoveryPhaseTest {
                     --allow-slow,                        140, invalid: failed-requests
                     --allow-starvation,                  130, invalid: failed-requests
                     --require safety,                    130, valid
-                    --require liveness --sim-version 4,  130, valid
-                    --allow-slow --sim-version 4,         60, invalid: failed-requests
                     """)
     void aNodeHasTwoMinutesFromTheEndOfTheLastFault(String options, int recoversAt, String verdict) {
         assertEquals(verdict, run(REGISTERS.formatted(options), between(3, recoversAt, 0)).reason().toString());
@@ -133,16 +129,6 @@ class RecoveryPhaseTest {
         RunResult run = run(REGISTERS.formatted(LIVENESS), (_, _) -> seconds < 3 ? null : seconds < 20 ? 0 : answer);
         assertEquals(List.of(anomaly), run.reason().anomalies());
         assertTrue(claim(run).contains(quote), claim(run));
-    }
-
-    @Test
-    void anOldVersionKeepsTheCodeOfTheFirstFailure() {
-        RunResult run =
-                run(
-                        REGISTERS.formatted("--allow-slow --sim-version 4"),
-                        (_, _) -> seconds < 3 ? null : seconds < 6 ? SILENCE : 14);
-        assertEquals(List.of("no-answers"), run.reason().anomalies());
-        assertTrue(claim(run).contains("error 14"), claim(run));
     }
 
     @Test
@@ -197,12 +183,10 @@ class RecoveryPhaseTest {
 
     /** From 22 s until 60 s, every transaction is in conflict, which is a lawful answer. */
     @ParameterizedTest
-    @CsvSource({"5, false, invalid: failed-requests", "5, true, valid", "4, true, invalid: failed-requests"})
-    void anOutageThatEndsAfterTheRunNeedsAFaultAsItsExcuse(int version, boolean hasFault, String verdict) {
+    @CsvSource({"false, invalid: failed-requests", "true, valid"})
+    void anOutageThatEndsAfterTheRunNeedsAFaultAsItsExcuse(boolean hasFault, String verdict) {
         String scenario =
-                "test -w txn-list-append --nodes n0,n1 --require liveness --sim-version "
-                        + version
-                        + "\n----\n"
+                "test -w txn-list-append --nodes n0,n1 --require liveness\n----\n"
                         + (hasFault ? "1 s  cut n0 | n1\n2 s  heal\n" : "")
                         + IntStream.range(130, 300)
                                 .mapToObj(i -> "%d.%d s  n0 txn [[:r 0 nil]]\n".formatted(i / 10, i % 10))

@@ -22,7 +22,7 @@ class LogReaderTest {
                         Scripts.parse(
                                 Scripts.scenario(
                                         """
-                                        test -w echo --nodes n0 --seed 1v6
+                                        test -w echo --nodes n0 --seed 1
                                         ----
                                         2 s n0 echo "a"
                                         """)),

@@ -119,7 +119,7 @@ class HandlerCheckerTest {
                 JsonResult.run(
                         folder,
                         ("test -w unique-ids --node-count 1 --concurrency 2 "
-                                        + "--time-limit 8 --allow-slow --seed 1v6 --bin "
+                                        + "--time-limit 8 --allow-slow --seed 1 --bin "
                                         + file
                                         + " -- "
                                         + habit)
@@ -165,7 +165,7 @@ class HandlerCheckerTest {
                 JsonResult.run(
                         folder,
                         ("test -w g-counter --node-count 1 --time-limit 2 --rate 10 "
-                                        + "--require liveness,safety --search-seed 1v6 --bin sum.java")
+                                        + "--require liveness,safety --search-seed 1 --bin sum.java")
                                 .split(" "));
         assertEquals(0, run.status(), run::toString);
         String warning = run.finding("excused-exception").toString();
@@ -219,7 +219,7 @@ class HandlerCheckerTest {
                 Files.readString(Shell.home().resolve("lib/examples/one_log.java"))
                         .replace("../Maelstrom", Shell.home() + "/lib/Maelstrom");
         Files.writeString(folder.resolve("node.java"), correct.replace(request + "Ok", "Misnamed"));
-        String test = "test -w kafka --bin node.java --node-count 1 --time-limit 3 --rate 100 --seed 1v6 " + option;
+        String test = "test -w kafka --bin node.java --node-count 1 --time-limit 3 --rate 100 --seed 1 " + option;
         String output = MaelstromCommand.run(folder, test.split(" ")).out();
         assertTrue(output.contains(expected) && !output.contains("assign"), output);
     }

@@ -29,15 +29,14 @@ class HinderedRequestsTest {
         return scripts.player(node).play(Scripts.parse(Scripts.scenario(scenario)), Journal.NOBODY).reason().toString();
     }
 
-    /** An older version excuses nothing, and keeps its verdict. */
+    /** Only a test that requires safety excuses such a request. */
     @ParameterizedTest
     @CsvSource(
             textBlock =
                     """
-                    write_ahead,                     --sim-version 6 --require safety, valid
-                    write_ahead,                     --sim-version 6,                  invalid: never-succeeded
-                    write_ahead,                     --sim-version 2 --require safety, invalid: never-succeeded
-                    broadcast_saved_after_its_reply, --sim-version 6 --require safety, invalid: lost
+                    write_ahead,                     --require safety, valid
+                    write_ahead,                     --rate 5,         invalid: never-succeeded
+                    broadcast_saved_after_its_reply, --require safety, invalid: lost
                     """)
     void aKillMayHitTheOnlyWrite(String node, String options, String expected) {
         assertEquals(
@@ -64,7 +63,7 @@ class HinderedRequestsTest {
                 verdict(
                         "echo",
                         """
-                        test -w unique-ids --nodes n0,n1 --sim-version 6 --require safety
+                        test -w unique-ids --nodes n0,n1 --require safety
                         ----
                         3 s  kill n1
                         4 s  restart

@@ -311,14 +311,13 @@ class RequirementCheckerTest {
                         .map(Finding::code));
     }
 
-    /** A write times out, n0 reads its value, and n1 does not find the key. An older version misses that. */
+    /** A write times out, n0 reads its value, and n1 does not find the key. */
     @ParameterizedTest
     @CsvSource(
             textBlock =
                     """
-                    --require safety,                  invalid: forgotten-key
-                    --require safety --sim-version 4,  valid
-                    --require majority,                valid
+                    --require safety,   invalid: forgotten-key
+                    --require majority, valid
                     """)
     void aValueThatWasReadProvesThatItsKeyExists(String options, String verdict) {
         TestOptions test =

@@ -1,4 +1,3 @@
-import static bench.rules.SimVersion.LATEST;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,11 +15,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Simulated nodes start at different times. Two tests compare that with the older version 1, where they do not. */
+/** Simulated nodes start at different times. In a scenario with an early line, they start together. */
 class StartTimesTest {
 
-    private static final String GREETERS = "-w echo --node-count 5 --time-limit 1 --sim-version ";
+    private static final String GREETERS = "-w echo --node-count 5 --time-limit 1";
     private static final String SCENARIO = "test -w echo --nodes n0,n1\n----\n2 s n0 echo \"a\"\n";
 
     private static Scripts scripts;
@@ -78,11 +79,13 @@ void main(String[] args) {
                         folder);
     }
 
-    private static List<Arrival> arrivals(int version, long seed) {
+    private static TestOptions greeters(long seed) {
+        return Scripts.parse(List.of(GREETERS.split(" ")), seed);
+    }
+
+    private static List<Arrival> arrivals(TestOptions test) {
         Steps steps = new Steps();
-        assertEquals(
-                List.of(),
-                scripts.run("greeter", List.of((GREETERS + version).split(" ")), List.of(), seed, steps).complaints());
+        assertEquals(List.of(), scripts.run("greeter", test, steps).complaints());
         List<Arrival> arrivals = new ArrayList<>();
         steps.replay((nanos, event) -> {
             if (event instanceof Event.Recv recv) {
@@ -92,8 +95,8 @@ void main(String[] args) {
         return arrivals;
     }
 
-    private static Set<Long> initTimes(int version, long seed) {
-        return arrivals(version, seed).stream()
+    private static Set<Long> initTimes(TestOptions test) {
+        return arrivals(test).stream()
                 .filter(each -> each.type.equals("init"))
                 .map(Arrival::nanos)
                 .collect(Collectors.toSet());
@@ -101,15 +104,28 @@ void main(String[] args) {
 
     @Test
     void theSeedDecidesWhenNodesGetInit() {
-        assertEquals(1, initTimes(1, 1).size());
-        assertEquals(5, initTimes(LATEST, 1).size());
-        assertEquals(initTimes(LATEST, 1), initTimes(LATEST, 1));
-        assertNotEquals(initTimes(LATEST, 1), initTimes(LATEST, 2));
+        assertEquals(5, initTimes(greeters(1)).size());
+        assertEquals(initTimes(greeters(1)), initTimes(greeters(1)));
+        assertNotEquals(initTimes(greeters(1)), initTimes(greeters(2)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
+                    """
+                    0.5 s n0 echo "a";                                 1
+                    0.1 s cut n0 | n1, 0.9 s heal, 2 s n0 echo "a";    1
+                    1 s n0 echo "a";                                   2
+                    """)
+    void aScenarioWithALineBeforeOneSecondStartsItsNodesTogether(String lines, int startTimes) {
+        String scenario = "test -w echo --nodes n0,n1\n----\n" + lines.replace(", ", "\n");
+        assertEquals(startTimes, initTimes(Scripts.parse(Scripts.scenario(scenario))).size());
     }
 
     @Test
     void earlierMessagesWaitForInit() {
-        List<Arrival> arrivals = arrivals(LATEST, 1);
+        List<Arrival> arrivals = arrivals(greeters(1));
         for (String node : List.of("n0", "n1", "n2", "n3", "n4")) {
             assertEquals(
                     List.of("init", "hello", "hello", "hello", "hello"),
@@ -122,25 +138,22 @@ void main(String[] args) {
 
     @Test
     void clientsBeginAfterTheLastInitOk() {
-        List<String> types = arrivals(LATEST, 1).stream().map(Arrival::type).toList();
+        List<String> types = arrivals(greeters(1)).stream().map(Arrival::type).toList();
         assertTrue(types.lastIndexOf("init_ok") < types.indexOf("echo"), types::toString);
     }
 
-    /** In lockstep, each message just misses a tick of 100 ms, and is just in time for one of 110 ms. */
+    /** In lockstep, each message would just miss a tick of 100 ms, and be just in time for one of 110 ms. */
     @Tag("slow")
     @Test
     void aSlowerTickDoesNotLookFaster() {
-        assertTrue(latencyMillis(1, "100") > 2 * latencyMillis(1, "110"));
-        assertEquals(1, latencyMillis(LATEST, "100") / latencyMillis(LATEST, "110"), 0.25);
+        assertEquals(1, latencyMillis("100") / latencyMillis("110"), 0.25);
     }
 
     /** The median stable latency, as the mean of a few seeds. */
-    private static double latencyMillis(int version, String tickMillis) {
+    private static double latencyMillis(String tickMillis) {
         List<String> test =
                 List.of(
-                        ("-w broadcast --node-count 5 --topology line --rate 30 --latency 100 "
-                                        + "--time-limit 10 --sim-version "
-                                        + version)
+                        "-w broadcast --node-count 5 --topology line --rate 30 --latency 100 --time-limit 10"
                                 .split(" "));
         return IntStream.rangeClosed(1, 5)
                 .mapToObj(seed -> scripts.run("relay", test, List.of(tickMillis), seed))

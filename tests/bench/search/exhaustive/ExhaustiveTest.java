@@ -105,7 +105,7 @@ class ExhaustiveTest {
 
     /** Two messages, and two steps of n1 after the first and one after the second. */
     private static final String TWO_MESSAGES = """
-            test -w echo --nodes n0,n1 --seed 1v6
+            test -w echo --nodes n0,n1 --seed 1
             ----
             1.1 s  n0 echo "a"
             1.2 s  n0 echo "b"
@@ -131,7 +131,7 @@ class ExhaustiveTest {
     @Test
     void aMessageMayBeLateBecauseAnotherOneIsLost() throws IOException {
         String scenario = """
-                test -w echo --nodes n0,n1,n2 --seed 1v6
+                test -w echo --nodes n0,n1,n2 --seed 1
                 ----
                 1.1 s  n0 echo "a"
                 1.5 s  n1 echo "b"
@@ -166,7 +166,7 @@ class ExhaustiveTest {
     static List<Case> cases() {
         return List.of(
                 new Case("exhaustive/counter_that_forgets_a_timeout.java", """
-                        test -w pn-counter --nodes n0,n1 --latency 10 --seed 1v6
+                        test -w pn-counter --nodes n0,n1 --latency 10 --seed 1
                         ----
                         1.1 s  n0 add 1
                         2.1 s  n0 add 3
@@ -174,25 +174,25 @@ class ExhaustiveTest {
                         15 s  n1 read nil :final?
                         """, "wrong-total", "lose lin-kv -> n0 #2"),
                 new Case("broken/counter_that_adds_twice.java", """
-                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1v6
+                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1
                         ----
                         1.1 s  n1 add 1
                         13 s  n1 read nil :final?
                         """, "wrong-total", "delay n1 -> n0 #1 until 1.410601 s"),
                 new Case("broken/broadcast_sent_once.java", """
-                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1v6
+                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1
                         ----
                         1.1 s  n0 broadcast 1
                         13 s  n1 read nil :final?
                         """, "lost", "lose n0 -> n1 #1"),
                 new Case("broken/broadcast_that_gives_up.java", """
-                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1v6
+                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1
                         ----
                         1.1 s  n0 broadcast 1
                         15 s  n1 read nil :final?
                         """, "lost", "lose n0 -> n1 #1, lose n0 -> n1 #2, lose n0 -> n1 #3"),
                 new Case("broken/kafka_one_message_twice.java", """
-                        test -w kafka --nodes n0,n1 --latency 10 --seed 1v6
+                        test -w kafka --nodes n0,n1 --latency 10 --seed 1
                         ----
                         1.1 s  n1 send [[:send "1" 1]]
                         1.3 s  n0 assign ["1"]

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
+import bench.scenario.SeedText;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,14 +28,14 @@ class ParallelTest {
             Path part = Shell.program(folder.resolve("part.sh"), "export MAELSTROM_JAVA_OPTIONS=" + ONE_WORKER
                     + "\nexec " + Shell.home().resolve("lib/bin/maelstrom")
                     + " test -w echo --bin " + Shell.home().resolve("echo.java")
-                    + " --node-count 1 --time-limit 2 --seeds 1..6v6 --shard $1");
+                    + " --node-count 1 --time-limit 2 --seeds 1..6 --shard $1");
             Shell.Result run = Shell.in(folder).with("HOME", folder).run("", "sh", "-c",
                     "parallel --jobs 1 --ssh 'ssh -p "
                     + port + " -i key -o StrictHostKeyChecking=no -o UserKnownHostsFile=known' --sshlogin "
                     + "localhost --workdir " + folder + " " + cacheOf() + part + " {}/2 ::: 1 2 > parts.jsonl");
             Shell.Result sum = MaelstromCommand.run(folder, "seeds", "parts.jsonl");
             assertEquals(0, sum.status(), run.err() + sum.out() + sum.err());
-            assertTrue(sum.out().contains("1..6v6: 6 valid"), sum::out);
+            assertTrue(sum.out().contains("1.." + SeedText.of(6) + ": 6 valid"), sum::out);
         } finally {
             server.destroy();
         }

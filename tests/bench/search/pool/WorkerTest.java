@@ -72,8 +72,7 @@ class WorkerTest {
                                 .replace(
                                         "new EchoOk(request.echo())",
                                         "{" + statement + "return new EchoOk(request.echo());}"));
-        TestOptions options =
-                TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).build().withLatestSimVersion();
+        TestOptions options = TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).build();
         TestSpec spec = TestSpec.of("echo.java", options).withEngine(EngineKind.SIM).withRandomizedRuns(0);
         return new BatchTest(spec).runIn(worker, Worker.NO_TIMEOUT).ending();
     }

@@ -167,10 +167,10 @@ class RaceSearchTest {
         assertShowsLines(out, "clients");
     }
 
-    /** A single node with one client has no overlapping handlers. An older version only warns. */
+    /** A single node with one client has no overlapping handlers. */
     @ParameterizedTest
-    @CsvSource({"1v6, lossy, 1, lost", "1v3, lossy, 0, data-race", "1v6, clients, 0, data-race"})
-    void aRaceThatNeedsAddedClientsFailsALevelByAWrongAnswer(String seed, String race, int status, String code) {
+    @CsvSource({"lossy, 1, lost", "clients, 0, data-race"})
+    void aRaceThatNeedsAddedClientsFailsALevelByAWrongAnswer(String race, int status, String code) {
         Shell.Result result =
                 MaelstromCommand.run(
                         shell,
@@ -178,7 +178,7 @@ class RaceSearchTest {
                         "3a",
                         NODE.toString(),
                         "--search-seed",
-                        seed,
+                        "1",
                         "--other-runs",
                         "8",
                         "--json",

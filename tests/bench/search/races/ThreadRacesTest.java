@@ -123,9 +123,7 @@ class ThreadRacesTest {
         for (int seed = 1; seed <= RUNS_OF_A_TWIN; seed++) {
             List<Event> events = new ArrayList<>();
             List<String> anomalies =
-                    player.play(test.withSeed(seed).withLatestSimVersion(), (_, event) -> events.add(event))
-                            .reason()
-                            .anomalies();
+                    player.play(test.withSeed(seed), (_, event) -> events.add(event)).reason().anomalies();
             boolean hasRace = events.stream().anyMatch(Event.Log.class::isInstance);
             assertEquals(fails && hasRace, anomalies.contains("failed-handler"), "seed " + seed);
             races += hasRace ? 1 : 0;

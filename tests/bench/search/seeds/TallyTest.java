@@ -12,7 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Many runs are summed up in one sentence, and travel as a line of JSON. */
+/**
+ * Many runs are summed up in one sentence, and travel as a line of JSON. The commands here name no simulator, so their
+ * seeds are from simulator 1.
+ */
 @Tag("quick")
 class TallyTest {
 
@@ -21,12 +24,12 @@ class TallyTest {
     @CsvSource(delimiter = '|', textBlock = """
             valid   |                                       | 1000 valid
             invalid | 655 invalid: lost; 17 invalid: lost, stale; 203 invalid: lost \
-                    | 997 valid, 3 invalid (a value lost: seeds 17, 203 and 655)
+                    | 997 valid, 3 invalid (a value lost: seeds 17v1, 203v1 and 655v1)
             broken  | 3 invalid: lost; 5 unknown: unknown; 7 broken; 9 invalid: G1c \
-                    | 996 valid, 2 invalid (a value lost: seed 3; G1c: seed 9), 1 unknown (no verdict: seed 5), \
-            1 broken (an aborted test: seed 7)
-            invalid | 1 invalid: lost; 2 unknown            | 998 valid, 1 invalid (a value lost: seed 1), \
-            1 unknown (unknown: seed 2)
+                    | 996 valid, 2 invalid (a value lost: seed 3v1; G1c: seed 9v1), 1 unknown (no verdict: seed 5v1), \
+            1 broken (an aborted test: seed 7v1)
+            invalid | 1 invalid: lost; 2 unknown            | 998 valid, 1 invalid (a value lost: seed 1v1), \
+            1 unknown (unknown: seed 2v1)
             """)
     void failuresAreToldBySeedAndByWhatIsWrong(String worst, String failures, String told) {
         Tally tally = tally(Stream.ofNullable(failures).flatMap(all -> Stream.of(all.split("; "))), Map.of());
@@ -44,14 +47,15 @@ class TallyTest {
 
     @Test
     void ofManyFailuresTheFirstAreNamed() {
-        assertEquals("988 valid, 12 invalid (a value lost: seeds 1, 2, 3, 4, 5, 6, 7, 8, 9, 10 and 2 more)",
+        assertEquals("988 valid, 12 invalid (a value lost: "
+                        + "seeds 1v1, 2v1, 3v1, 4v1, 5v1, 6v1, 7v1, 8v1, 9v1, 10v1 and 2 more)",
                 tally(IntStream.rangeClosed(1, 12).mapToObj(seed -> seed + " invalid: lost"), Map.of()).describe());
     }
 
     @Test
     void warningsOfValidRunsTravelWithTheVerdict() {
         Tally tally = tally(Stream.of(), Map.of(3L, "a deaf node", 1L, "a forgotten key", 4L, "a deaf node"));
-        assertEquals("1000 valid, 3 of them with a warning (a forgotten key: seed 1; a deaf node: seeds 3 and 4)",
+        assertEquals("1000 valid, 3 of them with a warning (a forgotten key: seed 1v1; a deaf node: seeds 3v1 and 4v1)",
                 Tally.parse(tally.toLine()).describe());
     }
 
@@ -65,7 +69,7 @@ class TallyTest {
         assertEquals(tally, Tally.parse(tally.toLine()));
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         new SweepPrinter(Contexts.printingTo(printed, Contexts.in(Shell.home())), false).print(tally, 0);
-        assertEquals(List.of("Reason      n0 did not answer init within 10 s (seed 1)",
+        assertEquals(List.of("Reason      n0 did not answer init within 10 s (seed 1v1)",
                 "Note        upstream Maelstrom does not compare what the nodes have at the end, so it would not "
                         + "report diverged-replicas (1 of the 2 runs that are not valid)"),
                 printed.toString().lines().skip(1).limit(2).toList());

@@ -217,9 +217,7 @@ class CounterexampleSearchTest {
                                         "--rate",
                                         "500",
                                         "--require",
-                                        "safety",
-                                        "--sim-version",
-                                        "6"),
+                                        "safety"),
                                 1),
                         player);
         assertEquals(List.of("lost-commit"), large.result().cause().anomalies());

@@ -71,7 +71,7 @@ class RunWindowsTest {
                         Scripts.parse(
                                 Scripts.scenario(
                                         """
-                                        test -w txn-list-append --nodes n0,n1 --seed 1v6
+                                        test -w txn-list-append --nodes n0,n1 --seed 1
                                         ----
                                         2 s  cut n0 | n1
                                         3 s  n0 txn [[:append 2 1]]

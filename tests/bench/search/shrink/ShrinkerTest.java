@@ -40,7 +40,7 @@ class ShrinkerTest {
         String work = IntStream.rangeClosed(1, 20)
                 .mapToObj(value -> "%d ms  n0 broadcast %d\n".formatted(1_000 + 10 * value, 10 * value))
                 .collect(Collectors.joining());
-        return Scripts.parse(Scripts.scenario("test -w broadcast --nodes n0,n1 --seed 1v6\n----\n" + work
+        return Scripts.parse(Scripts.scenario("test -w broadcast --nodes n0,n1 --seed 1\n----\n" + work
                 + "12 s  n1 read nil :final?\nlose n0 -> n1 #17"));
     }
 

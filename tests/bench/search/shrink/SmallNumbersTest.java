@@ -43,7 +43,7 @@ class SmallNumbersTest {
     private static TestOptions scenario(String workload, String operation) {
         return Scripts.parse(
                 Scripts.scenario(
-                        "test -w %s --nodes n0 --concurrency 2n --seed 1v6\n----\n2 s  n0 %s\n----\n"
+                        "test -w %s --nodes n0 --concurrency 2n --seed 1\n----\n2 s  n0 %s\n----\n"
                                 .formatted(workload, operation)));
     }
 
@@ -95,7 +95,7 @@ class SmallNumbersTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"--search-seed 1v6, false", "--seed 1v6, true"})
+    @CsvSource({"--search-seed 1, false", "--seed 1, true"})
     void onlyASeedKeepsTheKeysOfAStoredRun(String seed, boolean areLarge, @TempDir Path folder) throws IOException {
         String command = "challenge 6b --engine sim --key-count 2000 --rate 100 --time-limit 1 --latency 20 " + seed;
         String node = Shell.home().resolve("tests/broken/txn_last_to_arrive.java").toString();

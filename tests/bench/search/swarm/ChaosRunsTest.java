@@ -39,7 +39,7 @@ class ChaosRunsTest {
     }
 
     private static SwarmPlan plan(String level, Player player) {
-        TestOptions official = Catalogue.require(level).test().withSeed(1).withLatestSimVersion();
+        TestOptions official = Catalogue.require(level).test().withSeed(1);
         return SwarmSearch.of(official, player, CostModel.IN_JVM).plan();
     }
 

@@ -81,7 +81,7 @@ class LargerRunsTest {
         "one_store, 7a"
     })
     void correctNodesReachEachEndEarlyHoweverSlowly(String script, String level) throws InterruptedException {
-        TestOptions official = Catalogue.require(level).test().withSeed(1).withLatestSimVersion();
+        TestOptions official = Catalogue.require(level).test().withSeed(1);
         boolean isSolution = SOLUTIONS.stream().anyMatch(file -> file.endsWith(script + ".java"));
         Player player = (isSolution ? scripts : Specimen.compiled()).player(script);
         SwarmResult result = search(player, official, OptionalInt.of(EARLY));
@@ -94,7 +94,7 @@ class LargerRunsTest {
     @ParameterizedTest
     @ValueSource(strings = {"2", "3a", "3c", "3d", "4", "5b", "6c", "7c", "7d", "8", "9"})
     void drawnRunsStayWithinTheirLevel(String level) {
-        TestOptions official = Catalogue.require(level).test().withSeed(1).withLatestSimVersion();
+        TestOptions official = Catalogue.require(level).test().withSeed(1);
         SwarmPlan plan = SwarmSearch.of(official, scripts.player("one_store"), CostModel.IN_JVM).plan();
         Set<Integer> clients = new TreeSet<>();
         for (TestOptions run : IntStream.range(0, 1_000).mapToObj(plan::drawOptions).toList()) {

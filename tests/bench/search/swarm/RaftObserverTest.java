@@ -20,7 +20,7 @@ class RaftObserverTest {
     private static final Optional<String> WARNING = Optional.of("raft-rule-broken");
 
     private static TestOptions level(String name) {
-        return Catalogue.require(name).test().withSeed(1).withLatestSimVersion();
+        return Catalogue.require(name).test().withSeed(1);
     }
 
     /** Returns the code of the finding for a run in which n0 and n1 each send this message to n2. */
@@ -45,9 +45,8 @@ class RaftObserverTest {
 
     @Test
     void otherTestsAreNotChecked() {
-        TestOptions earlierVersion = level("7c").with(TestOption.SIM_VERSION, 5);
         TestOptions checkedAnyway = level("7c").with(TestOption.INVARIANTS, TestOption.RAFT);
-        for (TestOptions test : List.of(level("7b"), level("9"), earlierVersion, checkedAnyway)) {
+        for (TestOptions test : List.of(level("7b"), level("9"), checkedAnyway)) {
             assertEquals(Optional.empty(), findingIfTwoNodesSend(HEARTBEAT, test), test::toString);
         }
     }

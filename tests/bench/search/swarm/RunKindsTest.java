@@ -37,7 +37,7 @@ class RunKindsTest {
                             .player(script.getFileName().toString().replace(".java", ""));
             text.append('\n')
                     .append(ROW.formatted("Level " + level.level(), "script", "Java", "Go", "Python"))
-                    .append(table(level.test().withSeed(1).withLatestSimVersion(), player));
+                    .append(table(level.test().withSeed(1), player));
         }
         Path file = Shell.home().resolve("tests/bench/search/swarm/run_kinds.txt");
         new CasesFile(file).check(Files.readString(file), text.toString());

@@ -169,7 +169,7 @@ class RunTableTest {
     })
     void singleUseKeysShowALossThatLaterWritesWouldCover(String node, String level, String anomaly)
             throws InterruptedException {
-        TestOptions official = Catalogue.require(level).test().withSeed(1).withLatestSimVersion();
+        TestOptions official = Catalogue.require(level).test().withSeed(1);
         SwarmSearch search = SwarmSearch.of(official, scripts.player(node), CostModel.IN_JVM);
         try (SimulationPool pool = pool(1, node)) {
             SwarmResult result =
@@ -182,7 +182,7 @@ class RunTableTest {
     @ValueSource(ints = {1, 2, 3})
     void twoWritesDetectANodeThatComparesOnlyTheSizesOfSets(int seed) throws InterruptedException {
         String node = "broadcast_compares_sizes";
-        TestOptions official = Catalogue.require("3c").test().withSeed(seed).withLatestSimVersion();
+        TestOptions official = Catalogue.require("3c").test().withSeed(seed);
         SwarmSearch search = SwarmSearch.of(official, scripts.player(node), CostModel.IN_JVM);
         try (SimulationPool pool = pool(1, node)) {
             SwarmResult.Failure failure = playUntil(search, search.plan().size(), pool).failure().orElseThrow();

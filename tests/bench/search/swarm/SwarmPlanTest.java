@@ -33,7 +33,7 @@ class SwarmPlanTest {
 
     @Test
     void onlyJavaThreadsGetRunsWithStallsAndFurtherClients() {
-        TestOptions official = Catalogue.require("3a").test().withSeed(1).withLatestSimVersion();
+        TestOptions official = Catalogue.require("3a").test().withSeed(1);
         for (CostModel costs : CostModel.values()) {
             SwarmPlan plan = SwarmSearch.of(official, null, costs).plan();
             List<TestOptions> crowded =
@@ -61,8 +61,7 @@ class SwarmPlanTest {
         "-w g-counter --nemesis partition, false"
     })
     void aSetUnderPartitionsGetsRunsWithTwoWrites(String options, boolean getsThem) {
-        TestOptions official =
-                Scripts.parse(List.of((options + " --node-count 3").split(" ")), 1).withLatestSimVersion();
+        TestOptions official = Scripts.parse(List.of((options + " --node-count 3").split(" ")), 1);
         SwarmPlan plan = SwarmSearch.of(official, null, CostModel.IN_JVM).plan();
         assertEquals(getsThem, plan.runs().stream().anyMatch(run -> run.kind().name().equals("two writes")));
     }

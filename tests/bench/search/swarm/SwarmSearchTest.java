@@ -7,6 +7,7 @@ import module java.base;
 import bench.base.Context;
 import bench.engine.CostModel;
 import bench.run.TestOptions;
+import bench.scenario.SeedText;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.BudgetSlice;
 import bench.search.swarm.RunKind;
@@ -16,8 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A valid run is followed by others, and does not count if one of them fails. */
 class SwarmSearchTest {
@@ -111,7 +110,7 @@ class SwarmSearchTest {
                                             CALM.stream())
                                     .toArray(String[]::new));
             assertEquals(1, result.status(), result.out());
-            assertTrue(result.out().contains("--search-seed 42v6;"), result.out());
+            assertTrue(result.out().contains("--search-seed " + SeedText.of(42) + ";"), result.out());
             assertTrue(Files.readString(own.resolve("result.json")).contains("\"search-seed\" : 42,"));
             outputs.add(result.out().replaceAll("\\d{8}T[\\d.]+|" + Shell.Result.PROGRESS_LINE, ""));
         }
@@ -161,13 +160,11 @@ class SwarmSearchTest {
 
     /**
      * Each reply has half a megabyte that nobody reads, so that a few runs use up the work of the search. Each of the
-     * two kinds of runs is then sure of only one run. An older version makes more.
+     * two kinds of runs is then sure of only one run.
      */
     @Tag("slow")
-    @ParameterizedTest
-    @CsvSource({"1v6, 2", "1v1, 10"})
-    void aNodeThatSendsMuchGetsFewerRunsAndTheSameOnAnyNumberOfCores(String seed, int minRuns, @TempDir Path folder)
-            throws Exception {
+    @Test
+    void aNodeThatSendsMuchGetsFewerRunsAndTheSameOnAnyNumberOfCores(@TempDir Path folder) throws Exception {
         Scripts scripts =
                 Scripts.compile(
                         "bulky",
@@ -179,17 +176,14 @@ void main() {
 }\
 """,
                         folder);
-        TestOptions official =
-                Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2", "--seed", seed), 1);
+        TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
         Set<Integer> counts = new HashSet<>();
         for (int cores : List.of(1, 3)) {
             SwarmSearch search = Searches.of(official, CostModel.IN_JVM, official.stressed(1, 20, 1));
             try (SimulationPool pool = new SimulationPool(cores, () -> scripts.player("bulky"))) {
                 SwarmResult result =
                         search.runUntil(OptionalInt.empty(), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> {});
-                assertTrue(
-                        result.endedRuns() >= minRuns && result.endedRuns() < search.plan().size() / 50,
-                        result::toString);
+                assertTrue(result.endedRuns() >= 2 && result.endedRuns() < search.plan().size() / 50, result::toString);
                 counts.add(result.endedRuns());
             }
         }
@@ -269,7 +263,7 @@ void main() {
 
     @Test
     void whoNamesARunOrWantsOnlyOneGetsOne() {
-        for (List<String> single : List.of(List.of("--once"), List.of("--seed", "1v6"))) {
+        for (List<String> single : List.of(List.of("--once"), List.of("--seed", "1"))) {
             JsonResult result = test(LUCKY, single.toArray(String[]::new));
             assertEquals(0, result.status(), result::toString);
             assertFalse(result.json().has("randomized-runs"), result::toString);

@@ -63,7 +63,7 @@ class RaceDiagnosisTest {
                                 "--engine",
                                 "sim",
                                 "--seeds",
-                                "1..12v6"));
+                                "1..12"));
         words.addAll(options);
         words.addAll(List.of(more));
         return MaelstromCommand.run(WORKPLACE.folder(), words.toArray(String[]::new));

@@ -42,7 +42,7 @@ class WhyTest {
     static List<Planted> planted() {
         return List.of(
                 new Planted("a value is told once, into a cut", "broadcast_sent_once", """
-                        test -w broadcast --nodes n0,n1,n2 --latency 100 --seed 1v6
+                        test -w broadcast --nodes n0,n1,n2 --latency 100 --seed 1
                         ----
                         1.1 s  n0 broadcast 1
                         1.3 s  cut n2 | n0 n1
@@ -52,7 +52,7 @@ class WhyTest {
                         13 s  n2 read nil :final?
                         """, 1.4, "n0 to n2: CUT"),
                 new Planted("a value is told once, and that message gets lost", "broadcast_sent_once", """
-                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1v6
+                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1
                         ----
                         1.1 s  n0 broadcast 1
                         1.5 s  n0 broadcast 2
@@ -61,7 +61,7 @@ class WhyTest {
                         lose n0 -> n1 #2
                         """, 1.5, "n0 to n1: LOSS"),
                 new Planted("a value is told once, and the other node is dead", "broadcast_without_memory", """
-                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1v6
+                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1
                         ----
                         1.3 s  kill n1
                         1.5 s  n0 broadcast 1
@@ -69,7 +69,7 @@ class WhyTest {
                         13 s  n1 read nil :final?
                         """, 1.5, "n0 to n1"),
                 new Planted("a killed node forgets what it knew", "broadcast_without_memory", """
-                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1v6
+                        test -w broadcast --nodes n0,n1 --latency 50 --seed 1
                         ----
                         1.5 s  n0 broadcast 1
                         3.0 s  kill n1
@@ -77,7 +77,7 @@ class WhyTest {
                         14 s  n1 read nil :final?
                         """, 3, "n1 KILLED"),
                 new Planted("a killed node counts anew", "ids_after_a_restart", """
-                        test -w unique-ids --nodes n0,n1 --seed 1v6
+                        test -w unique-ids --nodes n0,n1 --seed 1
                         ----
                         1.1 s  n0 generate nil
                         1.5 s  n1 generate nil
@@ -86,7 +86,7 @@ class WhyTest {
                         3.0 s  n0 generate nil
                         """, 2, "n0 KILLED"),
                 new Planted("the third and last try gets lost", "broadcast_that_gives_up", """
-                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1v6
+                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1
                         ----
                         2.0 s  cut n0 | n1
                         2.1 s  n0 broadcast 1
@@ -94,14 +94,14 @@ class WhyTest {
                         20 s  n1 read nil :final?
                         """, 4.1, "n0 to n1: CUT"),
                 new Planted("the last news with the first value in it gets lost", "broadcast_of_the_newest", """
-                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1v6
+                        test -w broadcast --nodes n0,n1 --latency 10 --seed 1
                         ----
                         1.5 s  cut n0 | n1
                         %s6.0 s  heal
                         17 s  n1 read nil :final?
                         """.formatted(broadcasts(21)), 3, "n0 to n1: CUT"),
                 new Planted("a reply gets lost, and the request is made again", "counter_that_adds_twice", """
-                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1v6
+                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1
                         ----
                         1.5 s  n1 add 1
                         2.0 s  n1 add 2
@@ -111,7 +111,7 @@ class WhyTest {
                         """, 2.01, "n0 to n1: LOSS"),
                 new Planted("an acknowledgement gets lost, and the message is sent again",
                         "kafka_one_message_twice", """
-                        test -w kafka --nodes n0,n1 --latency 10 --seed 1v6
+                        test -w kafka --nodes n0,n1 --latency 10 --seed 1
                         ----
                         1.5 s  n1 send [[:send "1" 1]]
                         2.0 s  n1 send [[:send "1" 2]]
@@ -120,7 +120,7 @@ class WhyTest {
                         lose n0 -> n1 #2
                         """, 2.01, "n0 to n1: LOSS"),
                 new Planted("a request arrives twice, and is made twice", "counter_that_adds_twice", """
-                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1v6
+                        test -w g-counter --nodes n0,n1 --latency 10 --seed 1
                         ----
                         1.5 s  n1 add 1
                         2.0 s  n1 add 2
@@ -153,7 +153,7 @@ class WhyTest {
     @ValueSource(strings = {"broadcast_to_itself", "broadcast_never_read"})
     void aBugThatNeedsNothingIsCertainFromTheStart(String script) {
         TestOptions scenario = Scripts.parse(Scripts.scenario("""
-                test -w broadcast --nodes n0,n1 --latency 50 --seed 1v6
+                test -w broadcast --nodes n0,n1 --latency 50 --seed 1
                 ----
                 1.1 s  n0 broadcast 1
                 13 s  n1 read nil :final?

@@ -6,7 +6,7 @@ import bench.course.Catalogue;
 import bench.course.LevelSoak;
 import bench.engine.EngineKind;
 import bench.engine.Engines;
-import bench.rules.SimVersion;
+import bench.run.SimVersion;
 import bench.run.TestOptions;
 import bench.scenario.CommandReader;
 import bench.verify.TestService;
@@ -158,7 +158,7 @@ challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        | of
                 folder.resolve("node.java"), Files.readString(Path.of(ECHO)).replace("lib/", Shell.home() + "/lib/"));
         Files.writeString(
                 Files.createDirectories(folder.resolve(".maelstrom-failures/node.java")).resolve("1.command"),
-                "test -w echo --node-count 1 --time-limit 10 --seed 77v" + SimVersion.LATEST);
+                "test -w echo --node-count 1 --time-limit 10 --seed 77v" + SimVersion.CURRENT);
         TestPlan plan =
                 new TestService(Contexts.in(folder))
                         .prepare(Catalogue.require("1").spec("node.java").avoidingUpstream());
@@ -188,7 +188,7 @@ challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        | of
         Catalogue.Challenge level = Catalogue.require("1");
         TestSpec spec =
                 command.matches("test.*|why")
-                        ? TestSpec.of(ECHO, TestOptions.builder("echo").build().withLatestSimVersion())
+                        ? TestSpec.of(ECHO, TestOptions.builder("echo").build())
                         : level.spec(ECHO);
         return switch (command.replaceFirst("^(test|challenge) ?", "")) {
             case "" -> spec;
@@ -196,11 +196,10 @@ challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        | of
             case "--seed" -> spec.with(Policy.SEEDED).avoidingUpstream();
             case "--shrink", "why" -> spec.with(Policy.ONCE).askingForShrink();
             case "--shrink-time" -> spec.withShrinkTime(Duration.ofSeconds(1));
-            case "--require" -> spec.with(Policy.ONCE).withOptions(level.test().withLatestSimVersion());
+            case "--require" -> spec.with(Policy.ONCE).withOptions(level.test());
             case "--without" -> {
                 String options = "-w lin-kv --concurrency 2n --without cas --require liveness";
-                yield spec.with(Policy.ONCE)
-                        .withOptions(CommandReader.parse(List.of(options.split(" "))).withLatestSimVersion());
+                yield spec.with(Policy.ONCE).withOptions(CommandReader.parse(List.of(options.split(" "))));
             }
             case "--search-seed" -> spec.with(Policy.REPEAT);
             case "--watch" -> spec.avoidingUpstream();
@@ -213,7 +212,7 @@ challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        | of
                                     Optional.of(ECHO),
                                     Optional.of(""),
                                     Optional.of("1"),
-                                    SimVersion.LATEST,
+                                    SimVersion.CURRENT,
                                     false,
                                     false)
                             .spec(context);

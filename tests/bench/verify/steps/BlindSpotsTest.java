@@ -45,10 +45,10 @@ class BlindSpotsTest {
                     """
                     challenge 1 --other-runs 2,                                   plain,   0, ''
                     challenge 1 --once,                                           plain,   0, no-search
-                    challenge 1 --seed 3v6,                                       threads, 0, no-search threads
+                    challenge 1 --seed 3,                                       threads, 0, no-search threads
                     challenge 1 --once,                                           tires,   1, failed-requests
-                    test -w echo --time-limit 1 --nodes n0 --seed 1v6,            tires,   0, no-search
-                    test -w echo --time-limit 1 --nodes n0 --seed 1v6 --require liveness, tires, 1, failed-requests
+                    test -w echo --time-limit 1 --nodes n0 --seed 1,            tires,   0, no-search
+                    test -w echo --time-limit 1 --nodes n0 --seed 1 --require liveness, tires, 1, failed-requests
                     """)
     void theFindingsOfACommand(String command, String habit, int status, String codes) throws IOException {
         Shell.Result run = run(command, habit);
@@ -63,7 +63,6 @@ class BlindSpotsTest {
         assertEquals(codes, status == 0 ? String.join(" ", found) : found.getFirst());
     }
 
-    /** An older version is one such option. */
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -71,7 +70,6 @@ class BlindSpotsTest {
                     unique_ids, --added-clients 1,        --added-clients
                     unique_ids, --service-latency 2,      --service-latency
                     unique_ids, --writes 20 --allow-slow, --writes and --allow-slow
-                    unique_ids, --sim-version 1,          --sim-version 1
                     unique_ids, --rate 0,                 --rate 0
                     unique_ids, --added-clients 0,
                     echo,       --added-clients 1,
@@ -100,7 +98,7 @@ class BlindSpotsTest {
 
     @Test
     void aSeedThatHasBegunOnTheSimulatorDoesNotRestartInRealTime() throws IOException {
-        Shell.Result run = run("test -w echo --time-limit 3 --nodes n0 --seed 1v6", "loops");
+        Shell.Result run = run("test -w echo --time-limit 3 --nodes n0 --seed 1", "loops");
         assertEquals(255, run.status(), run.out());
         assertFalse(run.out().contains("Engine: live"), run.out());
     }

@@ -19,7 +19,7 @@ class EarlySearchTest {
     private String output(int cores, String node, String options) throws IOException {
         Path own = Files.createDirectory(folder.resolve("cores-" + cores));
         List<String> words = new ArrayList<>(List.of("test", "--bin", Shell.home().resolve(node).toString()));
-        words.addAll(List.of(("-w broadcast --require safety --search-seed 1v6 " + options).split(" ")));
+        words.addAll(List.of(("-w broadcast --require safety --search-seed 1 " + options).split(" ")));
         Shell.Result result =
                 MaelstromCommand.run(
                         Shell.in(own).with("MAELSTROM_OTHER_RUNS", ""),

@@ -62,7 +62,7 @@ class PlanRunnerTest {
                 folder.resolve("node.java"),
                 Files.readString(Shell.home().resolve("broadcast.java")).replace("lib/", Shell.home() + "/lib/"));
         Path command = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java")).resolve("3b.command");
-        Files.writeString(command, "test -w broadcast --node-count 5 --time-limit 5 --max-msgs-per-op 0 --seed 1v6");
+        Files.writeString(command, "test -w broadcast --node-count 5 --time-limit 5 --max-msgs-per-op 0 --seed 1");
         String out = run(1, "challenge 3b node.java --engine sim --other-runs 2 --json out.json").out();
         assertInOrder(
                 out,
@@ -117,12 +117,12 @@ class PlanRunnerTest {
         run(
                 1,
                 "test -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition --require "
-                        + "liveness,safety --seed 1v6 --json out.json --bin "
+                        + "liveness,safety --seed 1 --json out.json --bin "
                         + node);
         JsonNode named = json();
         assertFalse(named.has("shrunk"));
 
-        run(1, "challenge 3c --seed 1v6 --json out.json --bin " + node);
+        run(1, "challenge 3c --seed 1 --json out.json --bin " + node);
         JsonNode level = json();
         for (String field : List.of("stats", "workload", "net", "msgs-per-op", "max-ms", "story", "findings")) {
             assertEquals(named.get(field), level.get(field), field);
@@ -154,8 +154,8 @@ class PlanRunnerTest {
         String test =
                 "test -w lin-kv --node-count 1 --concurrency 2n --time-limit 2 --rate 20 --without cas,read "
                         + "--require liveness --bin node.java ";
-        assertTrue(run(0, test + "--seeds 1..2v6").out().contains("2 valid"));
-        assertTrue(run(0, test + "--seed 1v6").out().matches("(?s).*Unchecked [^\n]*quiet run.*"));
+        assertTrue(run(0, test + "--seeds 1..2").out().contains("2 valid"));
+        assertTrue(run(0, test + "--seed 1").out().matches("(?s).*Unchecked [^\n]*quiet run.*"));
     }
 
     @Tag("slow")
@@ -164,7 +164,7 @@ class PlanRunnerTest {
         Python.assumeInstalled();
         Files.writeString(folder.resolve("node.py"), Python.ECHO);
         Shell.program(folder.resolve("run.sh"), "python3 '" + folder.resolve("node.py") + "' | cat");
-        String out = run(0, "test -w echo --node-count 1 --time-limit 1 --seed 1v6 --bin ./run.sh").out();
+        String out = run(0, "test -w echo --node-count 1 --time-limit 1 --seed 1 --bin ./run.sh").out();
         assertTrue(out.contains("Engine: live") && out.contains("--seed cannot"), out);
     }
 

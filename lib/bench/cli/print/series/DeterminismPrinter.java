@@ -23,7 +23,7 @@ public record DeterminismPrinter(Context context, TestOptions options) {
     /** Prints that the runs agree, or else the first event in which they differ. */
     public void printComparison(DeterminismCheck check) {
         PrintStream out = context.out();
-        String twoRuns = "two runs of seed " + SeedText.of(options);
+        String twoRuns = "two runs of seed " + SeedText.of(options.seed());
         if (check.firstDifference().isEmpty()) {
             int events = check.first().events().size();
             out.println("Deterministic: " + twoRuns + " agree in all " + events + " events.");
@@ -54,7 +54,7 @@ public record DeterminismPrinter(Context context, TestOptions options) {
         Reason second = check.second().verdict().essential();
         Reason worse = Reason.worst(Stream.of(first, second));
         boolean agree = first.equals(second);
-        String bothRuns = "both runs of seed " + SeedText.of(options);
+        String bothRuns = "both runs of seed " + SeedText.of(options.seed());
         String eachVerdict = "the first run is " + first + "; the second is " + second;
 
         Summary summary = new Summary(context);

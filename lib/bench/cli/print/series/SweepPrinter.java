@@ -108,7 +108,7 @@ public record SweepPrinter(Context context, boolean isShard) {
                         ? List.of("--seeds", tally.name(seed + ".." + seed))
                         : List.of("--engine", "sim", "--seed", tally.name(seed));
 
-        Arguments sweep = new Arguments(tally.command()).without("--sim-version"); // the seed's name has the version
+        Arguments sweep = new Arguments(tally.command()).without("--sim-version"); // the seed's name has the label
         return ShellWords.join(sweep.startingWith("maelstrom").with(seedOptions).all());
     }
 }

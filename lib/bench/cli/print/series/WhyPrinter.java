@@ -7,6 +7,7 @@ import bench.cli.print.ProfilePrinter;
 import bench.program.ShellWords;
 import bench.report.cost.Profile;
 import bench.report.explain.Explanations;
+import bench.run.SimVersion;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.scenario.SeedText;
@@ -40,17 +41,25 @@ public final class WhyPrinter {
     /** Prints the verdict of the run that is to be explained. */
     public static void printVerdict(PrintStream out, TestOptions options, Reason cause) {
         if (cause.isValid()) {
-            String seeds = "1.." + SeedText.of(options.withSeed(LAST_SUGGESTED_SEED));
+            String seeds = "1.." + LAST_SUGGESTED_SEED;
             String advice = "--seeds " + seeds + " looks for one that is not.";
-            out.println("Seed " + SeedText.of(options) + " is valid: there is nothing to explain. " + advice);
+            out.println("Seed " + SeedText.of(options.seed()) + " is valid: there is nothing to explain. " + advice);
             return;
         }
 
-        String subject = options.hasPlan() ? "The scenario" : "Seed " + SeedText.of(options);
+        String subject = options.hasPlan() ? "The scenario" : "Seed " + SeedText.of(options.seed());
         out.println(subject + " is " + cause);
         if (cause.isOnlyLimits()) {
             out.println(NO_DECISIVE_STEP);
         }
+    }
+
+    /** Prints why the explanation that follows is the stored one, which the simulator with this number has made. */
+    public static void printSimulatorHasChanged(PrintStream out, int storedSimVersion) {
+        out.printf(
+                "The simulator has changed from %d to %d since this run, and the replay no longer gets its failure.%n"
+                        + "That does not prove a fix. This is the stored explanation:%n%n",
+                storedSimVersion, SimVersion.CURRENT);
     }
 
     /** Prints the stored explanation of a run that was stopped at its limit on messages. */

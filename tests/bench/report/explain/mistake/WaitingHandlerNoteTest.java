@@ -155,7 +155,7 @@ class WaitingHandlerNoteTest {
                 "if (values.add(request.message())) node.peers().forEach(p -> node.rpc(p, request, BroadcastOk.class));"
             })
     void slowPeersAreEnoughWithoutAFault(String handler) throws IOException {
-        String out = MaelstromCommand.run(folder, "challenge", "3d", script(handler), "--seed", "1v6").out();
+        String out = MaelstromCommand.run(folder, "challenge", "3d", script(handler), "--seed", "1").out();
         assertTrue(out.contains(ADVICE), out);
     }
 
@@ -167,10 +167,10 @@ class WaitingHandlerNoteTest {
     @Test
     void theQuietRunGetsItUnlessTheLevelKillsNodes() throws IOException {
         String node = script("node.rpc(node.peers().getFirst(), new Hint(), NewsOk.class, 60_000);");
-        String out = MaelstromCommand.run(folder, "challenge", "3b", node, "--seed", "1v6").out();
+        String out = MaelstromCommand.run(folder, "challenge", "3b", node, "--seed", "1").out();
         assertTrue(out.contains(ADVICE), out);
 
-        String durable = MaelstromCommand.run(folder, "challenge", "8", node, "--seed", "1v6").out();
+        String durable = MaelstromCommand.run(folder, "challenge", "8", node, "--seed", "1").out();
         assertTrue(durable.contains("the handler still waits"), durable);
         assertNoAdvice(durable);
     }
@@ -216,7 +216,7 @@ class WaitingHandlerNoteTest {
     }
 
     private String failure(String program, String workload, String nodes, String steps) throws IOException {
-        String options = "test -w " + workload + " --nodes " + nodes + " --availability total --seed 1v6";
+        String options = "test -w " + workload + " --nodes " + nodes + " --availability total --seed 1";
         Files.writeString(folder.resolve("one.scenario"), options + "\n----\n" + steps);
         Shell.Result result = MaelstromCommand.run(folder, "test", "--scenario", "one.scenario", "--bin", program);
         assertEquals(1, result.status(), result::toString);

@@ -49,7 +49,7 @@ class MissedWriteTest {
 
     /** The other operations write the same value to other keys, before and after the write that gets lost. */
     private String screen(int otherOperations, String trouble) throws IOException {
-        return screen("1v6", otherOperations, trouble);
+        return screen("1", otherOperations, trouble);
     }
 
     private String screen(String seed, int otherOperations, String trouble) throws IOException {
@@ -113,7 +113,7 @@ class MissedWriteTest {
     /** With this seed, n0 sends its first copies before n1 has started. */
     @Test
     void theReplayHasTheMessagesThatWaitedForTheStartOfANode() throws IOException {
-        String screen = screen("2v6", 0, "10.02 s  kill n1\n10.03 s  restart\n");
+        String screen = screen("2", 0, "10.02 s  kill n1\n10.03 s  restart\n");
         Trace.Step first =
                 trace().steps().stream()
                         .filter(step -> step.wording().text().startsWith("copy"))

@@ -56,7 +56,7 @@ class ScalaFieldsTest {
         Files.writeString(
                 folder.resolve("run.scenario"),
                 """
-                test -w echo --nodes n0 --seed 1v6
+                test -w echo --nodes n0 --seed 1
                 ----
                 1.1 s  n0 echo "hello"
                 ----

@@ -22,7 +22,7 @@ class ScenarioTraceTest {
     private String printed;
 
     private Trace trace(int status, String bin, String options, String steps) throws IOException {
-        Files.writeString(folder.resolve("a.scenario"), "test " + options + " --seed 1v6\n----\n" + steps);
+        Files.writeString(folder.resolve("a.scenario"), "test " + options + " --seed 1\n----\n" + steps);
         Shell.Result run = MaelstromCommand.run(folder, "test", "--scenario", "a.scenario", "--bin", bin);
         assertEquals(status, run.status(), run::toString);
         printed = run.out();

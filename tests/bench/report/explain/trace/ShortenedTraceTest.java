@@ -55,7 +55,7 @@ class ShortenedTraceTest {
 
     private static final String SCENARIO =
             """
-            test -w unique-ids --nodes n0,n1,n2,n3,n4,n5,n6,n7 --require liveness --seed 1v6
+            test -w unique-ids --nodes n0,n1,n2,n3,n4,n5,n6,n7 --require liveness --seed 1
             ----
             1.1 s  n0 generate nil
             1.2 s  n0 generate nil
