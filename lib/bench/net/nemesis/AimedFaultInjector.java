@@ -12,8 +12,6 @@ import bench.net.EventLoop;
  */
 final class AimedFaultInjector {
 
-    // Changing any of the following numbers changes the runs that the seeds of released versions produce.
-
     /** The delay that stands for "immediately afterwards". It is far less than any message takes. */
     private static final long IMMEDIATELY_NANOS = 1_000;
 

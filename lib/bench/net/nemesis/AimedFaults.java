@@ -27,8 +27,6 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     /** The faults that can be aimed. */
     public static final List<FaultType> AIMABLE = List.of(FaultType.PARTITION, FaultType.KILL);
 
-    // Changing either of the next two numbers changes the runs that the seeds of released versions produce.
-
     /**
      * A step may pass the same place many times, as in a loop of sends. This pass and all later ones count as the same
      * kind of moment.

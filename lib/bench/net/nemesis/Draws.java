@@ -2,10 +2,7 @@ package bench.net.nemesis;
 
 import module java.base;
 
-/**
- * Two common random choices. These methods must keep drawing the same numbers, or a seed from a released version would
- * produce a different run.
- */
+/** Two common random choices. */
 final class Draws {
 
     private Draws() {}

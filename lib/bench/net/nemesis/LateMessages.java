@@ -91,7 +91,7 @@ final class LateMessages {
     }
 
     private void maybeDelaySingleMessage(Event.Send send, String messageType) {
-        double draw = random.nextDouble(); // released seeds draw this before the probability of a new type
+        double draw = random.nextDouble();
         double probability =
                 delayProbabilityByType.computeIfAbsent(messageType, _ -> Draws.oneOf(DELAY_PROBABILITIES, random));
         if (draw >= probability) {

@@ -20,7 +20,7 @@ import bench.workload.generator.Requests;
 
 /**
  * What {@code --stress} changes in a run. It asks nothing of a node that Maelstrom does not ask, but makes rare
- * interleavings common. Every choice follows from the run's seed, so released seeds depend on all numbers here.
+ * interleavings common. Every choice follows from the run's seed.
  *
  * <p>A stressed run may have several <i>rounds</i>, each with client work, recovery and final operations. Some runs
  * have <i>single-use keys</i>: clients write each key only a few times, so that no later write hides a lost one.

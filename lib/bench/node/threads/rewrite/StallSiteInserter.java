@@ -17,7 +17,7 @@ final class StallSiteInserter {
 
     /**
      * The number of the last stall site. Sites count up from a hash of the method's name and type, so a site has the
-     * same number in every JVM and in a replay. Released seeds depend on these numbers.
+     * same number in every JVM and in a replay.
      */
     private int lastSite;
 

@@ -21,7 +21,7 @@ import bench.node.threads.ThreadedNode;
  * instead, so its guarantee does not hold here.
  *
  * <p>Each choice is a hash of the site and the time, so it mostly stays the same when shrinking removes other requests.
- * Each node draws one value from each list of constants. Released seeds depend on all of them.
+ * Each node draws one value from each list of constants.
  */
 final class PctStrategy implements StallStrategy {
     /** The choices for the mean number of change points in the work for a message. */

@@ -5,7 +5,7 @@ import bench.node.threads.ThreadedNode;
 
 /**
  * Chooses how long a thread stalls, once {@link PctStrategy} has chosen where. The caller's hash is the only source of
- * randomness. Released seeds depend on the constants here.
+ * randomness.
  */
 final class StallLengths {
     /**
