@@ -37,7 +37,7 @@ final class KindTally {
     }
 
     private List<Counts> countsOfRuns(SwarmPlan plan) {
-        return plan.runs().stream().map(run -> kinds.computeIfAbsent(run.kind().name(), _ -> new Counts())).toList();
+        return plan.runs().stream().map(kind -> kinds.computeIfAbsent(kind.name(), _ -> new Counts())).toList();
     }
 
     /** Runs and costs are means over the searches whose plan has the kind. */

@@ -13,6 +13,7 @@ import bench.run.TestOptions;
 import bench.run.Testbed;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
+import bench.search.swarm.RunKind;
 import bench.search.swarm.SwarmPlan;
 import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.Tag;
@@ -45,7 +46,7 @@ class ChaosRunsTest {
 
     private static List<TestOptions> chaos(String level, Player player) {
         return plan(level, player).runs().stream()
-                .map(run -> run.kind().test())
+                .map(RunKind::test)
                 .filter(test -> test.get(TestOption.CHAOS))
                 .distinct()
                 .toList();

@@ -63,20 +63,14 @@ class SwarmPlanTest {
     void aSetUnderPartitionsGetsRunsWithTwoWrites(String options, boolean getsThem) {
         TestOptions official = Scripts.parse(List.of((options + " --node-count 3").split(" ")), 1);
         SwarmPlan plan = SwarmSearch.of(official, null, CostModel.IN_JVM).plan();
-        assertEquals(getsThem, plan.runs().stream().anyMatch(run -> run.kind().name().equals("two writes")));
+        assertEquals(getsThem, plan.runs().stream().anyMatch(kind -> kind.name().equals("two writes")));
     }
 
     @Test
     void runsVaryAroundTheirTest() {
         TestOptions official = official("6c");
-        SwarmPlan plan =
-                new SwarmPlan(
-                        official,
-                        List.of(
-                                new SwarmPlan.PlannedRun(
-                                        RunKind.varyingRateAndInterval("tiny", official.stressed(1, 10, 1), official),
-                                        0)),
-                        0);
+        RunKind tiny = RunKind.varyingRateAndInterval("tiny", official.stressed(1, 10, 1), official);
+        SwarmPlan plan = new SwarmPlan(official, List.of(tiny), 0);
         List<TestOptions> runs = IntStream.range(0, 1_000).mapToObj(plan::drawOptions).toList();
         assertEquals(List.of(0.7, 1.3), rangeOf(runs, run -> run.rate() / 10));
         assertEquals(List.of(0.7, 1.5), rangeOf(runs, TestOptions::nemesisIntervalSeconds));
