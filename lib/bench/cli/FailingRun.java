@@ -55,8 +55,7 @@ public final class FailingRun {
             return false;
         }
 
-        boolean storesShrunkRun = false; // only its scenario is saved
-        RunReport report = investigation.explain(scenarioSteps.shrinkAndPrintSizes(run, storesShrunkRun));
+        RunReport report = investigation.explain(scenarioSteps.shrinkAndPrintSizes(run));
         Scenario scenario = scenarioSteps.printAsScenario(report, cause);
         investigation.findRace(report).ifPresent(counterexamplePrinter::printRace);
 

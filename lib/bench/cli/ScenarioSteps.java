@@ -49,15 +49,9 @@ final class ScenarioSteps {
         return investigation;
     }
 
-    /**
-     * Shrinks the run, prints how much smaller it has become, and returns the options of the smaller run.
-     *
-     * @param storesShrunkRun whether the smaller run will be stored. Its keys and values are then not renumbered,
-     *                        because a seed promises the same stored history in every release
-     */
-    TestOptions shrinkAndPrintSizes(RecordedRun run, boolean storesShrunkRun) {
-        ShrinkResult shrunk =
-                progressPrinter.runInterruptibleShrink(run.result(), () -> investigation.shrink(run, storesShrunkRun));
+    /** Shrinks the run, prints how much smaller it has become, and returns the options of the smaller run. */
+    TestOptions shrinkAndPrintSizes(RecordedRun run) {
+        ShrinkResult shrunk = progressPrinter.runInterruptibleShrink(run.result(), () -> investigation.shrink(run));
         counterexamplePrinter.printShrinkSummary(shrunk);
         return shrunk.after();
     }

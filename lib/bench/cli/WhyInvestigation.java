@@ -95,8 +95,7 @@ public final class WhyInvestigation {
      */
     private RunReport explainDecisiveStep(RecordedRun run, Reason cause) throws IOException, InterruptedException {
         boolean isUsersScenario = spec.options().hasPlan();
-        boolean storesShrunkRun = true;
-        TestOptions small = isUsersScenario ? run.scenario() : scenarioSteps.shrinkAndPrintSizes(run, storesShrunkRun);
+        TestOptions small = isUsersScenario ? run.scenario() : scenarioSteps.shrinkAndPrintSizes(run);
         RunReport report = investigation.replay(small);
         Scenario scenario = isUsersScenario ? untitledScenario(small) : scenarioSteps.printAsScenario(report, cause);
 

@@ -28,10 +28,8 @@ public record Counterexample(
         boolean isSmallEnough = shrunk.isPresent() && shrunk.get().operationsAfter() <= FEW_OPERATIONS;
         boolean mayBeSmaller = search.isBudgetUsedUp() && !isSmallEnough;
 
-        // A seed must give the same stored runs in every release, and the shrunk run is one of them.
-        boolean mustKeepNumbers = spec.policy() == Policy.SEEDED;
         boolean isOutOfTime = search.isOutOfTime();
-        if (!mustKeepNumbers && !isOutOfTime) {
+        if (!isOutOfTime) {
             shrunk = shrunk.map(search::withSmallNumbers);
         }
         return new Counterexample(run, shrunk, mayBeSmaller, isOutOfTime);

@@ -58,20 +58,14 @@ public final class Investigation {
     /**
      * Returns the smallest scenario that fails like this run, as far as the time limit for shrinking allows. If no
      * scenario is seen to fail, returns the run's own scenario.
-     *
-     * @param isStored whether the caller will store a run of that scenario. If so, its keys and values are not replaced
-     *                 by smaller ones, because a seed must give the same stored history in every release
      */
-    public ShrinkResult shrink(RecordedRun large, boolean isStored) {
+    public ShrinkResult shrink(RecordedRun large) {
         Duration time = runs.plan.spec().shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
         CounterexampleSearch search =
                 CounterexampleSearch.withDeadline(
                         large, player(), runs.shrinkListener(large.result()), Deadline.in(time));
 
-        Optional<ShrinkResult> shrunk = search.shrink();
-        if (!isStored) {
-            shrunk = shrunk.map(search::withSmallNumbers);
-        }
+        Optional<ShrinkResult> shrunk = search.shrink().map(search::withSmallNumbers);
         runs.listener.on(new TestEvent.Idle());
         return shrunk.orElseGet(
                 () -> new ShrinkResult(large.scenario(), large.scenario(), /* retries= */ 0, /* runs= */ 0));
