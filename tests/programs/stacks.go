@@ -13,7 +13,7 @@ import (
 func main() {
 	in := bufio.NewScanner(os.Stdin)
 	in.Scan()
-	map[string]func(){"queues": queues, "locks": locks, "chance": chance, "loop": loop}[in.Text()]()
+	map[string]func(){"queues": queues, "locks": locks, "chance": chance, "places": places, "loop": loop}[in.Text()]()
 	in.Scan() // input
 }
 
@@ -111,6 +111,27 @@ func chance() {
 			}
 		}(worker)
 	}
+}
+
+// Prints the time after each of several places that may stall.
+func places() {
+	var lock sync.RWMutex
+	lock.RLock()
+	fmt.Println(time.Now().Nanosecond())
+	lock.RLock()
+	fmt.Println(time.Now().Nanosecond())
+	lock.RLock()
+	fmt.Println(time.Now().Nanosecond())
+	lock.RLock()
+	fmt.Println(time.Now().Nanosecond())
+	lock.RLock()
+	fmt.Println(time.Now().Nanosecond())
+	lock.RLock()
+	fmt.Println(time.Now().Nanosecond())
+	lock.RLock()
+	fmt.Println(time.Now().Nanosecond())
+	lock.RLock()
+	fmt.Println(time.Now().Nanosecond())
 }
 
 func loop() {

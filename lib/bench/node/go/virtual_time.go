@@ -8,10 +8,6 @@
 //
 // Both speak on the program's stdin and stdout. An answer also has what the program can read on stdin, and a question
 // what it has written to stdout and stderr. So one write and one read on each side are all that a turn takes.
-//
-// Where a goroutine stalls depends on addresses in the program, so released seeds repeat only while the machine code of
-// this file keeps its size. After any change, even of the order of statements, compare the address of main.main
-// (go tool nm) before and after, with each version of Go. virtual_trace.go shows how code can be added.
 
 package runtime
 
@@ -41,6 +37,9 @@ const (
 
 	// More than the simulator ever writes before the program has read some of it.
 	virtualRoom = 1 << 16
+
+	// Any environment with at most this many variables takes the same room on the heap.
+	virtualVariables = 1024
 )
 
 // What the simulator writes. The bytes for stdin follow.
@@ -87,6 +86,8 @@ var virtual struct {
 	stalled     uint64 // goroutines, since the last answer
 	locksPaid   int64  // when enough time will have passed for the stalls so far
 	mapsPaid    int64
+	linesPaid   int64
+	idleThreads int32 // how many there will be once the thread that last woke a locked one has stopped
 	readers     gList // goroutines that wait for stdin
 	children    int
 	hasChildren bool
@@ -104,7 +105,7 @@ var virtual struct {
 // virtualStart waits for the first answer, and fills in the first random numbers.
 func virtualStart(random []byte) {
 	if !virtual.isStarted {
-		virtualTraceHear()
+		virtualHear()
 		virtual.isStarted = true
 	}
 	x := virtual.seed
@@ -119,6 +120,9 @@ func virtualStart(random []byte) {
 // virtualHear reads an answer.
 func virtualHear() {
 	v := &virtual
+	if !v.isStarted || virtualTrace.isOn {
+		systemstack(virtualTraceObey)
+	}
 	var a virtualAnswer
 	head := int(unsafe.Sizeof(a))
 	v.end = copy(v.input[:], v.input[v.begin:v.end])
@@ -164,7 +168,7 @@ func virtualAsk(until int64) {
 	}
 	virtualPut(unsafe.Pointer(&q), int(unsafe.Sizeof(q)))
 	virtualFlush()
-	virtualTraceHear()
+	virtualHear()
 	v.isAsking = false
 }
 
@@ -307,13 +311,17 @@ func virtualTry() {
 // The seed chooses half of the places in the program, and a goroutine stalls there for up to 1 ms. What happened
 // earlier hardly matters, so a race survives the shrinking. The program's own random numbers stay as they are.
 //
+// A place is known by its line number. Its address would change with this patch, and a scenario would lose its stalls.
+//
 //go:linkname virtualStall sync.virtualStall
 func virtualStall() {
 	v := &virtual
 	if virtualMayStall(v.locksPaid) {
-		var place [1]uintptr
-		callers(2, place[:])
-		if chance := virtualMix(v.seed + uint64(place[0]-virtualTrace.text)); chance%2 == 0 {
+		var caller [1]uintptr
+		callers(2, caller[:])
+		call := caller[0] - 1 // a return address may belong to the next line
+		_, line := funcline1(findfunc(call), call, false)
+		if chance := virtualMix(v.seed + uint64(line)); chance%2 == 0 {
 			virtualSleep(chance, virtualLockStall, &v.locksPaid)
 		}
 	}
@@ -338,14 +346,11 @@ func virtualWrite(seed uintptr) {
 	before.seed, before.moment = seed, v.last
 }
 
-// virtualLinesPaid is like virtual.locksPaid, for VirtualStallAtLine.
-var virtualLinesPaid int64
-
 // VirtualStallAtLine is called at each line that --stall-at names, and other programs do not contain it. Such a line is
 // known to race, so it stalls with every seed, and as long as a write to a map.
 func VirtualStallAtLine() {
-	if v := &virtual; virtualMayStall(virtualLinesPaid) {
-		virtualSleep(virtualMix(v.seed+uint64(v.last)), virtualMapStall, &virtualLinesPaid)
+	if v := &virtual; virtualMayStall(v.linesPaid) {
+		virtualSleep(virtualMix(v.seed+uint64(v.last)), virtualMapStall, &v.linesPaid)
 	}
 }
 
@@ -400,6 +405,55 @@ func virtualFork(files []uintptr) {
 
 //go:linkname virtualWaited os.virtualWaited
 func virtualWaited() { virtual.children-- }
+
+// virtualMonitor stands in for unlock where sysmon starts, and holds it back until a system call seems stuck.
+// Sysmon lets other goroutines run while one waits for a child process, and real time then decides their order. Only a
+// child that needs those goroutines, or that keeps running, is worth that.
+func virtualMonitor(held *mutex) {
+	// A short command ends within the timeout on a busy machine, too. A program loses that time at most once.
+	const timeoutMicros, stepMicros = 250_000, 5000
+	unlock(held)
+	for stuck := 0; stuck < timeoutMicros; stuck += stepMicros {
+		calls := allp[0].syscalltick
+		usleep(stepMicros)
+		if virtual.children <= 0 || allp[0].syscalltick != calls {
+			stuck = 0
+		}
+	}
+}
+
+// virtualHandOver stands in for notewakeup where a thread gives its processor to a locked one, and then stops.
+func virtualHandOver(locked *note) {
+	virtual.idleThreads = sched.nmidle + 1
+	notewakeup(locked)
+}
+
+// virtualTakeOver stands in for acquirep in the locked thread, and waits until the other one has stopped.
+func virtualTakeOver(pp *p) {
+	for sched.nmidle < virtual.idleThreads {
+		osyield()
+	}
+	acquirep(pp)
+}
+
+// virtualEnvs stands in for goenvs_unix, which copies each variable to the heap. Go ignores the empty entries.
+func virtualEnvs() {
+	envs = make([]string, virtualVariables)
+	for i := int32(0); argv_index(argv, argc+1+i) != nil; i++ {
+		if i == virtualVariables {
+			goenvs_unix()
+			return
+		}
+		envs[i] = gostringnocopy(argv_index(argv, argc+1+i))
+	}
+}
+
+// virtualEnvIndex makes the map in which package syscall looks up variables, so large that it never grows.
+//
+//go:linkname virtualEnvIndex
+func virtualEnvIndex() map[string]int {
+	return make(map[string]int, 2*virtualVariables)
+}
 
 //go:linkname nanotime
 //go:nosplit

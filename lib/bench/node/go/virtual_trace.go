@@ -5,16 +5,6 @@
 //
 // A run must be the same with reports and without. So nothing here allocates or draws a random number, and the work is
 // done on the system's stack, which never grows.
-//
-// A run must also be the same as in releases without this file, and depends on addresses in the program (see
-// virtual_time.go). Four rules keep it so:
-//
-//   - Existing code only calls one of these functions in place of another one with the same signature. So its size
-//     stays the same. None of them waits, because the garbage collector would see its frame.
-//   - Their names begin with "virtualTrace", so virtualTraceMeasure knows how far they move the code after them.
-//   - They call only functions that each program contains anyway.
-//   - The compiler does not see those calls, because they lie behind virtualTraceNote and virtualTraceObey, which have
-//     no body. New edges in its call graph would change what it inlines elsewhere.
 
 package runtime
 
@@ -33,9 +23,6 @@ const (
 
 	// Of about this many addresses it is known that the simulator has their lines.
 	virtualPlaces = 4096
-
-	// Any environment with at most this many variables takes the same room on the heap.
-	virtualVariables = 1024
 
 	// The offset of readerCount in a sync.RWMutex, after a Mutex and two semaphores. It is 0 while the lock is free.
 	virtualReaderCount = 16
@@ -76,127 +63,13 @@ type virtualEvent struct {
 }
 
 var virtualTrace struct {
-	isOn     bool
-	text     uintptr // where the program's code begins, plus the size of the functions that were added
-	released uintptr // keeps virtualReleasedStall in the program
-	places   [virtualPlaces]uintptr
+	isOn   bool
+	places [virtualPlaces]uintptr
+	lines  [virtualPlaces]uint64 // those that were reported since the last answer, so that a long loop stays fast
 }
 
-// virtualTraceNote reports an event.
-//
-//go:linkname virtualTraceNote runtime.virtualTraceNoteBody
-//go:noescape
-func virtualTraceNote(kind int32, gp *g, key uintptr, text string)
-
-// virtualTraceObey reads the byte before an answer.
-//
-//go:linkname virtualTraceObey runtime.virtualTraceObeyBody
-func virtualTraceObey()
-
-// virtualReleasedStall is never called. It is virtualStall as it was released, and takes up as much room.
-func virtualReleasedStall() {
-	v := &virtual
-	if !virtualMayStall(v.locksPaid) {
-		return
-	}
-	var place [1]uintptr
-	callers(2, place[:])
-	if chance := virtualMix(v.seed + uint64(place[0]-firstmoduledata.text)); chance%2 == 0 {
-		virtualSleep(chance, virtualLockStall, &v.locksPaid)
-	}
-}
-
-// virtualTraceMeasure adds up the sizes of the functions that released programs did not have.
-func virtualTraceMeasure() {
-	const prefix = "runtime.virtualTrace"
-	program := &firstmoduledata
-	virtualTrace.text = program.text
-	virtualTrace.released = abi.FuncPCABIInternal(virtualReleasedStall)
-	for i, next := range program.ftab[1:] {
-		entry := program.ftab[i].entryoff
-		name := funcname(findfunc(program.text + uintptr(entry)))
-		if name == "sync.virtualStall" || len(name) >= len(prefix) && name[:len(prefix)] == prefix {
-			virtualTrace.text += uintptr(next.entryoff - entry)
-		}
-	}
-}
-
-// The next five functions report nothing. They give each run the same heap, and are here to keep addresses unchanged.
-
-// virtualIdleThreads is how many threads will be idle once the one that last woke a locked thread has stopped.
-var virtualIdleThreads int32
-
-// virtualTraceHandOver stands in for notewakeup where a thread gives its processor to a locked one, and then stops.
-//
-//go:noinline
-func virtualTraceHandOver(locked *note) {
-	virtualIdleThreads = sched.nmidle + 1
-	notewakeup(locked)
-}
-
-// virtualTraceTakeOver stands in for acquirep in the locked thread, and waits until the other one has stopped.
-//
-//go:noinline
-func virtualTraceTakeOver(pp *p) {
-	for sched.nmidle < virtualIdleThreads {
-		osyield()
-	}
-	acquirep(pp)
-}
-
-// virtualTraceEnvs stands in for goenvs_unix, which copies each variable to the heap. Go ignores the empty entries.
-//
-//go:noinline
-func virtualTraceEnvs() {
-	envs = make([]string, virtualVariables)
-	for i := int32(0); argv_index(argv, argc+1+i) != nil; i++ {
-		if i == virtualVariables {
-			goenvs_unix()
-			return
-		}
-		envs[i] = gostringnocopy(argv_index(argv, argc+1+i))
-	}
-}
-
-// virtualTraceEnvIndex makes the map in which package syscall looks up variables, so large that it never grows.
-//
-//go:linkname virtualTraceEnvIndex
-func virtualTraceEnvIndex() map[string]int {
-	return make(map[string]int, 2*virtualVariables)
-}
-
-// virtualTraceMonitor stands in for unlock where sysmon starts, and holds it back until a system call seems stuck.
-// Sysmon lets other goroutines run while one waits for a child process, and real time then decides their order. Only a
-// child that needs those goroutines, or that keeps running, is worth that.
-//
-//go:noinline
-func virtualTraceMonitor(held *mutex) {
-	// A short command ends within the timeout on a busy machine, too. A program loses that time at most once.
-	const timeoutMicros, stepMicros = 250_000, 5000
-	unlock(held)
-	for stuck := 0; stuck < timeoutMicros; stuck += stepMicros {
-		calls := allp[0].syscalltick
-		usleep(stepMicros)
-		if virtual.children <= 0 || allp[0].syscalltick != calls {
-			stuck = 0
-		}
-	}
-}
-
-// virtualTraceHear stands in for virtualHear.
-//
-//go:noinline
-func virtualTraceHear() {
-	if !virtual.isStarted || virtualTrace.isOn {
-		systemstack(func() { virtualTraceObey() })
-	}
-	virtualHear()
-}
-
-func virtualTraceObeyBody() {
-	if !virtual.isStarted {
-		virtualTraceMeasure()
-	}
+// virtualTraceObey reads the byte before an answer, and does what it says.
+func virtualTraceObey() {
 	var command byte
 	for read(0, noescape(unsafe.Pointer(&command)), 1) == -4 /* EINTR */ {
 	}
@@ -205,11 +78,15 @@ func virtualTraceObeyBody() {
 		virtualTraceList()
 		exit(0)
 	}
+	if !virtualTrace.isOn {
+		return
+	}
+	clear(virtualTrace.lines[:])
 	virtualTraceQuietly(func() {
 		for _, gp := range allgs {
 			why := gp.waitreason
 			mayAwaitTimer := why == waitReasonSleep || why == waitReasonChanReceive || why == waitReasonSelect
-			if virtualTrace.isOn && readgstatus(gp) == _Gwaiting && mayAwaitTimer {
+			if readgstatus(gp) == _Gwaiting && mayAwaitTimer {
 				virtualTraceReport(virtualEventSleep, gp, 0, "")
 			}
 		}
@@ -241,8 +118,6 @@ func virtualTraceWrite(fd uintptr, p unsafe.Pointer, n int32) int32 {
 }
 
 // virtualTraceStart stands in for runqput in a go statement.
-//
-//go:noinline
 func virtualTraceStart(pp *p, started *g, next bool) {
 	if starter := getg().m.curg; virtualTrace.isOn && starter != nil {
 		virtualTraceNote(virtualEventStart, starter, uintptr(started.goid), "")
@@ -252,7 +127,6 @@ func virtualTraceStart(pp *p, started *g, next bool) {
 
 // virtualTracePut stands in for typedmemmove, where that fills a slot in a channel's buffer.
 //
-//go:noinline
 //go:nosplit
 func virtualTracePut(t *_type, slot, value unsafe.Pointer) {
 	if virtualTrace.isOn {
@@ -263,7 +137,6 @@ func virtualTracePut(t *_type, slot, value unsafe.Pointer) {
 
 // virtualTraceTake stands in for typedmemmove, where that empties a slot.
 //
-//go:noinline
 //go:nosplit
 func virtualTraceTake(t *_type, value, slot unsafe.Pointer) {
 	if virtualTrace.isOn {
@@ -274,7 +147,6 @@ func virtualTraceTake(t *_type, value, slot unsafe.Pointer) {
 
 // virtualTraceSend stands in for send, which hands a value to a waiting receiver. The channel counts as the slot.
 //
-//go:noinline
 //go:nosplit
 func virtualTraceSend(c *hchan, receiver *sudog, value unsafe.Pointer, unlock func(), skip int) {
 	if virtualTrace.isOn {
@@ -287,7 +159,6 @@ func virtualTraceSend(c *hchan, receiver *sudog, value unsafe.Pointer, unlock fu
 // virtualTraceReceive stands in for recv, which takes the value of a waiting sender. If the channel has a buffer, the
 // receiver gets the oldest value instead, and the sender's takes over its slot.
 //
-//go:noinline
 //go:nosplit
 func virtualTraceReceive(c *hchan, sender *sudog, value unsafe.Pointer, unlock func(), skip int) {
 	if virtualTrace.isOn && c.dataqsiz == 0 {
@@ -303,7 +174,6 @@ func virtualTraceReceive(c *hchan, sender *sudog, value unsafe.Pointer, unlock f
 
 // virtualTraceWake stands in for releaseSudog, which a goroutine calls when it has waited for a semaphore.
 //
-//go:noinline
 //go:nosplit
 func virtualTraceWake(waiter *sudog) {
 	if virtualTrace.isOn {
@@ -315,8 +185,6 @@ func virtualTraceWake(waiter *sudog) {
 // virtualTraceSignal stands in for tracebacktrap, which prints the stack that a signal has interrupted. If a function
 // begins with inlined code, the compiler puts a no-op before it, with the line of the declaration. A loop can include
 // that no-op, so the stack starts at the next instruction, which has the loop's line.
-//
-//go:noinline
 func virtualTraceSignal(pc, sp, lr uintptr, gp *g) {
 	if f := findfunc(pc); f.valid() && pc == f.entry() {
 		if inlined, _ := pcdatavalue2(f, abi.PCDATA_InlTreeIndex, pc+goarch.PCQuantum); inlined >= 0 {
@@ -326,8 +194,10 @@ func virtualTraceSignal(pc, sp, lr uintptr, gp *g) {
 	tracebacktrap(pc, sp, lr, gp)
 }
 
+// virtualTraceNote reports an event. It must not grow the goroutine's stack, because a run without reports would not.
+//
 //go:nosplit
-func virtualTraceNoteBody(kind int32, gp *g, key uintptr, text string) {
+func virtualTraceNote(kind int32, gp *g, key uintptr, text string) {
 	systemstack(func() {
 		virtualTraceQuietly(func() {
 			if kind == virtualEventLock || kind == virtualEventWake {
@@ -401,22 +271,14 @@ func virtualTraceOutput(p unsafe.Pointer, size int) {
 	}
 }
 
-// virtualLines has the lines that were reported since the last answer, so that a long loop stays fast.
-var virtualLines [virtualPlaces]uint64
-
-// VirtualLine is called before each statement of a CoverageBuild, and other programs do not contain it. Such a build
-// never stalls. So virtual.stalled, which each answer resets, is free to show that a new turn has begun.
+// VirtualLine is called before each statement of a CoverageBuild, and other programs do not contain it.
 //
 //go:noinline
 //go:nosplit
 func VirtualLine(file string, line uintptr) {
-	if virtual.stalled == 0 {
-		virtual.stalled = 1
-		clear(virtualLines[:])
-	}
 	name := uint64(uintptr(unsafe.Pointer(unsafe.StringData(file))))
 	place := name<<32 | uint64(line)
-	if known := &virtualLines[(virtualMix(name)+place)%virtualPlaces]; virtualTrace.isOn && *known != place {
+	if known := &virtualTrace.lines[(virtualMix(name)+place)%virtualPlaces]; virtualTrace.isOn && *known != place {
 		*known = place
 		virtualTraceNote(virtualEventLine, getg().m.g0, line, file) // no stack is read for g0
 	}

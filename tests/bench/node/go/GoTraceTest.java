@@ -1,5 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -48,11 +49,15 @@ class GoTraceTest implements StackListener {
     static void build() throws IOException {
         Shell.assumeThereIs("go");
         lines = Files.readAllLines(Files.copy(SOURCE, folder.resolve("stacks.go")));
-        Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("stacks.go"), List.of());
+        launch = buildWithFlags("node", List.of());
+    }
+
+    private static LaunchSpec buildWithFlags(String name, List<String> flags) throws IOException {
+        Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("stacks.go"), flags);
         Path program =
                 PatchedGoBuild.onPath(Contexts.in(folder), Contexts.cache(folder.resolve("cache")))
-                        .build(source, folder.resolve("node"));
-        launch = new LaunchSpec(List.of(program.toString()), folder, Map.of());
+                        .build(source, folder.resolve(name));
+        return new LaunchSpec(List.of(program.toString()), folder, Map.of());
     }
 
     @Override
@@ -110,17 +115,21 @@ class GoTraceTest implements StackListener {
                 null);
     }
 
-    private static GoRuntimeProcess start(String task, NodeContext context) throws Exception {
-        GoRuntimeProcess process = new GoRuntimeProcess(context, launch, 0);
+    private static GoRuntimeProcess start(LaunchSpec program, String task, NodeContext context) throws Exception {
+        GoRuntimeProcess process = new GoRuntimeProcess(context, program, 0);
         process.listen();
         process.stdin().write((task + "\n").getBytes(StandardCharsets.UTF_8));
         process.answer(0, 1);
         return process;
     }
 
-    /** Runs a task until nothing is left to do, and returns the output. */
     private static String run(String task, NodeContext context) throws Exception {
-        GoRuntimeProcess process = start(task, context);
+        return run(launch, task, context);
+    }
+
+    /** Runs a task until nothing is left to do, and returns the output. */
+    private static String run(LaunchSpec program, String task, NodeContext context) throws Exception {
+        GoRuntimeProcess process = start(program, task, context);
         try {
             for (Question next = process.listen(); next.untilNanos() < END_NANOS; next = process.listen()) {
                 process.answer(next.untilNanos(), 1);
@@ -173,9 +182,18 @@ class GoTraceTest implements StackListener {
         assertFalse(stalls.isEmpty());
     }
 
+    /** Otherwise, any change to the patch would give a saved scenario other stalls. */
+    @Test
+    void stallsDoNotDependOnTheAddressesOfTheCode() throws Exception {
+        LaunchSpec unoptimized = buildWithFlags("unoptimized", List.of("-gcflags=-N"));
+        String times = run("places", context(true));
+        assertNotEquals(run("places", context(false)), times);
+        assertEquals(times, run(unoptimized, "places", context(true)));
+    }
+
     @Test
     void aLoopThatNeverWaitsIsLocated() throws Exception {
-        GoRuntimeProcess process = start("loop", context(false));
+        GoRuntimeProcess process = start(launch, "loop", context(false));
         Thread.ofPlatform().start(new FutureTask<>(process::listen));
         try {
             while (new CpuActivityProbe().processorTime(process.program()).compareTo(SURELY_LOOPING) < 0) {

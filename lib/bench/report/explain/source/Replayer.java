@@ -90,7 +90,7 @@ record Replayer(SimEngine engine, Request request) {
 
     /**
      * Returns the nodes of a coverage build, if this is a short run of a Go program without stalls. Another build may
-     * well change a long run. It would also stall in other places, because those depend on the addresses of its code.
+     * well change a long run, or one with stalls. For example, a coverage build lacks the stalls of --stall-at.
      */
     private Optional<NodeFactory> buildGoWithCoverage() throws IOException {
         if (!(engine.chooseRuntime(request) instanceof PatchedGo go)) {
