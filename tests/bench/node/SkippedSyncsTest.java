@@ -84,7 +84,6 @@ class SkippedSyncsTest {
     }
 
     @Test
-    @EnabledOnOs(architectures = "amd64")
     void goWithThePatchedRuntime() throws IOException {
         Shell.assumeThereIs("go");
         Files.writeString(
