@@ -22,12 +22,10 @@ public record ShimBuild(Context context, Cache cache) {
     private static final Pattern LOCAL_INCLUDE = Pattern.compile("(?m)^#include \"(?<file>.+)\"$");
 
     /**
-     * The compiler options for the shim. They have three aims:
+     * The compiler options for the shim. They have two aims:
      *
      * <ul>
      *   <li>The shim is initialized first ({@code initfirst}), because other libraries read the clock as they load.
-     *   <li>It is as small as possible, 12 pages. Its size shifts the addresses of other libraries, and a few programs
-     *       depend on addresses, for example through the order of sets in Python.
      *   <li>It depends only on libraries that it uses ({@code --as-needed}). Those of Nix's compiler, for example, do
      *       not load into other programs.
      * </ul>
@@ -39,7 +37,7 @@ public record ShimBuild(Context context, Cache cache) {
                     "-fPIC",
                     "-fno-plt",
                     "-ftls-model=initial-exec",
-                    "-Wl,-z,initfirst,-z,noseparate-code,-z,norelro,--as-needed",
+                    "-Wl,-z,initfirst,--as-needed",
                     "-ldl",
                     "-lpthread");
 

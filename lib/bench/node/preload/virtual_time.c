@@ -141,7 +141,6 @@ static int misfit;
 /* Whether a signal has ended a wait, and if so, whether its handler has SA_RESTART. */
 typedef enum { UNINTERRUPTED, INTERRUPTED, RESTARTABLE } Interruption;
 
-/* It lies on the program's heap: above 120 bytes, addresses there shift, and some seeds give other runs. */
 typedef struct Thread {
     int hasTurn; /* a futex of its own */
     int runnable, finished;

@@ -1,6 +1,6 @@
 /*
- * Reports syncs to LossyDisk.java. Only the library for --power-loss has this part: a library of another size would
- * move the addresses of programs, and change the runs of their seeds.
+ * Reports syncs to LossyDisk.java. Only the library for --power-loss has this part, because its filter must catch
+ * further calls, such as each openat.
  */
 #ifdef REPORTS_SYNCS
 
