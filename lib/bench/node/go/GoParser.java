@@ -11,8 +11,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Analyzes the user's Go files with Go's own parser, by building and running the small program {@code parse_source.go}.
- * That program is built once, by the same toolchain as the user's program, so both accept the same syntax.
+ * Analyzes and edits the user's Go files with Go's own parser, by building and running {@code parse_source.go}. That
+ * small program is built once, by the same toolchain as the user's program, so both accept the same syntax.
  *
  * @param folder the folder of the user's program, whose {@code go.mod} may select the toolchain
  */
@@ -21,13 +21,33 @@ public record GoParser(Context context, Cache cache, Path folder) {
     private static final String PARSER_SOURCE = Resource.text("bench/node/go/parse_source.go");
 
     /**
+     * The text of a file with stalls.
+     *
+     * @param lines the lines that have got a stall. A line on which no statement begins gets none
+     */
+    public record StalledSource(String text, Set<Integer> lines) {}
+
+    /**
      * Returns the text of each file with a probe before each statement. A probe is a call that reports its line to the
      * patched runtime. A file that cannot be parsed is left out.
      *
      * @throws GoPatchException if the parser cannot be built
      */
     Map<Path, String> insertProbes(List<Path> files) throws IOException {
-        return run("probes", files, new TypeReference<>() {});
+        return run(List.of("probes"), files, new TypeReference<>() {});
+    }
+
+    /**
+     * Returns the text of a file with a stall on each of these lines, counted from 1. A stall is a call into the
+     * patched runtime, which sleeps briefly. Empty if the file cannot be read or parsed.
+     *
+     * @throws GoPatchException if the parser cannot be built
+     */
+    public Optional<StalledSource> insertStalls(Path file, Set<Integer> lines) throws IOException {
+        String numbers = lines.stream().map(String::valueOf).collect(Collectors.joining(","));
+        Map<Path, StalledSource> results =
+                run(List.of("-lines=" + numbers, "stalls"), List.of(file), new TypeReference<>() {});
+        return Optional.ofNullable(results.get(file));
     }
 
     /**
@@ -39,7 +59,7 @@ public record GoParser(Context context, Cache cache, Path folder) {
             return Map.of();
         }
         try {
-            return run("outlines", files, new TypeReference<>() {});
+            return run(List.of("outlines"), files, new TypeReference<>() {});
         } catch (GoPatchException | BuildException | IOException e) {
             return Map.of(); // a code listing then shows plain excerpts
         }
@@ -73,9 +93,9 @@ public record GoParser(Context context, Cache cache, Path folder) {
     }
 
     /** Runs a subcommand of the parser, which prints a JSON object with one result per file name. */
-    private <T> Map<Path, T> run(String subcommand, List<Path> files, TypeReference<Map<String, T>> outputType)
+    private <T> Map<Path, T> run(List<String> subcommand, List<Path> files, TypeReference<Map<String, T>> outputType)
             throws IOException {
-        List<String> arguments = Stream.concat(Stream.of(subcommand), files.stream().map(Path::toString)).toList();
+        List<String> arguments = Stream.concat(subcommand.stream(), files.stream().map(Path::toString)).toList();
         GoCommand parser = new GoCommand(context, build(), Map.of()); // a GoCommand can run any executable
         String json = GoToolchain.runForStdout(parser, arguments);
 

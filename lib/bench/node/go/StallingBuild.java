@@ -2,6 +2,7 @@ package bench.node.go;
 
 import module java.base;
 import bench.base.Context;
+import bench.node.go.GoParser.StalledSource;
 import bench.program.BuildException;
 import bench.program.Cache;
 import bench.program.Program;
@@ -23,10 +24,14 @@ public record StallingBuild(Context context, Cache cache, Program.GoPackage sour
      */
     public Optional<String> stallLocationOf(Path file, int line) {
         boolean isRewritable = file.isAbsolute() && !file.toString().contains(MODULE_CACHE) && Files.isReadable(file);
-        if (!isRewritable || !rewriterFor(file).canStall(line)) {
+        if (!isRewritable || !canStall(file, line)) {
             return Optional.empty();
         }
         return Optional.of(programFolder().relativize(file) + ":" + line);
+    }
+
+    private boolean canStall(Path file, int line) {
+        return insertStalls(file, Set.of(line)).filter(stalled -> stalled.lines().contains(line)).isPresent();
     }
 
     /**
@@ -39,7 +44,7 @@ public record StallingBuild(Context context, Cache cache, Program.GoPackage sour
     public Path build(List<String> locations, boolean reportsSyncs) {
         Map<Path, Set<Integer>> linesByFile = parseLocations(locations);
         Map<Path, String> newTexts = new TreeMap<>();
-        linesByFile.forEach((file, lines) -> newTexts.put(file, rewriterFor(file).withStalls(lines)));
+        linesByFile.forEach((file, lines) -> newTexts.put(file, textWithStalls(file, lines)));
 
         String variant = Cache.key(List.of(linesByFile));
         try {
@@ -49,17 +54,14 @@ public record StallingBuild(Context context, Cache cache, Program.GoPackage sour
         }
     }
 
-    /** Groups the line numbers by file, and checks that each line allows a stall. */
+    /** Groups the line numbers by file. */
     private Map<Path, Set<Integer>> parseLocations(List<String> locations) {
         Map<Path, Set<Integer>> linesByFile = new TreeMap<>();
         for (String location : locations) {
             int colon = location.lastIndexOf(':');
             Path file = programFolder().resolve(location.substring(0, colon)).normalize();
             int line = Integer.parseInt(location.substring(colon + 1));
-            if (!rewriterFor(file).canStall(line)) {
-                throw new BuildException("--stall-at " + location + ": no statement begins on this line");
-            }
-            linesByFile.computeIfAbsent(file, _ -> new HashSet<>()).add(line);
+            linesByFile.computeIfAbsent(file, _ -> new TreeSet<>()).add(line);
         }
         return linesByFile;
     }
@@ -68,11 +70,25 @@ public record StallingBuild(Context context, Cache cache, Program.GoPackage sour
         return Files.isDirectory(source.file()) ? source.file() : source.file().getParent();
     }
 
-    private StallRewriter rewriterFor(Path file) {
+    /** Returns the text of a file with its stalls, and checks that each of these lines has got one. */
+    private String textWithStalls(Path file, Set<Integer> lines) {
+        StalledSource stalled =
+                insertStalls(file, lines)
+                        .orElseThrow(() -> new BuildException("--stall-at: cannot read " + context.shown(file)));
+        for (int line : lines) {
+            if (!stalled.lines().contains(line)) {
+                String location = programFolder().relativize(file) + ":" + line;
+                throw new BuildException("--stall-at " + location + ": no statement begins on this line");
+            }
+        }
+        return stalled.text();
+    }
+
+    private Optional<StalledSource> insertStalls(Path file, Set<Integer> lines) {
         try {
-            return new StallRewriter(Files.readString(file));
-        } catch (IOException e) {
-            throw new BuildException("--stall-at: cannot read " + context.shown(file));
+            return new GoParser(context, cache, source.folder()).insertStalls(file, lines);
+        } catch (GoPatchException | IOException e) {
+            throw new BuildException("--stall-at: " + e.getMessage());
         }
     }
 }

@@ -6,7 +6,8 @@
  *       it, and {@link GoRuntimeProcess} talks to the running program.
  *   <li>In the replay of a failure, {@code virtual_trace.go} reports the program's stacks to {@link GoTrace}. A
  *       {@link CoverageBuild} also reports the executed lines, through probes that {@link GoParser} inserts.
- *   <li>A {@link RaceBuild} adds Go's race detector, and a {@link StallingBuild} delays goroutines at chosen lines.
+ *   <li>A {@link RaceBuild} adds Go's race detector, and a {@link StallingBuild} delays goroutines at chosen lines,
+ *       through stalls that the same parser inserts.
  * </ul>
  *
  * <p>The patch is applied with {@code go build -overlay}, which reads other files in place of Go's own. That also works

@@ -118,7 +118,18 @@ final class RaceCheck {
         boolean usesUsualRuns = !racesAtUsualSizes.isEmpty();
         Predicate<RunKind> isWorthRunning = kind -> kind.isLarger() ? usesLargerRuns : usesUsualRuns;
 
-        List<String> lines = racingLines(usesLargerRuns ? races.allRaces() : racesAtUsualSizes);
+        try {
+            List<String> lines = racingLines(usesLargerRuns ? races.allRaces() : racesAtUsualSizes);
+            return searchWithStalls(lines, isWorthRunning, cores);
+        } catch (BuildException e) {
+            runs.reportFinding(Finding.of(Code.NO_STALLS).with("reason", e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the first failing run among the stressed runs that stall at these lines. */
+    private Optional<RecordedRun> searchWithStalls(List<String> lines, Predicate<RunKind> isWorthRunning, int cores)
+            throws InterruptedException {
         if (lines.isEmpty()) {
             return Optional.empty();
         }
@@ -131,9 +142,6 @@ final class RaceCheck {
             int count = runs.plan.spec().randomizedRuns().orElse(search.plan().size());
             SwarmResult result = search.runStressedOnly(count, isWorthRunning, pool);
             return result.failure().map(SwarmResult.Failure::run);
-        } catch (BuildException e) {
-            runs.reportFinding(Finding.of(Code.NO_STALLS).with("reason", e.getMessage()));
-            return Optional.empty();
         }
     }
 
