@@ -19,6 +19,7 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
     public static final String WAITING = "maelstrom: waiting for another command that builds in ";
 
     private static final int KEPT_BUILDS = 20;
+    private static final int KEPT_GO_FOLDERS = 20; // most have one executable of about 3 MB
     private static final int KEPT_ANSWERS = 100;
     private static final int KEPT_ARCHIVE_FILES = 2 * 5; // an archive of 24 MB, and its checksum
 
@@ -113,6 +114,20 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
     /** The place of one of the {@code builds}, {@code archives}, JBang's {@code answers}, or {@code parity} results. */
     public Path place(String kind, String key) throws IOException {
         return Files.createDirectories(folder.resolve(kind)).resolve(key);
+    }
+
+    /**
+     * Returns the folder for one build of a Go program, or for one patched library, and marks it as just used. Creating
+     * such a folder removes others that were not used for long.
+     */
+    public Path goFolder(String name) throws IOException {
+        Path entry = place("go", name);
+        if (Files.notExists(entry)) {
+            Files.createDirectories(entry);
+            prune(entry.getParent(), "", KEPT_GO_FOLDERS, LONGEST_RUN);
+        }
+        touch(entry);
+        return entry;
     }
 
     /** Marks an entry as just used, so that it is the last to be pruned. Another command may have pruned it already. */

@@ -58,7 +58,7 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
         checkIsSupported(version, system);
 
         String key = Cache.key(List.of(GoOverlay.VIRTUAL_TIME_INPUTS, settingsJson));
-        Path folder = Files.createDirectories(cache.place("go", "library-" + key));
+        Path folder = cache.goFolder("library-" + key);
 
         Path goRoot = Path.of(settings.path("GOROOT").asString());
         boolean wasDownloadedByGo = goRoot.startsWith(settings.path("GOMODCACHE").asString());

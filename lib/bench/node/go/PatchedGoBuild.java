@@ -20,6 +20,9 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
 
     private static final JsonMapper JSON = new JsonMapper();
 
+    /** Names the folder of the build from the unchanged source. */
+    private static final String ORDINARY_VARIANT = "clock";
+
     /** A template for {@code go list} that prints the packages that need cgo. The standard library works without it. */
     private static final String CGO_PACKAGES_TEMPLATE = "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}";
 
@@ -65,12 +68,11 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     }
 
     private Path buildIntoCache(Program.GoPackage source) {
-        return cache.exclusively(() -> build(source, cachedExecutable(source)));
+        return cache.exclusively(() -> build(source, cachedExecutable(source, ORDINARY_VARIANT)));
     }
 
-    /** Returns where the ordinary patched build of a program goes. */
-    private Path cachedExecutable(Program.GoPackage source) throws IOException {
-        return new GoBuild(context, cache).patchedBinaryPath(source);
+    private Path cachedExecutable(Program.GoPackage source, String variant) throws IOException {
+        return new GoBuild(context, cache).patchedBinaryPath(source, variant);
     }
 
     /**
@@ -136,13 +138,12 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     Path buildRewritten(Program.GoPackage source, String variant, Map<Path, String> newTexts, boolean reportsSyncs) {
         String folderName = reportsSyncs ? variant + "-syncs" : variant;
         return cache.exclusively(() -> {
-            Path ordinaryExecutable = cachedExecutable(source);
-            Path folder = Files.createDirectories(ordinaryExecutable.getParent().resolveSibling(folderName));
-            Path overlay = writeOverlay(folder, newTexts);
+            Path executable = cachedExecutable(source, folderName);
+            Path overlay = writeOverlay(executable.getParent(), newTexts);
 
             GoToolchain ordinaryToolchain = toolchainFor(source.folder());
             GoToolchain toolchain = reportsSyncs ? ordinaryToolchain.createSyncReportingVariant() : ordinaryToolchain;
-            return build(toolchain, source, folder.resolve(ordinaryExecutable.getFileName()), overlay);
+            return build(toolchain, source, executable, overlay);
         });
     }
 
@@ -166,10 +167,9 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      * @throws GoPatchException if the program contains {@code unix.Sync}
      */
     public Path buildReportingSyncs(Program.GoPackage source) {
-        String variant = "clock";
         Map<Path, String> noNewTexts = Map.of();
         boolean reportsSyncs = true;
-        Path executable = buildRewritten(source, variant, noNewTexts, reportsSyncs);
+        Path executable = buildRewritten(source, ORDINARY_VARIANT, noNewTexts, reportsSyncs);
         if (containsUnixSync(executable)) {
             throw new GoPatchException(
                     "the program calls unix.Sync, which bypasses Go's runtime. Call syscall.Sync instead");

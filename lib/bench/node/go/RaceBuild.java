@@ -57,9 +57,7 @@ public record RaceBuild(Context context, Cache cache) {
 
     private Binary compile(Program.GoPackage source, boolean waitsForLibrary) throws IOException {
         GoToolchain toolchain = toolchainFor(source.folder());
-        Path ordinaryExecutable = new GoBuild(context, cache).patchedBinaryPath(source);
-        Path folder = Files.createDirectories(ordinaryExecutable.getParent().resolveSibling("clock-race"));
-        Path executable = folder.resolve(ordinaryExecutable.getFileName());
+        Path executable = new GoBuild(context, cache).patchedBinaryPath(source, "clock-race");
 
         Path mergedOverlay = executable.resolveSibling("overlay.json");
         List<String> arguments = new ArrayList<>(List.of("-race"));

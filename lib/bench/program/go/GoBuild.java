@@ -106,9 +106,13 @@ public record GoBuild(Context context, Cache cache) {
         return "\"" + path.toString().replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 
-    /** Returns where to put the binary that is built with the bench's patched Go runtime, which has virtual time. */
-    public Path patchedBinaryPath(GoPackage source) throws IOException {
-        return Files.createDirectories(outputFolder(source).resolve("clock")).resolve(binaryName(source));
+    /**
+     * Returns where to put a binary that is built with the bench's patched Go runtime, which has virtual time.
+     *
+     * @param variant distinguishes the builds of one program. Each has a folder of its own, which is pruned by itself
+     */
+    public Path patchedBinaryPath(GoPackage source, String variant) throws IOException {
+        return cache.goFolder(cacheKey(source) + "-" + variant).resolve(binaryName(source));
     }
 
     private GoCommand goCommand(GoPackage source) {
@@ -156,7 +160,10 @@ public record GoBuild(Context context, Cache cache) {
     }
 
     private Path outputFolder(GoPackage source) throws IOException {
-        String key = Cache.key(List.of(source.folder(), source.targets(), source.flags()));
-        return Files.createDirectories(cache.place("go", key));
+        return cache.goFolder(cacheKey(source));
+    }
+
+    private static String cacheKey(GoPackage source) {
+        return Cache.key(List.of(source.folder(), source.targets(), source.flags()));
     }
 }

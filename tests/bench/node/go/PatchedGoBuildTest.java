@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.node.go.GoOverlay;
 import bench.node.go.PatchedGoBuild;
 import bench.program.Program;
@@ -101,6 +102,32 @@ class PatchedGoBuildTest {
         for (Path go : installations()) {
             assertEquals(can, GoSideEffects.mayOccurIn(clock(go, Map.of()).build(source)), go::toString);
         }
+    }
+
+    @Test
+    void aNewBuildRemovesThoseThatWereNotUsedForLong() throws IOException {
+        PatchedGoBuild builder = clock(installations().getLast(), Map.of());
+        Path inUse = builder.build(emptyProgram("in_use.go"));
+        Path unused = builder.build(emptyProgram("unused.go"));
+        Path goCache = folder.resolve("cache/go");
+        for (Path entry : FileTree.children(goCache).toList()) {
+            Files.setLastModifiedTime(entry, FileTime.fromMillis(0));
+        }
+        for (int day = 1; day <= 30; day++) {
+            Path younger = Files.createDirectory(goCache.resolve("other" + day));
+            Files.setLastModifiedTime(younger, FileTime.from(day, TimeUnit.DAYS));
+        }
+
+        builder.build(emptyProgram("in_use.go"));
+        builder.build(emptyProgram("new.go"));
+
+        assertFalse(Files.exists(unused));
+        assertTrue(Files.exists(inUse));
+    }
+
+    private Program.GoPackage emptyProgram(String name) throws IOException {
+        Path file = Files.writeString(folder.resolve(name), "package main\nfunc main() {}\n");
+        return new Program.GoPackage(file, List.of(), folder, List.of(name), List.of());
     }
 
     /** With -n, Go only prints what it would do. */
