@@ -63,8 +63,8 @@ public record JavaCommand(
     }
 
     /**
-     * Returns the command of a jar, of {@code java} with a jar or a main class, or of a Gradle start script. Variables
-     * may be set in front with {@code env}. Empty for any other program.
+     * Returns the command of a jar, or of {@code java} with a jar or a main class. Variables may be set in front with
+     * {@code env}. Empty for any other program.
      */
     public static Optional<JavaCommand> of(Program program, List<String> args, Context context) {
         List<String> start = program instanceof Program.Jar jar ? jar.start() : List.of(program.file().toString());
@@ -80,9 +80,7 @@ public record JavaCommand(
         try {
             Path executable = Path.of(commandLine.get(executableIndex));
             List<String> arguments = List.copyOf(commandLine.subList(executableIndex + 1, commandLine.size()));
-            return isJava(executable)
-                    ? ofJava(executable, arguments, environment, context)
-                    : ofGradleScript(executable, arguments, environment, context);
+            return isJava(executable) ? ofJava(executable, arguments, environment, context) : Optional.empty();
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             // A jar may be broken, for example. The command then runs as a process, and Java reports the error.
             return Optional.empty();
@@ -110,17 +108,6 @@ public record JavaCommand(
         Optional<Build.Jdk> jdk = otherJdk(java, context);
         JavaArgumentParser parser = new JavaArgumentParser(arguments, environment, context.absoluteFolder());
         return parser.parse().map(command -> command.withOtherJdk(jdk));
-    }
-
-    private static Optional<JavaCommand> ofGradleScript(
-            Path script, List<String> programArgs, Map<String, String> environment, Context context)
-            throws IOException {
-        List<String> arguments = new ArrayList<>(GradleStartScript.javaArguments(script, environment));
-        if (arguments.isEmpty()) {
-            return Optional.empty();
-        }
-        arguments.addAll(programArgs);
-        return new JavaArgumentParser(arguments, environment, context.absoluteFolder()).parse();
     }
 
     /** Returns the command of a shell script that has called {@code java} with these arguments in this folder. */

@@ -2,7 +2,6 @@ package bench.program.shell;
 
 import module java.base;
 import bench.base.io.LenientText;
-import bench.program.java.GradleStartScript;
 import bench.program.shell.ScriptCursor.Line;
 import bench.program.shell.ShellState.Jump;
 import bench.program.shell.ShellSyntax.Command;
