@@ -44,11 +44,11 @@ final class ComparisonFile {
         try {
             JsonNode json = JSON.readTree(LenientText.plain(line));
             Version.check(path, json.path(Version.FIELD).asLong(0));
-            if (json.isObject()) {
+            if (json.has("node") && json.has("judge")) { // any other object would be bound to nulls
                 return JSON.treeToValue(json, Comparison.class);
             }
         } catch (JacksonException e) {
-            // Reported below, in the same words as valid JSON that is not an object.
+            // Reported below, in the same words as valid JSON of another kind.
         }
         throw new LenientText.Unreadable(path, lineNumber, "it is not a comparison: " + Tally.shown(line));
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /**
  * The options that control a test's output: what it prints while the nodes run, and who receives its result. That can
- * be a browser, a CI pipeline, or the command that has started the test.
+ * be a browser or a CI pipeline.
  */
 public final class OutputOptions {
 
@@ -45,39 +45,31 @@ public final class OutputOptions {
     @Option(names = "--json", paramLabel = "FILE", description = OURS + "Also " + JsonFile.DESCRIPTION)
     private Path json;
 
-    @Option(
-            names = "--store-to",
-            paramLabel = "FILE",
-            hidden = true,
-            description = OURS + "Writes the result to FILE, for commands that start this one.")
-    private Path storeTo;
+    // The files that have passed their check. No other file is written.
+    private Optional<JUnitFile> junitFile = Optional.empty();
+    private Optional<JsonFile> jsonFile = Optional.empty();
 
     /**
-     * Checks before the test begins that the files of {@code --junit} and {@code --json} can be written. Each holds the
-     * result of a single test, so they cannot be combined with an option such as {@code --seeds}.
+     * Refuses {@code --junit} and {@code --json} beside an option such as {@code --seeds}, because each file holds the
+     * result of a single test.
      *
-     * @param manyRunsOption the option that asks for many runs in place of one test, if there is one
+     * @param manyRunsOption the option that asks for many runs in place of one test
      */
-    public void checkResultFiles(Optional<String> manyRunsOption) {
-        checkResultFile("--junit", junit, manyRunsOption);
-        checkResultFile("--json", json, manyRunsOption);
+    public void refuseResultFilesWith(String manyRunsOption) {
+        require(junit == null, "--junit cannot be combined with " + manyRunsOption);
+        require(json == null, "--json cannot be combined with " + manyRunsOption);
     }
 
-    /**
-     * Refuses a result file that cannot be written, or that is combined with many runs.
-     *
-     * @param file null if the option was not given
-     */
-    private static void checkResultFile(String option, Path file, Optional<String> manyRunsOption) {
-        if (file != null) {
-            require(manyRunsOption.isEmpty(), option + " cannot be combined with " + manyRunsOption.orElse(""));
-            JUnitFile.requireWritable(option, file);
+    /** Checks before the test begins that the files of {@code --junit} and {@code --json} may be written. */
+    public void checkResultFiles() {
+        Optional<JUnitFile> checkedJunit = Optional.ofNullable(junit).map(JUnitFile::checked);
+        Optional<JsonFile> checkedJson = Optional.ofNullable(json).map(JsonFile::checked);
+        if (checkedJunit.isPresent() && checkedJson.isPresent()) {
+            boolean collide = checkedJunit.get().file().collidesWith(checkedJson.get().file());
+            require(!collide, "--json", json, "It is also the file of --junit");
         }
-    }
-
-    /** Whether another command, such as a scorecard, has started this test. */
-    public boolean isStartedByOtherCommand() {
-        return storeTo != null;
+        junitFile = checkedJunit;
+        jsonFile = checkedJson;
     }
 
     /** Returns the flags that these options set for the engine. */
@@ -102,26 +94,16 @@ public final class OutputOptions {
     }
 
     /** Hands the result of a test that has run to the browser and to the files that these options ask for. */
-    public void publish(Context context, TestResult result) throws IOException {
+    public void publish(Context context, TestResult result) {
         if (open) {
             result.report().ifPresent(report -> Browser.open(context, report.toUri().toString()));
-        }
-        if (storeTo != null) {
-            boolean hasSomethingToReport = result.store().isPresent() || !result.findings().problems().isEmpty();
-            if (hasSomethingToReport) {
-                Files.writeString(storeTo, result.toJson());
-            }
         }
         writeResultFiles(context, result);
     }
 
     /** Writes the files of {@code --junit} and {@code --json}. They are also written for a test that did not begin. */
     public void writeResultFiles(Context context, TestResult result) {
-        if (junit != null) {
-            new JUnitFile(junit).write(List.of(result), context.err());
-        }
-        if (json != null) {
-            new JsonFile(json).write(result, context.err());
-        }
+        junitFile.ifPresent(file -> file.write(List.of(result), context));
+        jsonFile.ifPresent(file -> file.write(result, context));
     }
 }

@@ -55,8 +55,7 @@ public final class ScorecardCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Optional<JUnitFile> report = Optional.ofNullable(junit).map(JUnitFile::new);
-        report.ifPresent(JUnitFile::check);
+        Optional<JUnitFile> report = Optional.ofNullable(junit).map(JUnitFile::checked);
         requireRange("--patience", patienceSeconds, 1, 1_000_000);
         folders.forEach(folder -> require(Files.isDirectory(folder), "There is no folder " + folder));
         Map<String, Path> people = new ClassroomLayout(context()).people(folders, csv);
@@ -66,7 +65,7 @@ public final class ScorecardCommand extends Subcommand {
         Set<RunFlag> flags = json && people.isEmpty() ? Set.of(RunFlag.JSON_RESULT) : Set.of();
         Grader grader = new Grader(context(), cli.launcher, test -> configure(test, kind, flags));
         List<TestResult> results = people.isEmpty() ? ofRepository(grader) : ofClass(grader, people);
-        report.ifPresent(file -> file.write(results, context().err()));
+        report.ifPresent(file -> file.write(results, context()));
         return results.stream().mapToInt(result -> result.ending().status()).max().orElseThrow();
     }
 

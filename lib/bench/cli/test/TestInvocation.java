@@ -57,7 +57,8 @@ final class TestInvocation {
      * @param name supplies the name of the test in those files
      */
     int reportingErrors(Supplier<String> name, Action action) throws IOException, InterruptedException {
-        input.flags.output.checkResultFiles(input.flags.search.ofMany());
+        input.flags.search.ofMany().ifPresent(input.flags.output::refuseResultFilesWith);
+        input.flags.output.checkResultFiles();
         try {
             input.flags.search.check(input.optionThatDisablesSearch(input.simOnlyOption()));
             return action.run();
@@ -87,6 +88,7 @@ final class TestInvocation {
 
     private CompletedCommand completeWithDefaults() throws IOException {
         InputCompleter.Completed completed = new InputCompleter(input, validation).complete();
+        input.flags.output.checkResultFiles(); // a scenario or a test line may have named further files
         return new CompletedCommand(cli, validation, name(), completed);
     }
 }

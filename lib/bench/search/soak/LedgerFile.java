@@ -34,7 +34,8 @@ public final class LedgerFile implements AutoCloseable {
             List<String> lines = Stream.concat(LenientText.decodeUtf8(path, Arrays.copyOf(bytes, last)).lines(),
                     Stream.of(new String(bytes, last, bytes.length - last, StandardCharsets.UTF_8))).toList();
             Optional<Tally.Damaged> damage = read(path, lines, known);
-            if (damage.isPresent() && (lines.size() == 1 && !Tally.isOfSoak(lines.getLast())
+            boolean hasOneLine = lines.stream().filter(line -> !line.isBlank()).count() == 1;
+            if (damage.isPresent() && (hasOneLine && !Tally.isOfSoak(lines.getLast())
                     || lines.getLast().strip().startsWith("[{"))) { // somebody else's file, or a list, as jq writes it
                 throw new LenientText.Unreadable(path, lines.size(), damage.get().getMessage());
             }

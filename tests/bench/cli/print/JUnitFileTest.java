@@ -30,7 +30,7 @@ class JUnitFileTest {
 
     private Element write(TestResult... results) throws Exception {
         Path file = folder.resolve("junit.xml");
-        new JUnitFile(file).write(List.of(results), System.err);
+        JUnitFile.checked(file).write(List.of(results), Contexts.in(folder));
         assertEquals("<testsuites>", Files.readAllLines(file).get(1), "scripts join files by their lines");
         return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile()).getDocumentElement();
     }

@@ -1,10 +1,8 @@
 package bench.cli.print.file;
 
-import static bench.base.UsageException.require;
-
 import module java.base;
-import bench.base.UsageException;
-import bench.base.io.AtomicFile;
+import bench.base.Context;
+import bench.base.io.LenientText;
 import bench.base.text.Printable;
 import bench.check.Status;
 import bench.report.explain.Explanation;
@@ -20,11 +18,14 @@ import bench.verify.TestResult;
  * <p>Each program is a {@code <testsuite>}, and each of its tests a {@code <testcase>}. The XML is written by hand. The
  * JDK's XMLStreamWriter would write other bytes, because it escapes neither quotes nor control characters in text.
  */
-public record JUnitFile(Path file) {
+public record JUnitFile(OutputFile file) {
 
     /** The description of the option in the help. */
     public static final String DESCRIPTION =
             "writes each test and its explanation to FILE as JUnit XML, for GitLab, Jenkins or GitHub.";
+
+    /** The first lines of every such file, by which an earlier result is recognized. */
+    private static final String HEADER = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n";
 
     // The names of the elements inside a <testcase> that has not passed.
     private static final String FAILURE = "failure";
@@ -32,46 +33,32 @@ public record JUnitFile(Path file) {
 
     private static final double MILLIS_PER_SECOND = 1e3;
 
-    /** Refuses a file that cannot be written, so that the user learns this before a long test, and not after it. */
-    public void check() {
-        requireWritable("--junit", file);
+    /** Returns the writer for a file, or refuses the file; see {@link OutputFile#check}. */
+    public static JUnitFile checked(Path path) {
+        OutputFile file = new OutputFile("--junit", path);
+        file.check("an earlier result of --junit", JUnitFile::isResult);
+        return new JUnitFile(file);
     }
 
-    /**
-     * Creates the folder of a result file, and checks that the file can be written.
-     *
-     * @param option the option that names the file, for the error message
-     * @throws UsageException if the file cannot be written
-     */
-    public static void requireWritable(String option, Path file) {
-        require(!Files.isDirectory(file), option, file, "It is a folder");
-        Path folder = file.toAbsolutePath().getParent();
-        try {
-            Files.createDirectories(folder);
-        } catch (IOException e) {
-            throw new UsageException(option + ": " + Store.reason(e));
-        }
-
-        // A regular file is replaced through its folder. A special file, such as /dev/stdout, is written in place.
-        boolean isSpecialFile = Files.exists(file) && !Files.isRegularFile(file);
-        require(Files.isWritable(isSpecialFile ? file : folder), option, file, "Its folder is not writable");
+    private static boolean isResult(Path file) throws IOException {
+        return LenientText.head(file, HEADER.length()).equals(HEADER);
     }
 
     /** Replaces the file. If that fails, this only prints a note, so that the user still gets the verdict. */
-    public void write(List<TestResult> results, PrintStream err) {
+    public void write(List<TestResult> results, Context context) {
         Map<String, List<TestResult>> byProgram = new LinkedHashMap<>();
         for (TestResult result : results) {
             byProgram.computeIfAbsent(result.program(), _ -> new ArrayList<>()).add(result);
         }
 
-        StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n");
+        StringBuilder xml = new StringBuilder(HEADER);
         byProgram.forEach((program, tests) -> xml.append(testSuite(program, tests)));
         xml.append("</testsuites>\n");
 
         try {
-            AtomicFile.write(file, xml.toString());
+            file.write(xml.toString(), context);
         } catch (IOException e) {
-            err.println("--junit: the file could not be written: " + Store.reason(e));
+            context.err().println("--junit: the file could not be written: " + Store.reason(e));
         }
     }
 

@@ -1,4 +1,5 @@
 /**
- * Writes the results of tests for other programs: the files of {@code --json} and {@code --junit}.
+ * Writes the results of tests for other programs: the files of {@code --json} and {@code --junit}. {@link
+ * bench.cli.print.file.OutputFile} keeps such an option from replacing a user's own file.
  */
 package bench.cli.print.file;
