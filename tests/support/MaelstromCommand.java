@@ -47,6 +47,19 @@ final class MaelstromCommand {
                 arguments);
     }
 
+    /** Runs it as if the project were in the folder {@code home}, and the compiled bench in {@code build}. */
+    static Shell.Result runInstalled(Path home, Path build, Shell shell, String... arguments) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Context.Installation installation = new Context.Installation(home, Optional.of(build),
+                Contexts.installation().cache(), Optional.empty(), List.of(), List.of());
+        Context context = new Context(shell.folder(), shell.wholeEnvironment(), InputStream.nullInputStream(),
+                Contexts.pipe(out), Contexts.pipe(err), installation, 1, Context.NodeLimits.DEFAULT);
+        int status = Bench.run(context, CommandThread::start, arguments);
+        return withoutIncidental(new Shell.Result(status, out.toString(StandardCharsets.UTF_8),
+                err.toString(StandardCharsets.UTF_8)));
+    }
+
     /** Runs it in this JVM, but its workers and other nested commands as processes. */
     static Shell.Result runWithProcesses(Shell shell, String... arguments) {
         return run(withWorkerOptions(shell), CommandLauncher.PROCESSES, 1, Context.NodeLimits.DEFAULT, arguments);

@@ -30,10 +30,10 @@ public final class AotArchiveBuilder {
     static final String UNTRAINED_FOLDER_PROPERTY = "bench.untrained";
 
     /**
-     * The system property that turns training off. The project's test runner sets it for a build that is unlikely to be
-     * used again, as when a single test class runs after an edit.
+     * The system property that turns training off. It is set for a build that is unlikely to be used again: by the
+     * project's test runner when a single test class runs after an edit, and by {@code maelstrom package}.
      */
-    private static final String SKIP_PROPERTY = "bench.skip-training";
+    public static final String SKIP_PROPERTY = "bench.skip-training";
 
     /** The file that a failed training run leaves in place of the archive. Its age is the time since the failure. */
     private static final String FAILURE_MARKER = "untrained";

@@ -9,13 +9,13 @@ import module java.base;
  * @param lines first a line that identifies the JDK, and then one for each file, with its CRC-32 and its path in
  *     {@code lib}, such as {@code 12345 bench/Bench.java}
  */
-record SourceChecksums(List<String> lines) {
+public record SourceChecksums(List<String> lines) {
 
     /** The file in a build's folder that stores the lines. */
     private static final String FILE_NAME = "sources";
 
     /** Computes the checksums of the helper and of all files in {@code lib/bench}. */
-    static SourceChecksums of(Path lib) throws IOException {
+    public static SourceChecksums of(Path lib) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add("JDK " + System.getProperty("java.home") + Runtime.version());
         try (Stream<Path> bench = Files.walk(lib.resolve("bench"), FileVisitOption.FOLLOW_LINKS)) {

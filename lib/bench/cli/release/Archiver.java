@@ -10,6 +10,16 @@ record Archiver(Context context) {
 
     static final String EXTENSION = Platform.IS_WINDOWS ? ".zip" : ".tar.gz";
 
+    /** The first bytes of such an archive: the magic number of zip or of gzip. */
+    private static final byte[] MAGIC_NUMBER = HexFormat.of().parseHex(Platform.IS_WINDOWS ? "504b" : "1f8b");
+
+    /** Whether a file begins like the archives that this class writes. */
+    static boolean isArchive(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return Arrays.equals(in.readNBytes(MAGIC_NUMBER.length), MAGIC_NUMBER);
+        }
+    }
+
     /** Packs a temporary folder, which becomes the top folder of the archive. For tar, the folder is changed first. */
     void pack(Path root, Path archive) throws IOException, InterruptedException {
         int status = Platform.IS_WINDOWS ? zip(root, archive) : tar(root, archive);

@@ -22,6 +22,7 @@ class PackageTest {
     private static final boolean HAS_JLINK = Files.isExecutable(JDK.resolve("bin/jlink"));
 
     private Path folder;
+    private GitRepository clone;
     private Path home;
     private Path maelstrom;
 
@@ -36,12 +37,13 @@ class PackageTest {
         Shell.assumeThereIs("tar", "gzip");
         this.folder = folder.toRealPath();
         Shell here = Shell.in(this.folder);
+        clone = GitRepository.ofProject(this.folder.resolve("origin"));
         Path fastGzip = Shell.program(this.folder.resolve("fast/gzip"), "PATH=${PATH#*:} exec gzip -1 \"$@\"");
         Shell.Result packed =
                 here.with("PATH", fastGzip.getParent() + ":" + Shell.path())
                         .run(
                                 "",
-                                Shell.home().resolve("lib/bin/maelstrom"),
+                                clone.folder().resolve("lib/bin/maelstrom"),
                                 "package",
                                 "--to",
                                 "made",
@@ -148,10 +150,8 @@ class PackageTest {
 
     @Test
     void aCloneOfAUrlWorksThroughALink() throws IOException {
-        Shell.assumeThereIs("git");
-        assumeTrue(Files.exists(Shell.home().resolve(".git")), "these tests run in a package, not in a clone");
         Shell here = Shell.in(folder);
-        Shell.Result cloned = here.run("", "git", "clone", "--quiet", "--depth=1", Shell.home().toUri(), "clone");
+        Shell.Result cloned = here.run("", "git", "clone", "--quiet", "--depth=1", clone.folder().toUri(), "clone");
         assertEquals(0, cloned.status(), cloned.err());
         Path link = Files.createSymbolicLink(folder.resolve("linked"), folder.resolve("clone/lib/bin/maelstrom"));
         Shell.Result run = here.run("", link, "test", "--bin", Shell.home().resolve("echo.java"), "--time-limit", "1");
@@ -199,7 +199,7 @@ class PackageTest {
 
     @Test
     void withoutItsOwnJavaItHasAllElse() throws IOException {
-        Shell.Result packed = MaelstromCommand.run(folder, "package", "--to", "5 MB");
+        Shell.Result packed = offline.run("", maelstrom, "package", "--to", "5 MB");
         assertEquals(0, packed.status(), packed.err());
         String files = offline.run("", "tar", "-tzf", packed.out().strip()).out().replaceAll("(?m)^[^/]*/", "");
         Set<String> ours =
@@ -216,6 +216,38 @@ class PackageTest {
                         .map(file -> file.replaceAll("/$", ""))
                         .filter(file -> !file.isEmpty())
                         .collect(Collectors.toSet()));
+    }
+
+    @Test
+    void itListsAllItsFilesWithTheirChecksums() throws IOException {
+        Shell.assumeThereIs("sha256sum");
+        Shell.Result checked = Shell.in(home).run("", "sha256sum", "-c", "lib/package.sha256");
+        assertEquals(0, checked.status(), checked::err);
+        for (String file : List.of("README.md", "lib/bench/bench.jar", "lib/bench/report.html")) {
+            assertTrue(checked.out().lines().anyMatch((file + ": OK")::equals), file);
+        }
+    }
+
+    /** The running bench is given a jar of its own, which stands for one that is compiled from the edited sources. */
+    @Test
+    void anEditedBenchIsNotPacked(@TempDir Path own) throws IOException {
+        Path edited = own.resolve("edited");
+        clone.git("clone", "--quiet", ".", edited);
+        Files.writeString(edited.resolve("lib/bench/cli/help/topics.txt"), "private");
+        Path editedBuild = Files.createDirectory(own.resolve("build"));
+        Files.writeString(editedBuild.resolve("bench.jar"), "private");
+
+        Shell.Result packed = MaelstromCommand.runInstalled(edited, editedBuild, Shell.in(own), "package");
+        assertEquals(0, packed.status(), packed::toString);
+        assertTrue(packed.err().contains("lib/bench/cli/help/topics.txt"), packed::toString);
+
+        assertEquals(0, Shell.in(own).run("", "tar", "-xzf", packed.out().strip()).status());
+        Path bench = own.resolve(home.getFileName()).resolve("lib/bench");
+        String committed = Files.readString(clone.folder().resolve("lib/bench/cli/help/topics.txt"));
+        assertEquals(committed, Files.readString(bench.resolve("cli/help/topics.txt")));
+        try (FileSystem jar = FileSystems.newFileSystem(bench.resolve("bench.jar"))) {
+            assertEquals(committed, Files.readString(jar.getPath("bench/cli/help/topics.txt")));
+        }
     }
 
     // ---- its own Java ----
