@@ -14,7 +14,7 @@ public record RequestExpectation(Object body, List<?> expected, boolean isInAnyO
     /** The name ({@code f}) of such an operation in a history. */
     public static final String REQUEST = "request";
 
-    /** A placeholder for an answer: all steps that send this request must get the same answer, and not an error. */
+    /** A placeholder for an answer: equal requests in a row must get the same answer, and not an error. */
     public static final String SAME = "same";
 
     // The keys of the map that stands for an expectation in a history.

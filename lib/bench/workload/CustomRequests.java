@@ -27,8 +27,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param baseWorkload the workload that {@code -w} names, whose operations a scenario may use, too; empty if there is
  *     none
  * @param isQuiet whether the requests are those of a quiet run, which the model of the named workload checks instead
+ * @param replyChecker checks the replies that the scenario expects
  */
-public record CustomRequests(Optional<Workload> baseWorkload, boolean isQuiet) implements Workload {
+public record CustomRequests(Optional<Workload> baseWorkload, boolean isQuiet, ExpectedReplyChecker replyChecker)
+        implements Workload {
 
     /** Returns the operations of the named workload, and the custom request. Here, each fails on a definite error. */
     @Override
@@ -84,7 +86,7 @@ public record CustomRequests(Optional<Workload> baseWorkload, boolean isQuiet) i
     @Override
     public Checkers checkers() {
         Checker alwaysValid = _ -> Verdict.of(Map.of(), List.of());
-        Checker checker = isQuiet ? alwaysValid : new ExpectedReplyChecker();
+        Checker checker = isQuiet ? alwaysValid : replyChecker;
         return Checkers.of(checker, SafetyChecker.NONE).exempting(Set.of(RequestExpectation.REQUEST), _ -> Set.of());
     }
 

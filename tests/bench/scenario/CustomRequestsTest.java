@@ -17,6 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("quick")
 class CustomRequestsTest {
 
+    /** A checker for histories that have their requests in the order of the scenario. */
+    private static final ExpectedReplyChecker CHECKER =
+            new ExpectedReplyChecker(history -> history.invocations().toList());
+
     private static String scenario(String step) {
         return "test -w lock --nodes n0\n----\n1.000 s  n0 " + step + "\n----\n\n";
     }
@@ -39,6 +43,7 @@ class CustomRequestsTest {
 {“type”:“read”} => {"type":"a","v":[]} in any order   | {"type":"read"} -> {"type":"a","v":[]} in any order
 {"type":"read"} -> the same answer everywhere         | {"type":"read"} -> same
 {"type":"read"} ->SAME  in any order final?           | {"type":"read"} -> same in any order :final?
+{"type":"read"} -> {"body":"hello"}                   | {"type":"read"} -> {"body":"hello"}
 """)
     void aRequestIsReadAndWrittenBack(String typed, String written) {
         assertEquals(scenario(written), Scripts.scenario(scenario(typed)).write());
@@ -54,6 +59,9 @@ class CustomRequestsTest {
                     {type:"lock"}                                 | the request is not JSON from type:"lock"} on
                     {"element":1}                                 | the request must be an object with a type
                     {"src":"c1","body":{"type":"lock"}}           | write only the body of the message
+                    {"type":"lock"} -> {"body":{"type":"ok"}}     | write only the body of the message
+                    {"type":"lock"} -> [1]                        | the answer must be an object
+                    {"type":"lock"} ->                            | the answer must be an object
                     {"type":"lock"} {"type":"lock_ok"}            | a request may be followed by " -> " and the expected
                     """)
     void aMistakeIsNamedWithItsLine(String step, String complaint) {
@@ -79,13 +87,41 @@ class CustomRequestsTest {
     void anAnswerHasAllThatIsExpected(String expected, String answer, String verdict) {
         Object reply = RequestExpectation.of(value(answer)).body();
         Verdict judged =
-                new ExpectedReplyChecker()
-                        .check(
-                                new HistoryBuilder()
-                                        .invoke(0, RequestExpectation.REQUEST, value("{\"type\":\"r\"} -> " + expected))
-                                        .ok(0, reply)
-                                        .history());
+                CHECKER.check(
+                        new HistoryBuilder()
+                                .invoke(0, RequestExpectation.REQUEST, value("{\"type\":\"r\"} -> " + expected))
+                                .ok(0, reply)
+                                .history());
         assertEquals(verdict, judged.valid().toString());
+    }
+
+    /** Each row has the value of one field, in an expected reply that has no type. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    {}                        | {}                            | false | valid
+                    {}                        | {"a":1}                       | false | invalid
+                    {}                        | []                            | false | invalid
+                    {"a":{}}                  | {"a":{"b":1}}                 | false | invalid
+                    {"a":1}                   | {"a":1,"b":2}                 | false | valid
+                    [{}]                      | [{"a":1}]                     | false | valid
+                    [[0,7],[1,9]]             | [[1,9],[0,7]]                 | true  | valid
+                    [[0,7],[1,9]]             | [[7,0],[9,1]]                 | true  | invalid
+                    [{"a":[1,2]}]             | [{"a":[2,1]}]                 | true  | valid
+                    [[{"a":[1,2]},3]]         | [[{"a":[2,1]},3]]             | true  | valid
+                    [1]                       | [1,1]                         | true  | invalid
+                    [{"a":1},{"a":1,"b":1}]   | [{"a":1,"b":1},{"a":1,"b":2}] | true  | valid
+                    [{"a":1},{"b":1},{"c":1}] | [{"a":1,"c":1},{"a":1,"b":1},{"b":1}] | true | valid
+                    [{"a":1},{"b":1},{"b":1}] | [{"a":1,"b":1},{"a":1},{"a":1}]       | true | invalid
+                    """)
+    void aValueMeansWhatItSays(String expected, String actual, boolean isInAnyOrder, String verdict) {
+        String line = "{\"type\":\"r\"} -> {\"v\":" + expected + "}" + (isInAnyOrder ? " in any order" : "");
+        Object reply = RequestExpectation.of(value("{\"type\":\"r_ok\",\"v\":" + actual + "}")).body();
+        HistoryBuilder history = new HistoryBuilder().invoke(0, RequestExpectation.REQUEST, value(line)).ok(0, reply);
+        assertEquals(verdict, CHECKER.check(history.history()).valid().toString());
     }
 
     @Test
@@ -117,8 +153,7 @@ class CustomRequestsTest {
         Object request = value("{\"type\":\"r\"} -> " + expected);
         assertEquals(
                 verdict,
-                new ExpectedReplyChecker()
-                        .check(
+                CHECKER.check(
                                 new HistoryBuilder()
                                         .invoke(0, RequestExpectation.REQUEST, request)
                                         .ok(0, RequestExpectation.of(value(one)).body())
@@ -133,8 +168,7 @@ class CustomRequestsTest {
     void noAnswerIsNotTheExpectedOneAndNoExpectationIsNoVerdict() {
         assertEquals(
                 "invalid",
-                new ExpectedReplyChecker()
-                        .check(
+                CHECKER.check(
                                 new HistoryBuilder()
                                         .invoke(
                                                 0,
@@ -146,8 +180,7 @@ class CustomRequestsTest {
                         .toString());
         assertEquals(
                 "unknown",
-                new ExpectedReplyChecker()
-                        .check(
+                CHECKER.check(
                                 new HistoryBuilder()
                                         .done(0, RequestExpectation.REQUEST, value("{\"type\":\"r\"}"))
                                         .history())
