@@ -122,10 +122,12 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         boolean leavesRepetitionsToUpstream = runs.plan.isConfirmedUpstream() && step.engine().isRepeatable();
         int count = leavesRepetitionsToUpstream ? 1 : spec.testCount();
 
+        Set<Long> usedSeeds = new HashSet<>();
         for (int number = 1; true; number++) {
             // With a search, the seeds count down, so that the last run has the seed of the search.
             int seedOffset = spec.policy().searches() ? count - number : number - 1;
-            Optional<TestResult> result = repeatUntilConclusive(step, seed + seedOffset, onVerdict);
+            LongSupplier seeds = () -> takeUnusedSeed(seed + seedOffset, usedSeeds);
+            Optional<TestResult> result = repeatUntilConclusive(step, seeds, onVerdict);
             if (number == count || result.isEmpty() || !result.get().isValid()) {
                 return result;
             }
@@ -134,10 +136,23 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
     }
 
     /**
+     * Returns the first unused seed from this one on, and marks it as used. An inconclusive run is repeated with the
+     * next seed, and another repetition must not count the run of that seed again.
+     */
+    private static long takeUnusedSeed(long firstSeed, Set<Long> usedSeeds) {
+        long seed = firstSeed;
+        while (usedSeeds.contains(seed)) {
+            seed++;
+        }
+        usedSeeds.add(seed);
+        return seed;
+    }
+
+    /**
      * Tries one seed after another until a run has failed, or has tested what its level is about. A test without
      * requirements gets only one run, as on upstream Maelstrom. So does the upstream run that confirms a simulated one.
      */
-    private Optional<TestResult> repeatUntilConclusive(Step step, long firstSeed, Consumer<RunResult> onVerdict)
+    private Optional<TestResult> repeatUntilConclusive(Step step, LongSupplier seeds, Consumer<RunResult> onVerdict)
             throws IOException, InterruptedException {
         boolean hasRequirements = !runs.plan.spec().options().required().isEmpty();
         boolean isConfirmation = step.isUpstream() && runs.plan.isConfirmedUpstream();
@@ -145,7 +160,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
 
         Request official = officialRequest();
         for (int attempt = 1; true; attempt++) {
-            Request request = official.withSeed(firstSeed + attempt - 1);
+            Request request = official.withSeed(seeds.getAsLong());
             Optional<TestResult> admitted = runs.runAndShow(step.engine(), request, onVerdict);
             if (admitted.isEmpty() || !mustBeConclusive || isConclusive(admitted.get())) {
                 return admitted;
