@@ -27,6 +27,9 @@ public record OwnTest(String source, List<String> options) {
     /** Fly.io's titles have parts, too, so the 2 in {@code 3e-efficiency-part-2} is no level. */
     private static final Pattern PART_OF_LEVEL = Pattern.compile("(?i)([356][a-e]?)[^a-z0-9].*part[^a-z0-9]*[12]$");
 
+    /** Matches what separates the words of a name: anything but letters, or the start of a word in camel case. */
+    private static final Pattern WORD_BREAK = Pattern.compile("\\P{L}+|(?<=\\p{Ll})(?=\\p{Lu})");
+
     /** The options that the first of these files brings: the program, and the files among its arguments. */
     public static Optional<OwnTest> of(Path home, List<Path> files) throws IOException {
         for (Path file : files) {
@@ -96,18 +99,44 @@ public record OwnTest(String source, List<String> options) {
 
     /** The workload with the longest name in the file's name: {@code my_unique_ids2.py} is for unique-ids. */
     public static Optional<String> workloadInName(Path home, Path file) throws IOException {
+        return workloadNamedBy(home, file, Misspelling.letters(file.getFileName().toString())::contains);
+    }
+
+    /**
+     * Returns the workload that whole words of a folder's name spell, as in {@code 02-UniqueIds}. Use this for a folder
+     * that may be named after a person: {@code nechols} contains "echo", too.
+     */
+    public static Optional<String> workloadInWords(Path home, Path folder) throws IOException {
+        Set<String> phrases = phrasesIn(folder.getFileName().toString());
+        return workloadNamedBy(home, folder, term -> phrases.contains(term) || phrases.contains(term + "s"));
+    }
+
+    /** Returns each sequence of words in a name, joined and in lower case: for {@code G-Set}, g, gset and set. */
+    private static Set<String> phrasesIn(String name) {
+        List<String> words = List.of(WORD_BREAK.split(name));
+        Set<String> phrases = new HashSet<>();
+        for (int from = 0; from < words.size(); from++) {
+            for (int to = from + 1; to <= words.size(); to++) {
+                phrases.add(String.join("", words.subList(from, to)).toLowerCase(Locale.ROOT));
+            }
+        }
+        return phrases;
+    }
+
+    /** @param isInName whether the file's name has a term, which is in lower case and has no separators */
+    private static Optional<String> workloadNamedBy(Path home, Path file, Predicate<String> isInName)
+            throws IOException {
         Map<String, String> workloads = new TreeMap<>();
         Workloads.names().forEach(name -> workloads.put(Misspelling.letters(name), name));
         for (Catalogue.Challenge challenge : Catalogue.tests(home)) {
             workloads.putIfAbsent(Misspelling.letters(challenge.script().replaceFirst("\\.\\w+$", "")),
                     challenge.workload());
         }
-        String name = Misspelling.letters(file.getFileName().toString());
-        return longestIn(name, workloads).or(() -> longestIn(name, TITLES)).or(() -> ofLevelInName(file));
+        return longestIn(isInName, workloads).or(() -> longestIn(isInName, TITLES)).or(() -> ofLevelInName(file));
     }
 
-    private static Optional<String> longestIn(String name, Map<String, String> workloads) {
-        return workloads.keySet().stream().filter(name::contains).max(Comparator.comparingInt(String::length))
+    private static Optional<String> longestIn(Predicate<String> isInName, Map<String, String> workloads) {
+        return workloads.keySet().stream().filter(isInName).max(Comparator.comparingInt(String::length))
                 .map(workloads::get);
     }
 

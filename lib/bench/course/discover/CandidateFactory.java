@@ -72,7 +72,8 @@ record CandidateFactory(Path home, Path top) {
     /** Takes the workload from the innermost folder whose name has one. */
     private Optional<Candidate> fromFolders(FoundProgram program) throws IOException {
         for (Path folder : enclosingFolders(program)) {
-            Optional<String> workload = workloadInName(folder);
+            boolean mayNamePerson = folder.equals(top);
+            Optional<String> workload = mayNamePerson ? OwnTest.workloadInWords(home, folder) : workloadInName(folder);
             if (workload.isPresent() && !isPartOfEnclosingChallenge(folder)) {
                 return Optional.of(create(program, workload.get(), Evidence.WORKLOAD_IN_NAME, folder));
             }

@@ -100,19 +100,19 @@ public record ClassroomLayout(Context context) {
     }
 
     /**
-     * Whether a folder looks like one person's: it directly contains a build file or a program, or it has programs in a
-     * subfolder with a name such as {@code src} or {@code broadcast}.
+     * Whether a folder looks like one person's: it directly contains a build file or a program, it has programs in a
+     * subfolder with a name such as {@code src}, or its subfolders are named after the challenges.
      */
     private boolean belongsToOnePerson(Path folder) throws IOException {
         if (ProgramFinder.isProject(folder) || hasPrograms(folder, WITHOUT_SUBFOLDERS) || hasNodeFile(folder)) {
             return true;
         }
         for (Path subfolder : subfolders(folder)) {
-            if (isNamedLikePartOfProject(subfolder) && hasPrograms(subfolder, WITH_SUBFOLDERS)) {
+            if (PROJECT_FOLDER_NAMES.contains(nameOf(subfolder)) && hasPrograms(subfolder, WITH_SUBFOLDERS)) {
                 return true;
             }
         }
-        return false;
+        return hasFoldersOfChallenges(folder);
     }
 
     /** Whether a file directly in this folder looks like a Maelstrom node, whatever its name. */
@@ -124,9 +124,26 @@ public record ClassroomLayout(Context context) {
                 .anyMatch(NodeRecognizer::isLikelyNode);
     }
 
-    private boolean isNamedLikePartOfProject(Path folder) throws IOException {
-        return PROJECT_FOLDER_NAMES.contains(folder.getFileName().toString())
-                || OwnTest.workloadInName(context.home(), folder).isPresent();
+    /**
+     * Whether at least half of the subfolders with programs are named after a challenge, as {@code broadcast} is. One
+     * such name among many others is no evidence, because a student may be called Kafka.
+     */
+    private boolean hasFoldersOfChallenges(Path folder) throws IOException {
+        List<Path> challenges = new ArrayList<>();
+        List<Path> others = new ArrayList<>();
+        for (Path subfolder : subfolders(folder)) {
+            if (OwnTest.workloadInWords(context.home(), subfolder).isPresent()) {
+                challenges.add(subfolder);
+            } else {
+                others.add(subfolder);
+            }
+        }
+        long challengeCount = countWithPrograms(challenges);
+        return challengeCount > 0 && challengeCount >= countWithPrograms(others);
+    }
+
+    private long countWithPrograms(List<Path> folders) {
+        return folders.stream().filter(folder -> hasPrograms(folder, WITH_SUBFOLDERS)).count();
     }
 
     /** Whether this is a Git repository with all its programs in one subfolder, which is not a repository itself. */

@@ -70,6 +70,13 @@ class SubmissionTest {
         assertEquals(programs == null ? "" : programs, String.join(", ", found));
     }
 
+    @ParameterizedTest
+    @CsvSource({"my-echo, 1", "nechols, 0"})
+    void onlyAWholeWordOfTheTopFolderNamesAWorkload(String top, int programs) throws IOException {
+        write(top + "/main.py");
+        assertEquals(programs, Submission.findByNames(Contexts.in(folder), folder.resolve(top), true).size());
+    }
+
     @Test
     void aScriptWithoutItsRunBitGetsItsInterpreter() throws IOException {
         write("!echo");
