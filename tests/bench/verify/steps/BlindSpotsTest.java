@@ -96,6 +96,16 @@ class BlindSpotsTest {
                 run::toString);
     }
 
+    /** In owner_logs.java, each node lists only the commits that it has received itself. */
+    @ParameterizedTest
+    @CsvSource({"5a, false", "5b, true", "5c, true"})
+    void aPassOnSeveralKafkaNodesLeavesCommitsAcrossNodesUnchecked(String level, boolean isListed) {
+        String node = Shell.home().resolve("lib/examples/owner_logs.java").toString();
+        JsonResult result = JsonResult.run(folder, "challenge", level, node, "--other-runs", "1");
+        assertEquals(0, result.status(), result::toString);
+        assertEquals(isListed, result.codes().contains("commits-across-nodes"), result::toString);
+    }
+
     @Test
     void aSeedThatHasBegunOnTheSimulatorDoesNotRestartInRealTime() throws IOException {
         Shell.Result run = run("test -w echo --time-limit 3 --nodes n0 --seed 1", "loops");
