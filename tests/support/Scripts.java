@@ -43,6 +43,7 @@ final class Scripts {
                     JsonParser.class, JsonFormat.class)
             .map(type -> Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString())))
             .map(Path::toString).distinct().collect(Collectors.joining(File.pathSeparator));
+    private static final Pattern INCLUDED_CLASS = Pattern.compile("(?<=new )(?:Replica|Rhythm)\\b");
     /** Parsing a command line takes longer than a short run. */
     private static final Map<List<String>, TestOptions> PARSED = new ConcurrentHashMap<>();
     private static final Semaphore STARTS = new Semaphore(1);
@@ -91,12 +92,22 @@ final class Scripts {
                 "-sourcepath", sourcepath, "-cp",
                 joined(classpath) + File.pathSeparator + SCRIPT_LIBRARIES);
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
-            var sources = manager.getJavaFileObjectsFromPaths(files);
+            var sources = manager.getJavaFileObjectsFromPaths(withIncludedFiles(files));
             assertTrue(compiler.getTask(messages, manager, null, options, null, sources).call(), messages::toString);
         }
         String mutant = System.getProperty(MUTANT);
         return new Scripts(mutant == null ? classpath
                 : Stream.concat(Stream.of(Path.of(mutant)), classpath.stream()).toList());
+    }
+
+    /** Adds the files of lib/ that the scripts use. The tests have those classes too, but a node cannot see them. */
+    private static Set<Path> withIncludedFiles(List<Path> files) throws IOException {
+        Set<Path> all = new LinkedHashSet<>(files);
+        for (Path file : files) {
+            INCLUDED_CLASS.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).results()
+                    .forEach(name -> all.add(Shell.home().resolve("lib/" + name.group() + ".java")));
+        }
+        return all;
     }
 
     /** Scripts that were compiled into this folder. */

@@ -246,10 +246,9 @@ class EngineTableTest {
                         .with("MAELSTROM_OTHER_RUNS", 1)
                         .with("PATH", JDK_TOOLS + File.pathSeparator + Shell.path());
         String[] arguments = command.split(" ");
-        // The bench trusts the libraries on its own class path, and that of the tests may have Guava. A Cluster takes
-        // the folder and the streams of its process. All other commands save the start of a JVM.
+        // A Cluster takes the folder and the streams of its process. All other commands save the start of a JVM.
         Shell.Result result =
-                cell.kind == ProgramKind.GUAVA || cell.use == Use.CLUSTER
+                cell.use == Use.CLUSTER
                         ? shell.run("", Stream.concat(Stream.of(LAUNCHER), Stream.of(arguments)).toArray())
                         : MaelstromCommand.run(shell, arguments);
         String output = result.out() + result.err();

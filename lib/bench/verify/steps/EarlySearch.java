@@ -43,7 +43,7 @@ final class EarlySearch implements AutoCloseable {
         }
         Predicate<String> anyClass = _ -> true;
         boolean usesFiles = ClassFiles.usesFiles(script.build().jar(), anyClass);
-        return !usesFiles && script.build().libraries().stream().allMatch(ClassFiles::belongToBench);
+        return !usesFiles && script.build().libraries().stream().allMatch(ClassFiles::isJackson);
     }
 
     /**
