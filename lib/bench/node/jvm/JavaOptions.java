@@ -65,11 +65,11 @@ public record JavaOptions(List<String> options) {
 
     /**
      * Returns the options that keep a script from running as a {@link ScriptNode}. The list is empty if all
-     * {@link #ignored} options begin with {@code -X}, such as {@code -Xmx1g}. Otherwise it has all ignored options.
+     * {@link #ignored} options only tune the JVM, such as {@code -Xmx1g}. Otherwise it has all ignored options.
      */
     List<String> requiringProcess() {
         List<String> ignored = ignored();
-        boolean areOnlyTuning = ignored.stream().allMatch(option -> option.startsWith("-X"));
+        boolean areOnlyTuning = ignored.stream().allMatch(option -> option.startsWith("-X") && option.matches(TUNING));
         return areOnlyTuning ? List.of() : ignored;
     }
 

@@ -85,6 +85,7 @@ class InJvmEligibilityTest {
                     return text.length();                |                            | true
                     return text.length();                | -Xmx1g -Dcolour=red -ea    | true
                     return text.length();                | --add-modules java.sql     | false
+                    return text.length();                | -Xmx1g -Xss64m             | false
                     return System.nanoTime();            |                            | true
                     new Thread().start(); return 1;      |                            | false
                     """)
