@@ -38,6 +38,7 @@ import bench.base.os.CommandLauncher;
 import bench.base.os.ShutdownHook;
 import bench.cli.main.Cli;
 import bench.cli.main.WorkerServer;
+import bench.history.format.InputLimits;
 import bench.launch.AotArchiveBuilder;
 import bench.node.jvm.NodeConsole;
 import bench.program.java.OwnJvm;
@@ -56,7 +57,7 @@ public final class Bench {
      * What Maelstrom takes from a node, and the levels around it in our own files. In-process scripts get this limit,
      * too, whereas a script in a process of its own keeps Jackson's default of 500.
      */
-    private static final int MAX_JSON_DEPTH = 1_010;
+    private static final int MAX_JSON_DEPTH = InputLimits.MAX_DEPTH + 10;
 
     static { // before there is any mapper
         StreamReadConstraints.overrideDefaultStreamReadConstraints(

@@ -33,6 +33,8 @@ public record NodeError(Type type, List<Object> values) {
         MIXED_LINES,
         /** The line stops being JSON at a known character. */
         BAD_CHARACTER,
+        /** The line exceeds a limit of the JSON parser, such as that on the digits of a number. */
+        BEYOND_LIMIT,
         /** The line is JSON, but not an object with src, dest and body. */
         NOT_A_MESSAGE,
         /** The message has a field that does not belong beside {@code src}, {@code dest} and {@code body}. */

@@ -117,7 +117,7 @@ public enum FaultType {
 
     /** Returns null for an empty text, so that the target's own error message explains what is missing. */
     private static Object readEdnOrNull(String text) {
-        return text.isEmpty() ? null : Edn.read(text);
+        return text.isEmpty() ? null : Edn.readWithinLimits(text);
     }
 
     /** Returns the name in options, histories and journals, such as {@code clock-back}. */

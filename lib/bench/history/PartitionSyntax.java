@@ -21,7 +21,7 @@ final class PartitionSyntax {
     /** Reads either form. Throws an {@link IllegalArgumentException} if there are not two sides, or if they overlap. */
     static Partition parse(String text) {
         if (text.startsWith("{")) {
-            return new Partition(SCENARIO_SHAPE, readDrops((Map<?, ?>) Edn.read(text)));
+            return new Partition(SCENARIO_SHAPE, readDrops((Map<?, ?>) Edn.readWithinLimits(text)));
         }
 
         List<Set<String>> sides = Stream.of(text.split("\\|", -1)).map(PartitionSyntax::parseSide).toList();

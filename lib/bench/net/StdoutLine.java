@@ -3,9 +3,11 @@ package bench.net;
 import module java.base;
 import bench.finding.NodeError;
 import bench.finding.NodeError.Type;
+import bench.history.format.InputLimits;
 import bench.history.format.PlainJsonReader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.DeserializationFeature;
@@ -19,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record StdoutLine(String text, String src, String dest, Body body, boolean goesOn, NodeError mistake) {
 
-    private static final JsonMapper JSON = JsonMapper.builder()
+    private static final JsonMapper JSON = JsonMapper.builder(InputLimits.jsonFactory())
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS) // Maelstrom reads the first value of a line,
             .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS) // and takes a tab in a string
             .build();
@@ -44,6 +46,8 @@ public record StdoutLine(String text, String src, String dest, Body body, boolea
             return parse(text, json, null, goesOn(parser));
         } catch (UnexpectedEndOfInputException e) {
             return wrong(text, Type.UNFINISHED_JSON.with());
+        } catch (StreamConstraintsException e) {
+            return wrong(text, Type.BEYOND_LIMIT.with(InputLimits.describe(e)));
         } catch (JacksonException e) {
             return wrong(text, misfit(text, e));
         }

@@ -67,7 +67,7 @@ final class CallParser {
         if (text == null || text.isEmpty()) {
             return null;
         }
-        Object value = Edn.read(text);
+        Object value = Edn.readWithinLimits(text);
         return value instanceof List<?> items ? items.stream().map(CallParser::withKeyword).toList() : value;
     }
 

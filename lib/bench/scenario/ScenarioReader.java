@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.io.LenientText;
 import bench.base.shell.Arguments;
 import bench.base.shell.Passwords;
+import bench.base.text.Printable;
 import bench.run.Plan;
 import bench.run.probe.ProbeConditions;
 import bench.run.result.Reason;
@@ -146,6 +147,7 @@ final class ScenarioReader {
     }
 
     private LenientText.Unreadable unreadable(int lineNumber, String line, String reason) {
-        return new LenientText.Unreadable(file, lineNumber, reason + ": " + Passwords.maskRestOfLine(line));
+        String shownLine = Printable.brief(Passwords.maskRestOfLine(line));
+        return new LenientText.Unreadable(file, lineNumber, reason + ": " + shownLine);
     }
 }

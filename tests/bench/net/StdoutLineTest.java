@@ -1,6 +1,9 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.net.StdoutLine;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,5 +43,21 @@ class StdoutLineTest {
     @ValueSource(strings = {"", " \t", MESSAGE, " junk", "}"})
     void moreThanWhiteSpaceAfterAMessageIsSomethingThatNobodyReads(String rest) {
         assertEquals(!rest.isBlank(), StdoutLine.parse(MESSAGE + rest).goesOn());
+    }
+
+    @Test
+    void aLineBeyondALimitIsToldTheLimit() {
+        assertNull(withValue("7".repeat(1_000)).mistake());
+        assertEquals("it printed JSON on stdout that is too large to read: "
+                + "number value length (1001) exceeds the maximum allowed (1000)",
+                withValue("7".repeat(1_001)).mistake().toString());
+        assertEquals("it printed JSON on stdout that is too large to read: "
+                + "document nesting depth (1001) exceeds the maximum allowed (1000)",
+                withValue("[".repeat(200_000) + "]".repeat(200_000)).mistake().toString());
+        assertTrue(withValue("{\"" + "k".repeat(50_001) + "\": 1}").mistake().toString().endsWith("(50000)"));
+    }
+
+    private static StdoutLine withValue(String json) {
+        return StdoutLine.parse(MESSAGE.replace("{}", "{\"value\": " + json + "}"));
     }
 }

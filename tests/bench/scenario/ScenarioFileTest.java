@@ -1,3 +1,4 @@
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -195,6 +196,24 @@ class ScenarioFileTest {
             """)
     void aStepThatCannotBeIsNamed(String workload, String step, String reason) {
         assertRefused("test -w " + workload + " --nodes n0,n1\n----\n" + step + "\n", "line 3: " + reason);
+    }
+
+    @Test
+    void aValueBeyondALimitIsRefusedInOneShortLine() {
+        String deep = "[".repeat(100_000) + "]".repeat(100_000);
+        for (String step : List.of("n0 echo %s", "n0 {\"type\":\"echo\",\"echo\":%s}", "cut {n0 %s}")) {
+            for (String value : List.of(deep, "7".repeat(1_001))) {
+                String text = "test -w echo --nodes n0\n----\n1 s  " + step.formatted(value) + "\n";
+                String reason = assertThrows(LenientText.Unreadable.class, () -> readForItsTest(text)).getMessage();
+                assertTrue(reason.matches("x, line 3: .* exceeds the maximum allowed \\(1000\\): .{1,250}"), reason);
+            }
+        }
+    }
+
+    @Test
+    void aStringMayHaveVeryManyEscapes() {
+        assertDoesNotThrow(() ->
+                readForItsTest("test -w echo --nodes n0\n----\n1 s  n0 echo \"" + "\\n".repeat(100_000) + "\"\n"));
     }
 
     private static void assertRefused(String text, String reason) {

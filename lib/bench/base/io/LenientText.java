@@ -34,7 +34,8 @@ public final class LenientText {
 
         /** Reports an error that Jackson has found in this JSON text, in simpler words than Jackson's. */
         public Unreadable(Object file, String text, JacksonException error) {
-            this(file, error.getLocation().getLineNr(), JsonErrorText.describe(text, error));
+            int line = error.getLocation() == null ? WHOLE_FILE : error.getLocation().getLineNr();
+            this(file, line, JsonErrorText.describe(text, error));
         }
     }
 

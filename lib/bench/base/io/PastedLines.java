@@ -32,7 +32,7 @@ final class PastedLines {
     private static final String IN_SINGLE_QUOTES = "'[^']*'?";
 
     /** Inside double quotes, a backslash escapes the next character, so an escaped quote does not end the text. */
-    private static final String IN_DOUBLE_QUOTES = "\"[^\"\\\\]*(?:\\\\.[^\"\\\\]*)*\"?";
+    private static final String IN_DOUBLE_QUOTES = "\"[^\"\\\\]*(?:\\\\.[^\"\\\\]*)*+\"?";
 
     /** Matches text in ASCII quotes, up to the end of the line if they are not closed. */
     private static final String IN_ASCII_QUOTES = IN_SINGLE_QUOTES + "|" + IN_DOUBLE_QUOTES;

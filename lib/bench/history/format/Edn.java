@@ -3,12 +3,18 @@ package bench.history.format;
 import module java.base;
 import bench.history.Op;
 import bench.history.OpError;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
 
 /** Writes and reads plain values as EDN, Clojure's notation, which Jepsen's tools use. */
 public final class Edn {
 
     /** The width of the page on which Jepsen prints a large value. */
     private static final int WIDTH = 70;
+
+    /** A stored file wraps a node's values in further ones, so it may exceed the limits on input. */
+    private static final StreamReadConstraints NO_LIMITS = StreamReadConstraints.builder()
+            .maxNestingDepth(Integer.MAX_VALUE).maxNumberLength(Integer.MAX_VALUE).build();
 
     private Edn() {
     }
@@ -109,8 +115,22 @@ public final class Edn {
 
     /** The value that the text consists of. Throws an {@link IllegalArgumentException} if it is not exactly one. */
     public static Object read(String text) {
-        Reader reader = new Reader(text);
+        return read(text, NO_LIMITS);
+    }
+
+    /** Reads a value that a user has written. Also throws if the value exceeds the {@link InputLimits}. */
+    public static Object readWithinLimits(String text) {
+        try {
+            return read(text, InputLimits.CONSTRAINTS);
+        } catch (StreamConstraintsException e) {
+            throw new IllegalArgumentException(InputLimits.describe(e), e);
+        }
+    }
+
+    private static Object read(String text, StreamReadConstraints limits) {
+        Reader reader = new Reader(text, limits);
         Object value = reader.value();
+        reader.skipDiscarded();
         if (!text.substring(reader.at).replace(',', ' ').isBlank()) {
             throw new IllegalArgumentException("there is more than one EDN value");
         }
@@ -119,27 +139,42 @@ public final class Edn {
 
     /**
      * Reads values as Jepsen writes them: numbers become Long, BigInteger, Double or BigDecimal; vectors and lists
-     * become List, maps Map, sets Set; tags (such as {@code #jepsen.history.Op}) are skipped.
+     * become List, maps Map, sets Set; tags (such as {@code #jepsen.history.Op}) are skipped, and so is the value after
+     * {@code #_}.
      */
     private static final class Reader {
 
         /** A bracket, a string or a word, such as a number or a tag. To EDN, commas are white space. */
         private static final Pattern TOKEN = Pattern.compile(
                 "[\\s,]*+(#?\\{|[\\[(\\])}]|\"(?:[^\\\\\"]|\\\\.)*+\"|[^\\s,\\[(\\])}{\"]++)", Pattern.DOTALL);
+        private static final Pattern DISCARD = Pattern.compile("[\\s,]*+#_");
         private static final Pattern ESCAPED = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|(.))", Pattern.DOTALL);
         private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9].*");
         private static final Pattern WHOLE_NUMBER = Pattern.compile("[+-]?[0-9]+N?");
 
         private final String text;
         private final Matcher matcher;
+        private final Matcher discard;
+        private final StreamReadConstraints limits;
         private int at;
+        private int depth;
 
-        Reader(String text) {
+        Reader(String text, StreamReadConstraints limits) {
             this.text = text;
+            this.limits = limits;
             this.matcher = TOKEN.matcher(text);
+            this.discard = DISCARD.matcher(text);
+        }
+
+        private void skipDiscarded() {
+            while (discard.region(at, text.length()).lookingAt()) {
+                at = discard.end();
+                nested(this::value);
+            }
         }
 
         private String token() {
+            skipDiscarded();
             if (!matcher.region(at, text.length()).lookingAt()) {
                 throw new IllegalArgumentException("the EDN text ends in the middle of a value");
             }
@@ -153,20 +188,28 @@ public final class Edn {
 
         private Object value(String token) {
             return switch (token) {
-                case "{" -> map();
-                case "[" -> list("]");
-                case "(" -> list(")");
-                case "#{" -> new LinkedHashSet<>(list("}"));
+                case "{" -> nested(this::map);
+                case "[" -> nested(() -> list("]"));
+                case "(" -> nested(() -> list(")"));
+                case "#{" -> nested(() -> new LinkedHashSet<>(list("}")));
                 case "}", "]", ")" -> throw new IllegalArgumentException("no EDN value at position " + (at - 1));
                 case "##Inf" -> Double.POSITIVE_INFINITY;
                 case "##-Inf" -> Double.NEGATIVE_INFINITY;
                 case "##NaN" -> Double.NaN;
                 default -> switch (token.charAt(0)) {
                     case '"' -> string(token);
-                    case '#' -> value();
+                    case '#' -> nested(this::value);
                     default -> atom(token);
                 };
             };
+        }
+
+        /** Reads something one level deeper. */
+        private Object nested(Supplier<Object> reader) {
+            limits.validateNestingDepth(++depth);
+            Object value = reader.get();
+            depth--;
+            return value;
         }
 
         private Map<Object, Object> map() {
@@ -204,7 +247,7 @@ public final class Edn {
             };
         }
 
-        private static Object atom(String word) {
+        private Object atom(String word) {
             return switch (word) {
                 case "nil", "null" -> null; // the second is JSON's
                 case "true" -> true;
@@ -214,7 +257,8 @@ public final class Edn {
             };
         }
 
-        private static Number number(String word) {
+        private Number number(String word) {
+            limits.validateIntegerLength((int) word.chars().filter(Character::isDigit).count());
             if (word.startsWith("0x")) { // Clojure prints a Java object with its hash: #object[Process 0x5e2d "…"]
                 return Long.decode(word);
             }

@@ -39,6 +39,9 @@ public final class ValueText {
      */
     private static final int MAX_REDUCED_OBJECTS = 8;
 
+    /** A value with more levels is cut like a text, because choosing parts at each level could overflow the stack. */
+    private static final int MAX_LEVELS = 50;
+
     /** Whether a JSON text mentions one of the finding's values. */
     private final Predicate<String> mentionsValue;
 
@@ -163,7 +166,7 @@ public final class ValueText {
         if (fullText.length() <= length) {
             return fullText;
         }
-        if (!value.isContainer()) {
+        if (!value.isContainer() || isDeeperThan(MAX_LEVELS, value)) {
             return value.isNumber() ? "…" : Printable.shortened(fullText, length);
         }
 
@@ -173,6 +176,10 @@ public final class ValueText {
         keepNumbers(parts, order, selection);
         fillRoom(parts, order, selection);
         return selection.join(value, parts.size());
+    }
+
+    private static boolean isDeeperThan(int levels, JsonNode value) {
+        return levels < 0 || value.valueStream().anyMatch(part -> isDeeperThan(levels - 1, part));
     }
 
     public static boolean isNumberOrBoolean(JsonNode value) {

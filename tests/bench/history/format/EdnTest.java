@@ -68,4 +68,21 @@ class EdnTest {
         assertThrows(IllegalArgumentException.class, () -> Edn.read("[1]]"));
         assertEquals(1L, Edn.read("1 ,\n"));
     }
+
+    @Test
+    void aDiscardedValueIsLeftOut() {
+        for (String edn : List.of("[1 #_ 2 3]", "[1 #_2 3]", "[1 3 #_[2]]", "[1 #_ #_ 2 {} 3]", "#_0 [1 3] #_ 2")) {
+            assertEquals(List.of(1L, 3L), Edn.read(edn), edn);
+        }
+        assertThrows(IllegalArgumentException.class, () -> Edn.read("[1 #_]"));
+    }
+
+    @Test
+    void onlyInputHasLimits() {
+        for (String edn : List.of("7".repeat(1_001), "[".repeat(1_001) + "]".repeat(1_001))) {
+            assertEquals(edn, Edn.write(Edn.read(edn)));
+            assertThrows(IllegalArgumentException.class, () -> Edn.readWithinLimits(edn));
+        }
+        assertEquals(new BigInteger("7".repeat(1_000)), Edn.readWithinLimits("7".repeat(1_000)));
+    }
 }

@@ -8,6 +8,7 @@ import bench.history.format.ValueText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** A shortened value keeps the values of the finding, and its numbers and booleans. Strings and lists are cut first. */
 class ValueTextTest {
@@ -96,5 +97,12 @@ class ValueTextTest {
         String text = shorten("{'data':'%s%s','größe':3}".formatted(start, "😀".repeat(200)));
         assertHas(text, "'größe':3", "😀…😀");
         assertTrue(StandardCharsets.UTF_8.newEncoder().canEncode(text), text);
+    }
+
+    @Test
+    void aVeryDeepValueIsCutLikeAText() {
+        JsonNode deep = Json.tree("{\"a\":[".repeat(240) + "]}".repeat(240));
+        String text = ValueText.abbreviate(deep, 60);
+        assertTrue(text.startsWith("{\"a\":[{") && text.length() <= 60, text);
     }
 }
