@@ -1,6 +1,10 @@
 package bench.node;
 
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+
 import module java.base;
+import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.os.Children;
 import bench.base.os.Platform;
@@ -18,6 +22,9 @@ import bench.base.os.ShutdownHook;
  *   <li>They always lie in the system's temporary folder during the run, even if they are kept afterwards. A node can
  *       tell file systems apart, by the order of a listing or by a rename that fails.
  * </ul>
+ *
+ * <p>If the temporary folder is full, a node fails through no fault of its own. So {@link #close} then throws, and the
+ * run gets no verdict.
  */
 public final class NodeDisks implements AutoCloseable {
 
@@ -25,6 +32,9 @@ public final class NodeDisks implements AutoCloseable {
 
     /** Matches the name of any run's {@link #root}: the prefix and a UUID. */
     private static final Pattern ROOT_NAME = Pattern.compile(ROOT_PREFIX + "[0-9a-f-]{36}");
+
+    /** With less room than this, the folder counts as full. A node may have freed a little since its write failed. */
+    private static final int MIN_FREE_BYTES = 256 * 1_024;
 
     /** The folder that contains all disks of this run. It is created together with the first disk. */
     private final Path root = Path.of(System.getProperty("java.io.tmpdir"), ROOT_PREFIX + UUID.randomUUID());
@@ -100,16 +110,56 @@ public final class NodeDisks implements AutoCloseable {
         FileTree.delete(root);
     }
 
+    /**
+     * Throws unless the temporary folder takes another file. Asking for the free space would miss a quota, a lack of
+     * inodes, and a folder that is missing or read-only.
+     */
+    private void requireRoom() {
+        Path probe = root.resolveSibling(root.getFileName() + ".probe");
+        try {
+            Files.write(probe, new byte[MIN_FREE_BYTES], CREATE_NEW, DELETE_ON_CLOSE);
+        } catch (IOException e) {
+            String message =
+                    "the test was aborted, because the nodes' disks in %s cannot be written (%s). "
+                            + "Make room there, or choose another folder with %s=-Djava.io.tmpdir=FOLDER";
+            throw new UncheckedIOException(
+                    new IOException(message.formatted(root.getParent(), reason(e), Context.JAVA_OPTIONS), e));
+        }
+    }
+
+    /** Returns the system's reason for an error, without the name of the file. */
+    private static String reason(IOException error) {
+        return switch (error) {
+            case NoSuchFileException _ -> "No such folder";
+            case AccessDeniedException _ -> "Permission denied";
+            case FileSystemException other -> other.getReason();
+            default -> error.getMessage();
+        };
+    }
+
+    /**
+     * Removes the disks.
+     *
+     * @throws UncheckedIOException if a node has asked for its disk, and the temporary folder is full
+     */
     @Override
     public void close() {
         lock.lock(); // so that a signal does not end the JVM in the middle of moving the disks
         try {
             if (shutdownHook != null) {
-                remove();
-                shutdownHook.close();
+                checkAndRemove();
             }
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void checkAndRemove() {
+        try {
+            requireRoom(); // before the removal makes room
+        } finally {
+            remove();
+            shutdownHook.close();
         }
     }
 }

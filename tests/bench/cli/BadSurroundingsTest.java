@@ -85,6 +85,24 @@ class BadSurroundingsTest {
 
     @Tag("slow")
     @Test
+    void aFullTemporaryFolderAbortsTheTest() throws IOException {
+        onASmallDisk(disk -> {
+            Files.write(disk.resolve("large"), new byte[1 << 20]);
+            assertAbortedWithTemporaryFolder(disk, "No space left on device");
+            assertEquals(List.of("large"), List.of(disk.toFile().list()));
+        });
+    }
+
+    private void assertAbortedWithTemporaryFolder(Path temporary, String reason) {
+        JsonResult result = JsonResult.run(Shell.in(folder).with("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + temporary),
+                "challenge", "8", Shell.home().resolve("lib/examples/write_ahead.java").toString(), "--once");
+        assertEquals(255, result.status(), result::toString);
+        assertEquals(255, result.json().path("exit-status").asInt(), result::toString);
+        assertTrue(result.output().err().contains(temporary + " cannot be written (" + reason), result::toString);
+    }
+
+    @Tag("slow")
+    @Test
     void onAFullDiskNoHalfWrittenScriptIsInTheWayLater() throws IOException {
         onASmallDisk(disk -> {
             for (int free : new int[] {0, 8_192}) { // room for nothing, and for the script without its helper

@@ -2,6 +2,7 @@ package bench.cli.test;
 
 import module java.base;
 import bench.base.Context;
+import bench.check.Status;
 import bench.base.shell.Arguments;
 import bench.cli.RootCommand;
 import bench.cli.Subcommand;
@@ -11,6 +12,7 @@ import bench.report.StoredRun;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.verify.UserFacingError;
 
 /**
  * The entry point of one {@code test}, {@code challenge} or {@code why} command. It checks and completes the options,
@@ -63,9 +65,18 @@ final class TestInvocation {
             input.flags.search.check(input.optionThatDisablesSearch(input.simOnlyOption()));
             return action.run();
         } catch (IOException | RuntimeException e) {
-            input.flags.output.writeResultFiles(context, TestResult.refused(name.get(), input.bin, e));
+            input.flags.output.writeResultFiles(context, resultOfError(name.get(), e));
             throw e;
         }
+    }
+
+    /** Returns the result of a test that was aborted, as by a full disk, or else of one that was refused. */
+    private TestResult resultOfError(String name, Exception cause) {
+        Optional<UserFacingError> error = UserFacingError.of(cause, context);
+        if (error.isPresent() && error.get().status() == Status.BROKEN) {
+            return TestResult.unfinished(name, input.bin, Status.BROKEN, error.get().message(), Duration.ZERO);
+        }
+        return TestResult.refused(name, input.bin, cause);
     }
 
     /**
