@@ -1,6 +1,8 @@
 package bench.node;
 
 import module java.base;
+import bench.base.os.Children;
+import bench.program.FileHead;
 
 /**
  * Describes how to start a node's program as a process. All nodes of a test share one description; only their disks
@@ -104,12 +106,33 @@ public record LaunchSpec(List<String> commandLine, Path folder, Map<String, Stri
     public ProcessBuilder builder(Path disk) {
         List<String> command = commandLine.stream().map(argument -> substituteDiskPath(argument, disk)).toList();
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+        if (needsOwnSession()) {
+            builder.command(Children.inOwnSession(command, environment));
+        }
 
         Map<String, String> variables = builder.environment();
         variables.clear();
         environment.forEach((name, value) -> variables.put(name, substituteDiskPath(value, disk)));
         variables.put(DISK, disk.toString());
         return builder;
+    }
+
+    /**
+     * Whether the command starts a shell, which often cleans up with {@code kill 0}. Other programs get no session.
+     * Those that signal their group first call {@code setpgid} or {@code setsid}, which fails in a session's leader.
+     */
+    private boolean needsOwnSession() {
+        boolean makesSessionItself = program().endsWith("setsid");
+        return !makesSessionItself && commandLine.stream().anyMatch(word -> isShell(word) || isShellScript(word));
+    }
+
+    private boolean isShellScript(String word) {
+        File file = new File(word).isAbsolute() ? new File(word) : new File(folder.toFile(), word);
+        if (!file.isFile()) { // unlike a Path, a File takes any argument
+            return false;
+        }
+        Optional<List<String>> interpreter = FileHead.of(file.toPath()).shebangCommand();
+        return interpreter.isPresent() && isShell(interpreter.get().getFirst());
     }
 
     private static String substituteDiskPath(String text, Path disk) {

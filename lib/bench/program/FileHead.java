@@ -8,7 +8,7 @@ import module java.base;
  *
  * @param text one character per byte (ISO 8859-1), because the file need not be text; empty if it cannot be read
  */
-record FileHead(String text) {
+public record FileHead(String text) {
 
     /** Enough for a usual shebang line, and for the header fields that identify a native binary. */
     private static final int MAX_BYTES = 200;
@@ -42,7 +42,7 @@ record FileHead(String text) {
     /** Maps two values of {@code e_machine}, EM_X86_64 and EM_AARCH64, to the names that Java uses. */
     private static final Map<Character, String> ELF_PROCESSORS = Map.of('\u003E', "amd64", '\u00B7', "aarch64");
 
-    static FileHead of(Path file) {
+    public static FileHead of(Path file) {
         try (BufferedReader reader = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
             char[] buffer = new char[MAX_BYTES];
             int length = Math.max(0, reader.read(buffer)); // read returns -1 for an empty file
@@ -67,7 +67,7 @@ record FileHead(String text) {
     }
 
     /** Returns the interpreter and its options from any shebang line, even one behind a UTF-8 BOM. */
-    Optional<List<String>> shebangCommand() {
+    public Optional<List<String>> shebangCommand() {
         Matcher shebang = SHEBANG.matcher(text);
         if (!shebang.lookingAt()) {
             return Optional.empty();

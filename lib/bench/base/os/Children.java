@@ -81,6 +81,28 @@ public final class Children {
         }
     }
 
+    /**
+     * Returns a command that runs this one in a session of its own, with the same process id. A signal to its process
+     * group, as from {@code trap 'kill 0' EXIT}, then reaches neither the bench nor the bench's caller.
+     *
+     * <p>Returns the command itself if there is no {@code setsid}, as on macOS. It also does so if the first word is
+     * not the path of an executable, so that the start fails with the system's reason, and not with setsid's status.
+     */
+    public static List<String> inOwnSession(List<String> command, Map<String, String> environment) {
+        Optional<File> setsid = findSetsid(environment.getOrDefault("PATH", ""));
+        if (setsid.isEmpty() || !new File(command.getFirst()).canExecute()) {
+            return command;
+        }
+        return Stream.concat(Stream.of(setsid.get().getPath()), command.stream()).toList();
+    }
+
+    /** Looks where Linux has the program, and then on the PATH. */
+    private static Optional<File> findSetsid(String path) {
+        return Stream.concat(Stream.of("/usr/bin", "/bin"), Stream.of(path.split(File.pathSeparator)))
+                .map(folder -> new File(folder, "setsid")).filter(file -> file.isAbsolute() && file.canExecute())
+                .findFirst();
+    }
+
     /** Starts another process of the bench. Before it is killed with this one, it gets time to delete its files. */
     static Process startWorker(ProcessBuilder builder) throws IOException {
         Process process = start(builder);
