@@ -275,6 +275,24 @@ class SimulatorTest {
         assertTrue(text.contains(warning), text);
     }
 
+    /** The other node begins to serve during the sleep. In a search, the nodes of other runs do so at any time. */
+    @Test
+    void whichStdoutAScriptKeepsDoesNotDependOnOtherNodes() throws Exception {
+        PrintStream before = System.out;
+        Scripts.Run run = runEcho("""
+                void main() throws Exception {
+                    Thread.sleep(new Random().nextInt(1_000, 3_000));
+                    PrintStream kept = System.out;
+                    Maelstrom.serve(node -> node.on(Echo.class, request -> {
+                        kept.println("late");
+                        return new EchoOk(request.echo());
+                    }));
+                }
+                """);
+        assertEquals(2, Explainer.texts(run.outcome(), Finding.Kind.DEAF_NODE).size(), run.complaints()::toString);
+        assertEquals(before, System.out);
+    }
+
     /** Java looks for drivers, services and resources by it, and databases need a driver for each node. */
     @Test
     void librariesFindTheirPartsByTheContextClassLoader() throws Exception {

@@ -8,29 +8,30 @@ import bench.node.LineReader;
  *
  * <p>A node's {@code System.out} changes as in a process: at first it is the node's stdout, where a line that is no
  * message makes the node deaf. Once the node serves, the helper sends what it prints to the log. But whoever kept the
- * first one, such as a static logger, still prints on stdout.
+ * first one, such as a static logger, still prints on stdout. The JVM's own {@code System.out} stays the same, because
+ * several simulations may run at once. Rewritten code asks {@link #systemOut} instead.
  */
 public final class NodeConsole {
 
     private static final InheritableThreadLocal<NodeConsole> CONSOLE = new InheritableThreadLocal<>();
     private static PrintStream benchOut = System.out;
-    private static PrintStream sharedOut = System.out;
     private static boolean isInstalled;
 
     private final LineSplitter stdout;
     private final LineSplitter log;
+    private final PrintStream firstOut;
     private volatile boolean serves;
 
     private NodeConsole(Consumer<String> stdout, Consumer<String> log) {
         this.stdout = new LineSplitter(stdout, LineReader.LONGEST_LOG_LINE);
         this.log = new LineSplitter(log, LineReader.LONGEST_LOG_LINE);
+        this.firstOut = switchable(benchOut, console -> console == this ? this.stdout : console.out());
     }
 
     /** From now on, this thread, and those that it starts, belong to a node that does not serve yet. */
     static NodeConsole connect(Consumer<String> stdout, Consumer<String> log) {
         NodeConsole node = new NodeConsole(stdout, log);
         CONSOLE.set(node);
-        System.setOut(switchable(benchOut, console -> console == node ? node.stdout : console.out()));
         return node;
     }
 
@@ -41,10 +42,12 @@ public final class NodeConsole {
 
     /** From now on, the node serves. */
     void serve() {
-        if (!serves) {
-            serves = true;
-            System.setOut(sharedOut);
-        }
+        serves = true;
+    }
+
+    /** Returns what the node sees as {@code System.out} now, given the JVM's. */
+    PrintStream systemOut(PrintStream shared) {
+        return serves ? shared : firstOut;
     }
 
     boolean serves() {
@@ -67,8 +70,7 @@ public final class NodeConsole {
         }
         isInstalled = true;
         benchOut = System.out;
-        sharedOut = switchable(System.out, NodeConsole::out);
-        System.setOut(sharedOut);
+        System.setOut(switchable(System.out, NodeConsole::out));
         System.setErr(switchable(System.err, console -> console.log));
     }
 

@@ -32,6 +32,11 @@ public final class LoggingSubstitutes {
 
     private LoggingSubstitutes() {}
 
+    /** Is called after each read of {@code System.out}. Returns the stream that the node sees in its place. */
+    public static PrintStream systemOut(PrintStream shared) {
+        return Machine.current().systemOut(shared);
+    }
+
     private static NodeLoggers loggers() {
         return Machine.current().loggers.get();
     }

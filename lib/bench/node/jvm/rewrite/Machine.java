@@ -91,6 +91,11 @@ public class Machine {
         return 0;
     }
 
+    /** Returns what the program sees as {@code System.out}, given the JVM's. */
+    protected PrintStream systemOut(PrintStream shared) {
+        return shared;
+    }
+
     /** Waits until no other thread of the node holds the monitor of {@code System.err}. */
     protected void awaitStderr() {
         // The real stream does its own locking.

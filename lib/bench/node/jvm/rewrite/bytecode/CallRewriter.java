@@ -2,10 +2,11 @@ package bench.node.jvm.rewrite.bytecode;
 
 import module java.base;
 import bench.node.jvm.rewrite.KillHooks;
+import bench.node.jvm.rewrite.LoggingSubstitutes;
 import java.lang.constant.DirectMethodHandleDesc.Kind;
 
 /**
- * Rewrites the instructions of one class that call the JDK, create its objects, or enter a monitor.
+ * Rewrites the instructions of one class that call the JDK, create its objects, read its stdout, or enter a monitor.
  *
  * <p>A call can have a <i>replacement</i>: a sequence of instructions with the same effect on the operand stack, given
  * as a function that emits them. Replacements come from the {@link Redirector}, {@link FileCalls} and
@@ -21,6 +22,9 @@ final class CallRewriter implements CodeTransform {
     private static final MethodTypeDesc TAKES_MONITOR =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
 
+    private static final ClassDesc LOGGING_SUBSTITUTES = Redirects.describe(LoggingSubstitutes.class);
+    private static final ClassDesc PRINT_STREAM = Redirects.describe(PrintStream.class);
+
     /** The index of the referenced method among the bootstrap arguments of {@link LambdaMetafactory}. */
     private static final int IMPLEMENTATION_ARGUMENT = 1;
 
@@ -35,7 +39,7 @@ final class CallRewriter implements CodeTransform {
         this.redirector = redirector;
     }
 
-    /** Whether the class refers to any method that has a replacement. Only the constant pool is read. */
+    /** Whether the class refers to any method or field that has a replacement. Only the constant pool is read. */
     boolean hasRedirectedCalls() {
         for (PoolEntry entry : model.constantPool()) {
             if (hasReplacement(entry)) {
@@ -47,7 +51,7 @@ final class CallRewriter implements CodeTransform {
 
     private boolean hasReplacement(PoolEntry entry) {
         return switch (entry) {
-            case FieldRefEntry _ -> false;
+            case FieldRefEntry field -> isSystemOut(field);
             case MemberRefEntry method -> {
                 ClassDesc owner = method.owner().asSymbol();
                 MethodTypeDesc type = MethodTypeDesc.ofDescriptor(method.type().stringValue());
@@ -60,6 +64,10 @@ final class CallRewriter implements CodeTransform {
         };
     }
 
+    private static boolean isSystemOut(FieldRefEntry field) {
+        return field.name().equalsString("out") && field.owner().name().equalsString("java/lang/System");
+    }
+
     @Override
     public void accept(CodeBuilder code, CodeElement element) {
         if (element instanceof InvokeInstruction call) {
@@ -68,6 +76,9 @@ final class CallRewriter implements CodeTransform {
             rewriteLambda(code, site);
         } else if (element instanceof NewObjectInstruction creation) {
             code.new_(redirector.instantiated(creation.className().asSymbol()));
+        } else if (element instanceof FieldInstruction read && isSystemOut(read.field())) {
+            code.with(read);
+            code.invokestatic(LOGGING_SUBSTITUTES, "systemOut", MethodTypeDesc.of(PRINT_STREAM, PRINT_STREAM));
         } else if (element instanceof MonitorInstruction monitor && monitor.opcode() == Opcode.MONITORENTER) {
             code.dup().invokestatic(KILL_HOOKS, "beforeMonitorEnter", TAKES_MONITOR);
             code.with(monitor);
