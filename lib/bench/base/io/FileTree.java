@@ -11,11 +11,34 @@ public final class FileTree {
 
     /** Deletes a file, or a folder with its contents, as far as possible. A link is deleted, not followed. */
     public static void delete(Path path) {
-        try (Stream<Path> files = Files.walk(path)) {
-            // In reverse order, a folder comes after its contents.
-            files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-        } catch (IOException | UncheckedIOException e) {
-            // A failed clean-up must not hide the result of the work that came before it.
+        try {
+            Files.walkFileTree(path, new Deleter());
+        } catch (IOException e) {
+            throw new AssertionError("only a visitor throws, and this one does not", e);
+        }
+    }
+
+    /** Goes on after any error, because a failed clean-up must not hide the result of the work before it. */
+    private static final class Deleter extends SimpleFileVisitor<Path> {
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            return deleteAndContinue(file);
+        }
+
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException error) {
+            return deleteAndContinue(file); // an unreadable folder may be empty
+        }
+
+        @Override
+        public FileVisitResult postVisitDirectory(Path folder, IOException error) {
+            return deleteAndContinue(folder);
+        }
+
+        private static FileVisitResult deleteAndContinue(Path path) {
+            path.toFile().delete();
+            return FileVisitResult.CONTINUE;
         }
     }
 
