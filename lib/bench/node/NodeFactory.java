@@ -31,15 +31,16 @@ public interface NodeFactory {
     }
 
     /**
-     * Returns a factory that creates its nodes with {@code creator}, and keeps this factory's kind of {@link #thread}.
-     * Typically, the creator changes the context and then calls this factory.
+     * Returns a factory that creates its nodes with {@code creator}, and keeps this factory's kind of {@link #thread}
+     * and its {@link #leftovers}. Typically, the creator changes the context and then calls this factory.
      */
     default NodeFactory madeBy(Function<NodeContext, SimulatedNode> creator) {
-        return of(creator, this::thread);
+        return of(creator, this::thread, leftovers());
     }
 
     /** Returns a factory that delegates {@link #create} and {@link #thread} to these functions. */
-    static NodeFactory of(Function<NodeContext, SimulatedNode> creator, Supplier<Thread.Builder> threadBuilder) {
+    static NodeFactory of(
+            Function<NodeContext, SimulatedNode> creator, Supplier<Thread.Builder> threadBuilder, LeftoverFiles files) {
         return new NodeFactory() {
             @Override
             public SimulatedNode create(NodeContext context) {
@@ -49,6 +50,11 @@ public interface NodeFactory {
             @Override
             public Thread.Builder thread() {
                 return threadBuilder.get();
+            }
+
+            @Override
+            public LeftoverFiles leftovers() {
+                return files;
             }
         };
     }

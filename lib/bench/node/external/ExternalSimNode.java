@@ -7,6 +7,7 @@ import bench.finding.Frame;
 import bench.history.Cause;
 import bench.net.Message;
 import bench.node.LaunchSpec;
+import bench.node.LeftoverFiles;
 import bench.node.LossyDisk;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
@@ -141,7 +142,8 @@ public final class ExternalSimNode extends SimulatedNode {
 
     private static NodeFactory factory(Starter starter, Optional<StackHook> stackHook) {
         // The simulator runs on a platform thread, because a virtual thread needs a second thread to wait for a socket.
-        return NodeFactory.of(context -> new ExternalSimNode(starter, stackHook, context), Thread::ofPlatform);
+        return NodeFactory.of(
+                context -> new ExternalSimNode(starter, stackHook, context), Thread::ofPlatform, new LeftoverFiles());
     }
 
     /**
