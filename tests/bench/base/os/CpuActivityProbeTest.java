@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.base.os.CpuActivityProbe;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,12 @@ class CpuActivityProbeTest {
                 new CpuActivityProbe(folder, Shell.program(folder.resolve("ps"), "echo '" + line + "'").toString());
         assertEquals(computes, looks.isComputing(ProcessHandle.current()));
         assertEquals(time, looks.processorTime(ProcessHandle.current()));
+    }
+
+    @Test
+    void aNameThatIsCutInsideACharacterDoesNotHideTheState() throws IOException {
+        Files.write(folder.resolve("stat"), "12 (caf\u00C3) R 1".getBytes(StandardCharsets.ISO_8859_1));
+        assertTrue(CpuActivityProbe.hasState(folder, 'R'));
     }
 
     /** A busy machine may not let a process compute at once. */
