@@ -22,6 +22,9 @@ class StoredFailuresTest {
     private static final String FIXED = "failure is fixed";
     private static final String HAS_CHANGED = "The simulator has changed from 1";
 
+    /** Drops the larger values of peers, which the quiet run does not reach. */
+    private static final String SECOND_BUG = "{ if (news.message() < 60) messages.add(news.message()); }";
+
     @TempDir private Path folder;
 
     @BeforeEach
@@ -71,6 +74,17 @@ class StoredFailuresTest {
         assertFalse(Files.exists(memory));
     }
 
+    /** The second bug needs no partition, so its scenario would not show the first one. */
+    @Test
+    void aScenarioThatStillFailsIsNotReplacedByThatOfAnotherBug() throws IOException {
+        Path scenario = remember("unnumbered", "flooding.java").resolve("3c.scenario");
+        Path node = folder.resolve("flooding.java");
+        Files.writeString(node, Files.readString(node).replace("messages.add(news.message())", SECOND_BUG));
+
+        run(1, "challenge 3c flooding.java --other-runs 1");
+        assertTrue(Files.readString(scenario).contains("0.001 s  cut n1 | n0"), Files.readString(scenario));
+    }
+
     /** Level 3b has no partitions, so only the scenario shows the bug. */
     @Test
     void aScenarioThatFailsAgainIsSavedAgainAndCanThenBeFixed() throws IOException {
@@ -117,6 +131,7 @@ class StoredFailuresTest {
         StoredFiles.copy("runs/unversioned", folder.resolve("store"));
         String out = run(1, "why");
         assertTrue(out.contains("The scenario is invalid: lost"), out);
+        assertTrue(out.contains("the seed is from simulator 1"), out);
         assertFalse(out.contains(HAS_CHANGED), out);
     }
 

@@ -8,6 +8,7 @@ import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.report.explain.FindingText;
 import bench.scenario.SeedText;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
@@ -167,7 +168,8 @@ class FailureMemoryTest {
         assertEquals(0, result.status(), result.out() + result.err());
         Finding finding = Finding.of(Code.REMEMBERED_RUN_UNDECIDED).with("files", folder.relativize(command));
         String undecided = CodeText.of(finding);
-        assertTrue(result.out().contains("warning: " + undecided), result.out());
+        assertTrue(result.out().contains("warning: " + FindingText.of(finding).label()), result.out());
+        assertTrue(result.out().contains(undecided), result.out());
         assertFalse(result.out().contains(FIXED), result.out());
         assertTrue(Files.exists(command));
     }

@@ -7,10 +7,14 @@ import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.cli.Subcommand;
 import bench.cli.print.series.WhyPrinter;
+import bench.course.LevelHeader;
 import bench.program.ShellWords;
 import bench.report.StoredRun;
 import bench.report.cost.Profile;
 import bench.report.cost.ProfileFile;
+import bench.run.SimVersion;
+import bench.run.TestOption;
+import bench.run.TestOptions;
 import bench.run.result.LimitStop;
 import bench.run.storage.Store.StoredCommand;
 import picocli.CommandLine.Command;
@@ -22,6 +26,10 @@ import picocli.CommandLine.Mixin;
             "It shrinks the run, tries many random continuations from each moment, and names the step after which they "
                     + "fail. Without options, it takes the last failing run in store/."})
 public final class WhyCommand extends Subcommand {
+
+    /** A typed seed without a label is one of this simulator, but a stored one is not. */
+    private static final TestOptions DEFAULTS_OF_STORED_RUNS =
+            TestOptions.DEFAULTS.with(TestOption.SIM_VERSION, SimVersion.OF_UNLABELLED_FILES);
 
     @Mixin
     private TestFlags flags;
@@ -56,7 +64,9 @@ public final class WhyCommand extends Subcommand {
             throws IOException, InterruptedException {
         String bin = testFlags.requireBin("why", "maelstrom why alone explains the last failing run. For another one, "
                 + "give it the options of maelstrom test, with --bin", context());
-        TestInvocation invocation = new TestInvocation(this, new TestInput(testFlags, bin, arguments));
+        TestOptions defaults = stored.isPresent() ? DEFAULTS_OF_STORED_RUNS : TestOptions.DEFAULTS;
+        TestInput input = new TestInput(testFlags, bin, arguments, defaults, LevelHeader.NONE, testFlags.args);
+        TestInvocation invocation = new TestInvocation(this, input);
         return invocation.reportingErrors(invocation::name, () -> invocation.explain(stored));
     }
 

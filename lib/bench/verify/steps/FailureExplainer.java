@@ -82,7 +82,7 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
             throws IOException, InterruptedException {
         RunResult replay = replay(counterexample, isOutOfTime);
         if (counterexample.isReproducedBy(replay)) {
-            remembered.saveScenario(counterexample);
+            new FixCheck(runs, remembered).saveScenario(counterexample);
             replay = withNoteOnSizes(replay, counterexample);
         }
 

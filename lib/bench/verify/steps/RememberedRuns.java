@@ -22,9 +22,17 @@ record RememberedRuns(TestRuns runs) {
 
     /** Returns the saved failures, except for the one that the official run replays. */
     List<Entry> savedFailuresExceptOfficial() {
-        List<Entry> saved = runs.plan.memory().map(FailureMemory::savedFailures).orElse(List.of());
         Optional<Entry> official = runs.plan.rememberedOfficialRun();
-        return saved.stream().filter(entry -> !official.equals(Optional.of(entry))).toList();
+        return savedFailures().stream().filter(entry -> !official.equals(Optional.of(entry))).toList();
+    }
+
+    /** Returns the failure with this run, if an earlier test has saved it. */
+    Optional<Entry> savedFailureOf(TestOptions run) {
+        return savedFailures().stream().filter(entry -> entry.matches(run)).findFirst();
+    }
+
+    private List<Entry> savedFailures() {
+        return runs.plan.memory().map(FailureMemory::savedFailures).orElse(List.of());
     }
 
     /** Saves a run if it has failed. A run with {@code --stall-at} is not saved, because an edit moves those lines. */
