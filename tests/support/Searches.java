@@ -27,7 +27,6 @@ final class Searches {
                 List.of(
                         new BudgetSlice(Position.MAIN, Split.EVENLY, 1, kinds),
                         new BudgetSlice(Position.LAST, Split.IN_ORDER, 1, repeats)),
-                costs,
-                Optional.empty());
+                costs);
     }
 }

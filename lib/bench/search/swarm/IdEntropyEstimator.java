@@ -4,7 +4,9 @@ import module java.base;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.history.Op;
+import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 
 /**
  * Detects a node whose random ids are too short to be unique. An instance is the evidence against such a node.
@@ -27,6 +29,12 @@ public record IdEntropyEstimator(String odds, boolean areProvenTooShort) {
 
     /** Ids are long enough if it takes more than this many runs, on average, until one run has a duplicate. */
     private static final double MIN_RUNS_PER_DUPLICATE = 100;
+
+    /**
+     * Each id must have more random digits than this, on average, for a duplicate to be chance. A time-based UUID has
+     * the fewest that are common, 14 bits, which measure about 3.2 here. Three decimal digits measure 2.4.
+     */
+    private static final double MIN_RANDOM_DIGITS = 2.8;
 
     /** Runs the node to sample its ids. Returns empty if they do not look random, or are long enough for this test. */
     static Optional<IdEntropyEstimator> detectShortIds(TestOptions test, Player player) {
@@ -56,8 +64,7 @@ public record IdEntropyEstimator(String odds, boolean areProvenTooShort) {
     private static List<Object> sampleIds(double count, TestOptions test, Player player) {
         long seconds = test.timeLimitSeconds();
         TestOptions sample = test.stressed(seconds, count / seconds, /* nemesisIntervalSeconds= */ 1);
-        Stream<Op> operations = player.play(sample, Journal.NOBODY).history().clientOps();
-        return operations.filter(Op::isOk).map(Op::value).filter(Objects::nonNull).toList();
+        return idsOf(player.play(sample, Journal.NOBODY));
     }
 
     /**
@@ -70,6 +77,30 @@ public record IdEntropyEstimator(String odds, boolean areProvenTooShort) {
     private static boolean dependOnlyOnChance(List<Object> ids, List<Object> idsWithEqualDraws) {
         boolean hasDuplicates = Set.copyOf(idsWithEqualDraws).size() < idsWithEqualDraws.size();
         return hasDuplicates && IdStatistics.prefixesOf(ids).containsAll(IdStatistics.prefixesOf(idsWithEqualDraws));
+    }
+
+    /**
+     * Whether each id has so many random bits of its own that a correct node may give out one of them twice by chance.
+     * A counter has none, and neither has a counter behind a random prefix, or a timestamp.
+     *
+     * <p>This makes the same run twice, with other random numbers for the nodes. A digit counts as random if it differs
+     * between these runs, and also from that of the node's previous id.
+     */
+    static boolean hasRandomBitsInEachId(TestOptions test, Player player) {
+        TestOptions sample =
+                test.withoutFaults()
+                        .withNodes(List.of(test.settings().nodes().getFirst()))
+                        .withClients(1)
+                        .with(TestOption.TIME_LIMIT, 1L)
+                        .with(TestOption.RATE, (double) IdStatistics.MIN_SAMPLE);
+        List<Object> ids = idsOf(player.play(sample, Journal.NOBODY));
+        List<Object> idsWithOtherDraws = idsOf(player.withTwins().play(sample, Journal.NOBODY));
+        return IdStatistics.meanRandomDigits(ids, idsWithOtherDraws) > MIN_RANDOM_DIGITS;
+    }
+
+    /** Returns the ids that a run has given out, in their order. */
+    static List<Object> idsOf(RunResult run) {
+        return run.history().clientOps().filter(Op::isOk).map(Op::value).filter(Objects::nonNull).toList();
     }
 
     /** Returns the sentence about these ids for the verdict. */

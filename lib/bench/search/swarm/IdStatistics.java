@@ -68,6 +68,26 @@ final class IdStatistics {
     }
 
     /**
+     * Returns in how many places an id differs both from the id before it, and from the id that the same request got
+     * with other random numbers, on average. Returns 0 if there are too few ids.
+     */
+    static double meanRandomDigits(List<?> ids, List<?> idsWithOtherDraws) {
+        return IntStream.range(1, Math.min(ids.size(), idsWithOtherDraws.size()))
+                .mapToLong(i -> countDifferences(ids.get(i), ids.get(i - 1), idsWithOtherDraws.get(i)))
+                .average()
+                .orElse(0);
+    }
+
+    /** Counts the places in which the text of an id differs from those of both other ids. */
+    private static long countDifferences(Object id, Object first, Object second) {
+        String text = id.toString();
+        return IntStream.range(0, text.length())
+                .filter(place -> !text.regionMatches(place, first.toString(), place, 1))
+                .filter(place -> !text.regionMatches(place, second.toString(), place, 1))
+                .count();
+    }
+
+    /**
      * Whether numbers pass two tests of randomness. In their original order, they must go up as often as down. When
      * sorted, their gaps must look exponentially distributed, so half of the gaps are below ln 2 times the mean.
      */

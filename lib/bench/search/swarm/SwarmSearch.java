@@ -1,6 +1,7 @@
 package bench.search.swarm;
 
 import module java.base;
+import bench.base.Lazy;
 import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
@@ -28,9 +29,13 @@ public final class SwarmSearch {
     /** How many runs may be submitted and not yet counted. This limits the outcomes that wait in memory. */
     private static final int WINDOW_SIZE = 64;
 
+    /** After a duplicate id that may be chance, this many more runs of its kind must pass. A bug mostly fails one. */
+    private static final int RUNS_AFTER_CHANCE = 5;
+
     private static final SearchProgress NO_PROGRESS = (_, _) -> {};
 
     private final Optional<IdEntropyEstimator> shortIds;
+    private final Supplier<Boolean> hasLongRandomIds;
     private final WorkBudget budget;
     private final SwarmPlan plan;
     private final PlanExecutor executor;
@@ -54,18 +59,30 @@ public final class SwarmSearch {
     private record Task(SimulationPool pool, int index) {}
 
     /**
-     * Plans a search with the given kinds of runs.
+     * Plans a search with the given kinds of runs, in which every duplicate id is a bug.
      *
      * @param official the official test, whose seed determines all runs of the search
-     * @param shortIds the evidence that the node's random ids are too short, if there is any
      */
-    public SwarmSearch(
-            TestOptions official, List<BudgetSlice> table, CostModel costs, Optional<IdEntropyEstimator> shortIds) {
+    public SwarmSearch(TestOptions official, List<BudgetSlice> table, CostModel costs) {
+        this(official, table, costs, Optional.empty(), () -> false);
+    }
+
+    /**
+     * @param shortIds the evidence that the node's random ids are too short, if there is any
+     * @param hasLongRandomIds see {@link #hasLongRandomIds}. It is asked only after a duplicate, as it runs the node
+     */
+    private SwarmSearch(
+            TestOptions official,
+            List<BudgetSlice> table,
+            CostModel costs,
+            Optional<IdEntropyEstimator> shortIds,
+            Supplier<Boolean> hasLongRandomIds) {
         this.shortIds = shortIds;
+        this.hasLongRandomIds = hasLongRandomIds;
         this.budget = new WorkBudget(costs, official);
         this.plan = SwarmPlan.of(official, table, budget);
         this.executor = new PlanExecutor(plan, budget);
-        this.tally = new SwarmTally(official, shortIds);
+        this.tally = new SwarmTally(official, shortIds, hasLongRandomIds);
     }
 
     /** Plans the usual search of a test; see {@link RunTable}. May run the node, to measure its ids or its timeouts. */
@@ -74,7 +91,14 @@ public final class SwarmSearch {
         Optional<IdEntropyEstimator> shortIds =
                 generatesIds ? IdEntropyEstimator.detectShortIds(official, player) : Optional.empty();
         RunTable table = new RunTable(official, player, costs, shortIds.isPresent());
-        return new SwarmSearch(official, table.slices(), costs, shortIds);
+        Supplier<Boolean> hasLongRandomIds =
+                () -> generatesIds && shortIds.isEmpty() && IdEntropyEstimator.hasRandomBitsInEachId(official, player);
+        return new SwarmSearch(official, table.slices(), costs, shortIds, new Lazy<>(hasLongRandomIds));
+    }
+
+    /** Whether each id has enough random bits that a {@linkplain #isSingleDuplicate single duplicate} may be chance. */
+    public boolean hasLongRandomIds() {
+        return hasLongRandomIds.get();
     }
 
     /** Returns the evidence that the node's random ids are too short. It counts even if no run fails. */
@@ -204,11 +228,23 @@ public final class SwarmSearch {
             RunOutcome outcome = SimulationPool.await(pending.get(task));
             budget.charge(kind, outcome.cost());
             tally.add(nextIndex, kind, outcome);
+            if (outcome.status().isFailure()) {
+                repeatKindIfFailureMayBeChance(nextIndex, pool);
+            }
         } else if (budget.isLargeMessageBudgetSpent()) {
             tally.addSkipped();
         }
         pending.remove(task);
         nextIndex++;
+    }
+
+    /** Makes more runs of the same kind as the one with this index, for as long as its failure may be chance. */
+    private void repeatKindIfFailureMayBeChance(int index, SimulationPool pool) throws InterruptedException {
+        for (int round = 1; round <= RUNS_AFTER_CHANCE && tally.mayBeChance(); round++) {
+            int again = index + round * plan.size(); // beyond its end, the plan repeats its kinds with other numbers
+            RunOutcome outcome = SimulationPool.await(pool.submit(player -> executor.execute(again, player)));
+            tally.add(index, plan.kind(index), outcome);
+        }
     }
 
     // ---- how a run is judged ----
@@ -237,11 +273,12 @@ public final class SwarmSearch {
         return run.test().rules().toleratesLag() && run.failure().filter(NodeFailure::isExcessiveTraffic).isPresent();
     }
 
-    /**
-     * Whether a run's only failure is a duplicate id. Unless the node's ids are short, one such run can be chance: a
-     * time-based UUID has only 14 random bits.
-     */
-    public static boolean canBeChance(RunResult run) {
-        return run.failure().isEmpty() && run.cause().anomalies().equals(List.of("duplicate-id"));
+    /** Whether a run's only failure is that two requests, and no others, have got the same id. */
+    public static boolean isSingleDuplicate(RunResult run) {
+        if (run.failure().isPresent() || !run.cause().anomalies().equals(List.of("duplicate-id"))) {
+            return false;
+        }
+        List<Object> ids = IdEntropyEstimator.idsOf(run);
+        return ids.size() - Set.copyOf(ids).size() == 1;
     }
 }

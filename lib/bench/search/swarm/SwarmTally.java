@@ -13,6 +13,7 @@ import bench.workload.larger.Sizes;
  */
 final class SwarmTally {
     private final Optional<IdEntropyEstimator> shortIds;
+    private final Supplier<Boolean> hasLongRandomIds;
 
     /** A test without requirements keeps upstream Maelstrom's verdict, so a failed larger run is only a warning. */
     private final boolean largerRunsOnlyWarn;
@@ -30,9 +31,13 @@ final class SwarmTally {
     private Optional<RunResult> runWithToleratedException = Optional.empty();
     private boolean hasTornWrites;
 
-    /** @param shortIds the evidence that the node's random ids are too short, if there is any */
-    SwarmTally(TestOptions official, Optional<IdEntropyEstimator> shortIds) {
+    /**
+     * @param shortIds the evidence that the node's random ids are too short, if there is any
+     * @param hasLongRandomIds see {@link SwarmSearch#hasLongRandomIds}
+     */
+    SwarmTally(TestOptions official, Optional<IdEntropyEstimator> shortIds, Supplier<Boolean> hasLongRandomIds) {
         this.shortIds = shortIds;
+        this.hasLongRandomIds = hasLongRandomIds;
         this.largerRunsOnlyWarn = official.required().isEmpty();
     }
 
@@ -116,9 +121,9 @@ final class SwarmTally {
     }
 
     /** Whether there is a single failure, and a correct node could have had it by chance. */
-    private boolean mayBeChance() {
+    boolean mayBeChance() {
         return failures.size() == 1
-                && shortIds.isEmpty()
-                && SwarmSearch.canBeChance(failures.getFirst().run().result());
+                && SwarmSearch.isSingleDuplicate(failures.getFirst().run().result())
+                && hasLongRandomIds.get();
     }
 }
