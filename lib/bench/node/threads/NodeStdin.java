@@ -14,11 +14,15 @@ import bench.node.threads.Fiber.WaitReason;
  * message has arrived, the reading thread waits in virtual time.
  *
  * <p>With {@code --bulk-input}, a read returns all waiting messages that fit into its buffer, as from a real pipe. The
- * program's work then has no known cause until a call such as {@code readLine} returns one of those messages.
+ * program's work then has no known cause until a call such as {@code readLine} returns one of those messages. A pipe
+ * has no message boundaries, so every second such read ends in the middle of its last line.
  */
 public final class NodeStdin extends InputStream {
     /** Begins the line in a node's log that records a read of several messages. */
     public static final String BULK_READ_PREFIX = "[stdin] ";
+
+    /** Ends that line if the read has returned only a part of its last message. */
+    public static final String SPLIT_READ_SUFFIX = ", but only half of the last";
 
     /**
      * How long a waiting reader takes to wake up, with bulk input. The network hands a node one message at a time, so a
@@ -42,6 +46,11 @@ public final class NodeStdin extends InputStream {
 
     /** What the program has not yet read of the current messages. */
     private ByteArrayInputStream unreadBytes = new ByteArrayInputStream(new byte[0]);
+
+    /** The second half of a line that was split. It becomes readable once the program has read all before it. */
+    private Optional<byte[]> restOfLine = Optional.empty();
+
+    private long bulkReads;
 
     /** Whether the program has read from this stream since its last call of {@link #available}. */
     private boolean hasJustRead;
@@ -121,6 +130,9 @@ public final class NodeStdin extends InputStream {
         if (unreadBytes.available() > 0 || followsRead) {
             return unreadBytes.available();
         }
+        if (restOfLine.isPresent()) {
+            return restOfLine.get().length;
+        }
         Optional<Message> next = node.unread().findFirst();
         return next.isPresent() ? bytesOf(next.get()).length : 0;
     }
@@ -144,6 +156,10 @@ public final class NodeStdin extends InputStream {
     private ByteArrayInputStream awaitInput(int capacity) throws IOException {
         requireOpen();
         node.requireSimulatedThread();
+        if (unreadBytes.available() == 0 && restOfLine.isPresent()) {
+            unreadBytes = new ByteArrayInputStream(restOfLine.get());
+            restOfLine = Optional.empty();
+        }
         while (unreadBytes.available() == 0) {
             Optional<Message> next = node.takeNextMessage();
             if (next.isEmpty()) {
@@ -199,8 +215,19 @@ public final class NodeStdin extends InputStream {
         } else {
             bufferedMessages.addAll(messages);
             node.tasks.noteInputRead(Cause.UNKNOWN);
+            bulkReads++;
+            if (bulkReads % 2 == 0) { // the first stays whole, so that a bug which needs no split shrinks to one read
+                holdBackHalfOf(messages.getLast(), bytes.toByteArray());
+            }
             logBulkRead(messages);
         }
+    }
+
+    /** Lets the current read end in the middle of the last message of a batch, which has these bytes. */
+    private void holdBackHalfOf(Message last, byte[] batch) {
+        int end = batch.length - bytesOf(last).length / 2;
+        unreadBytes = new ByteArrayInputStream(batch, 0, end);
+        restOfLine = Optional.of(Arrays.copyOfRange(batch, end, batch.length));
     }
 
     /** Logs a line such as {@code [stdin] one read returns 2 lines: broadcast, gossip from n2}. */
@@ -210,8 +237,8 @@ public final class NodeStdin extends InputStream {
             node.observer.executes(stack.getFirst()); // so that a trace shows the text at the line that reads
         }
         List<String> names = messages.stream().map(NodeStdin::describe).toList();
-        node.streams.log(
-                BULK_READ_PREFIX + "one read returns %d lines: %s".formatted(names.size(), String.join(", ", names)));
+        String read = "one read returns %d lines: %s".formatted(names.size(), String.join(", ", names));
+        node.streams.log(BULK_READ_PREFIX + read + (restOfLine.isPresent() ? SPLIT_READ_SUFFIX : ""));
     }
 
     /** Returns a message's type and its sender. A client is not named, because traces give clients other names. */

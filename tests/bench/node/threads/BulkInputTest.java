@@ -3,8 +3,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.engine.sim.Player;
 import bench.history.Cause;
 import bench.history.Event;
+import bench.history.Journal;
 import bench.node.threads.NodeStdin;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -85,6 +87,18 @@ class BulkInputTest {
                 assertEquals(new Cause.Arrival(requestByClient.get(reply.dest())), reply.attribution().owner());
             }
         }
+    }
+
+    @Test
+    void aNodeThatTakesEachReadForWholeLinesFails() throws IOException {
+        String loop =
+                "byte[] buffer = new byte[4096];"
+                        + "while (true) new String(buffer, 0, System.in.read(buffer)).lines().forEach(this::answer);";
+        TestOptions lineByLine = Scripts.parse(List.of(TEST.split(" ")), 1);
+        Player node = new RacyNode("reading_node", NODE.formatted(loop)).build(folder);
+
+        assertTrue(node.play(lineByLine, Journal.NOBODY).reason().isValid());
+        assertTrue(node.play(lineByLine.with(TestOption.BULK_INPUT, true), Journal.NOBODY).ending().isFailure());
     }
 
     @Test

@@ -13,30 +13,41 @@ import bench.report.explain.Run;
  */
 public record BulkReadNote(Run run) {
 
-    /** Returns the note on the run's first such read, or no lines if it has none. */
+    /** Returns the note on the first read that ends inside a line, or else on the first of several lines, if any. */
     public List<String> lines() {
-        Optional<String> firstRead = run.replay(new FirstBulkRead()).description;
-        if (firstRead.isEmpty()) {
-            return List.of();
+        BulkReads reads = run.replay(new BulkReads());
+        if (reads.firstSplit.isPresent()) {
+            return List.of(
+                    reads.firstSplit.get(),
+                    "A read may end anywhere, also from a real pipe. Keep what follows its last newline for the next",
+                    "read, or read all lines from one BufferedReader.");
         }
-        return List.of(
-                firstRead.get(),
-                "Lines that arrive together are read together, also from a real pipe. A BufferedReader or a Scanner",
-                "keeps the later lines in its buffer, so create it once, and read all lines from it.");
+        if (reads.first.isPresent()) {
+            return List.of(
+                    reads.first.get(),
+                    "Lines that arrive together are read together, also from a real pipe. A BufferedReader or a",
+                    "Scanner keeps the later lines in its buffer, so create it once, and read all lines from it.");
+        }
+        return List.of();
     }
 
-    /** Finds the first line in the nodes' logs that records a read of several messages. */
-    private static final class FirstBulkRead implements Journal {
-        private Optional<String> description = Optional.empty();
+    /** Describes the first lines in the nodes' logs that record a read of several messages. */
+    private static final class BulkReads implements Journal {
+        private Optional<String> first = Optional.empty();
+        private Optional<String> firstSplit = Optional.empty();
 
         @Override
         public void record(long nanos, Event event) {
-            if (description.isEmpty()
-                    && event instanceof Event.Log log
-                    && log.line().startsWith(NodeStdin.BULK_READ_PREFIX)) {
-                String read = log.line().substring(NodeStdin.BULK_READ_PREFIX.length());
-                description =
-                        Optional.of("On the stdin of %s, at %s s, %s.".formatted(log.node(), Times.exact(nanos), read));
+            if (!(event instanceof Event.Log log) || !log.line().startsWith(NodeStdin.BULK_READ_PREFIX)) {
+                return;
+            }
+            String read = log.line().substring(NodeStdin.BULK_READ_PREFIX.length());
+            String description = "On the stdin of %s, at %s s, %s.".formatted(log.node(), Times.exact(nanos), read);
+            if (first.isEmpty()) {
+                first = Optional.of(description);
+            }
+            if (firstSplit.isEmpty() && read.endsWith(NodeStdin.SPLIT_READ_SUFFIX)) {
+                firstSplit = Optional.of(description);
             }
         }
     }
