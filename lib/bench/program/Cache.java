@@ -103,6 +103,13 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
         return HexFormat.of().formatHex(digest.digest(), 0, 16);
     }
 
+    /** Returns the SHA-256 of a file's content. */
+    public static byte[] sha256Of(Path file) throws IOException {
+        MessageDigest digest = sha256();
+        Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        return digest.digest();
+    }
+
     public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");

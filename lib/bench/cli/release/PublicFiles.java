@@ -185,11 +185,7 @@ record PublicFiles(Context context) {
     }
 
     private static String checksum(Path file) throws IOException {
-        MessageDigest digest = Cache.sha256();
-        try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
-            Files.copy(file, out);
-        }
-        return HexFormat.of().formatHex(digest.digest());
+        return HexFormat.of().formatHex(Cache.sha256Of(file));
     }
 
     // ---- in both ----

@@ -42,13 +42,8 @@ final class ContentHash {
 
     /** Returns the SHA-256 of a file's content. Anything but a readable regular file counts as empty. */
     private static byte[] digestOf(Path file) throws IOException {
-        MessageDigest digest = Cache.sha256();
-        if (Files.isRegularFile(file) && Files.isReadable(file)) {
-            try (InputStream in = Files.newInputStream(file)) {
-                in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-            }
-        }
-        return digest.digest();
+        boolean hasContent = Files.isRegularFile(file) && Files.isReadable(file);
+        return hasContent ? Cache.sha256Of(file) : Cache.sha256().digest();
     }
 
     /** Collects the files of a tree that count for its hash, and stops when there are too many. */

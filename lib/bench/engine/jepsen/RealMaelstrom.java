@@ -105,7 +105,7 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
         } finally {
             client.shutdownNow();
         }
-        String actual = Base64.getEncoder().encodeToString(Cache.sha256().digest(Files.readAllBytes(archive)));
+        String actual = Base64.getEncoder().encodeToString(Cache.sha256Of(archive));
         if (!actual.equals(sha256)) {
             throw new InstallException("will not use " + release + ": its SHA-256 is " + actual + ", not " + sha256);
         }

@@ -48,7 +48,7 @@ final class ParityCache {
         if (request.build().isEmpty()) {
             parts.add(request.file());
             for (Path file : command.files()) {
-                parts.add(Cache.sha256().digest(Files.readAllBytes(file)));
+                parts.add(Cache.sha256Of(file));
             }
         }
         this.cache = builder.cache();
