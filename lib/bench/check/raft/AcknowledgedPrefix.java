@@ -29,22 +29,25 @@ record AcknowledgedPrefix(Position position, long leaderTerm, List<Send> acknowl
         return Stream.concat(acknowledgement.stream(), lateRequest.stream()).toList();
     }
 
-    /** Returns the prefix after the follower has accepted a leader's entries or snapshot. */
-    AcknowledgedPrefix afterAccepting(Request request, Send requestMessage, Send reply) {
+    /**
+     * Returns the prefix after the follower has accepted a leader's entries or snapshot.
+     *
+     * @param messages the request, its reply, and any further message that binds the follower
+     */
+    AcknowledgedPrefix afterAccepting(Request request, List<Send> messages) {
         if (request.term() < leaderTerm) {
             return this; // an earlier leader cannot change what the follower owes a later one
         }
 
         boolean isFromNewLeader = request.term() > leaderTerm;
         if (isFromNewLeader || request.end().compareTo(position) > 0) {
-            List<Send> messages = List.of(requestMessage, reply);
             return new AcknowledgedPrefix(request.end(), request.term(), messages, Optional.empty());
         }
 
         // For example, the request for entries 1 to 3 has overtaken the one for entries 1 and 2, which arrives now.
         boolean isLate = request.end().index() < position.index();
         if (isLate) {
-            return new AcknowledgedPrefix(position, leaderTerm, acknowledgement, Optional.of(requestMessage));
+            return new AcknowledgedPrefix(position, leaderTerm, acknowledgement, Optional.of(messages.getFirst()));
         }
         return this;
     }
@@ -80,6 +83,17 @@ record AcknowledgedPrefix(Position position, long leaderTerm, List<Send> acknowl
         }
         boolean hasPrevious = logs.positionAt(position, previous.index()).equals(previous);
         return hasPrevious ? previous : logs.positionAt(position, previous.index() - 1);
+    }
+
+    /** Returns the first entry of the prefix in whose place this request has another one. */
+    Optional<Position> firstReplacedBy(AppendEntries request, Logs logs) {
+        for (Position entry : request.entries()) {
+            Position own = logs.positionAt(position, entry.index());
+            if (own.isEntry() && own.term() != entry.term()) {
+                return Optional.of(own);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns a prefix with the same entries, which a leader of any term may now replace. */

@@ -25,6 +25,7 @@ final class FollowerRules {
      * Checks that a follower accepts entries only if it can have the entry before them, and updates the follower's log.
      */
     void onAcceptance(Server follower, Send reply, Delivery delivery) {
+        checkDeposedLeader(follower, reply, delivery);
         follower.noteAcknowledgement(delivery, reply);
         if (delivery.request() instanceof AppendEntries request && !mayHave(follower, request.previous())) {
             String claim =
@@ -33,6 +34,27 @@ final class FollowerRules {
             breaches.add(RaftRule.CONSISTENCY_CHECK, reply, List.of(delivery.send()), claim);
         } else {
             follower.adoptEntries(delivery.request());
+        }
+    }
+
+    /**
+     * Checks that a restarted follower does not let an earlier leader replace entries that it has acknowledged to a
+     * later one. Without a restart, the follower's {@link Promises} forbid that already.
+     */
+    private void checkDeposedLeader(Server follower, Send reply, Delivery delivery) {
+        AcknowledgedPrefix written = follower.writtenPrefix();
+        if (!(delivery.request() instanceof AppendEntries request)
+                || request.term() >= written.leaderTerm()
+                || !follower.wasKilledSince(written.evidence())) {
+            return;
+        }
+        Optional<Position> replaced = written.firstReplacedBy(request, logs);
+        if (replaced.isPresent()) {
+            String claim =
+                    "%s lets %s, the leader of term %d, replace %s, which it has acknowledged in term %d."
+                            .formatted(follower.id, reply.dest(), request.term(), replaced.get(), written.leaderTerm());
+            claim += follower.describeRestartSince(written.evidence());
+            breaches.add(RaftRule.STALE_TERMS, reply, Breaches.concat(written.evidence(), delivery.send()), claim);
         }
     }
 

@@ -17,6 +17,8 @@ import bench.history.Event.Send;
  * <li>n1 is killed, and restarts in term 1.
  * <li>n1 accepts a request of term 1. That breaks no promise.
  * </ol>
+ *
+ * <p>Such a request still must not replace entries that the later leader has sent; {@link FollowerRules} checks that.
  */
 final class Promises {
 

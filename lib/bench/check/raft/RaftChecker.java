@@ -256,7 +256,13 @@ public final class RaftChecker implements Journal {
             elections.checkMajority(send, request.term());
             reportSecondLeader(term.get(), send);
         }
+        boolean raisesCommitIndex = term.isEmpty() || request.leaderCommit() > term.get().leaderCommit();
         replication.checkAppendEntries(send, request, entries);
+        if (raisesCommitIndex) {
+            replication
+                    .unconfirmedAcksBehind(request)
+                    .forEach((follower, ack) -> servers.get(follower).bindTo(ack, request.leaderCommit(), send));
+        }
         leader.noteAppendEntries(request, send);
         electionLog.noteHeartbeatSent(request.term(), new TimedMessage(send, nowNanos));
     }
@@ -310,8 +316,8 @@ public final class RaftChecker implements Journal {
     }
 
     /**
-     * Handles a granted vote or an acknowledgement. Both sides get the benefit of the doubt: the sender is bound only
-     * to the part that it has confirmed, but a leader may count the whole request.
+     * Handles a granted vote or an acknowledgement. The sender is bound only to the part that it has confirmed, and a
+     * leader may count the whole request. If a commit then depends on the rest, that binds the sender, too.
      */
     private void onAcceptance(Server sender, Send send, Reply reply, Delivery delivery) {
         checkStaleTerm(send, delivery);
@@ -325,7 +331,7 @@ public final class RaftChecker implements Journal {
             onArrival.put(send.id(), () -> onVoteArrival(send, delivery));
         } else {
             followerRules.onAcceptance(sender, send, confirmed);
-            Term.Ack ack = new Term.Ack(request.end().index(), evidence);
+            Term.Ack ack = new Term.Ack(request, confirmed.request().end().index(), evidence);
             onArrival.put(send.id(), () -> replication.noteAckArrival(request.term(), sender.id, ack));
         }
     }

@@ -77,6 +77,29 @@ final class Replication {
         indexBase.noteLeaderCommit(request.leaderCommit(), logs.baseIndex(), highestCommittable);
     }
 
+    /**
+     * Returns the acknowledgements, by follower, on whose unconfirmed part the commit index of this request depends.
+     * There are none if anything else may justify that index: an earlier leader, or a reply that was not understood.
+     */
+    Map<String, Term.Ack> unconfirmedAcksBehind(AppendEntries request) {
+        Term term = terms.get(request.term());
+        long index = request.leaderCommit();
+        Map<String, Term.Ack> needed = term.unconfirmedAcksNeededFor(index, clusterSize);
+        if (needed.isEmpty() || breaches.suspensionReason(RaftRule.COMMITMENT).isPresent()) {
+            return Map.of();
+        }
+        boolean mayBeInherited =
+                index <= committedFromStart()
+                        || terms.values().stream()
+                                .anyMatch(
+                                        other -> other != term && index <= other.highestCommittableIndex(clusterSize));
+        return mayBeInherited ? Map.of() : needed;
+    }
+
+    private long committedFromStart() {
+        return Math.max(logs.baseIndex(), bootstrap.lastIndex());
+    }
+
     private void noteNamedEntry(Term term, Position position) {
         term.noteEntry(position);
         logs.notePosition(position);
@@ -118,8 +141,7 @@ final class Replication {
      * </ol>
      */
     private void checkCommitment(Term term, Send send, long index) {
-        long committedFromStart = Math.max(logs.baseIndex(), bootstrap.lastIndex());
-        long allowedIndex = Math.max(highestCommittable, committedFromStart);
+        long allowedIndex = Math.max(highestCommittable, committedFromStart());
         if (index > allowedIndex) {
             List<Send> evidence = term.acks().values().stream().flatMap(ack -> ack.evidence().stream()).toList();
             String claim = describeEarlyCommit(term, send.src(), index, allowedIndex);
@@ -168,7 +190,7 @@ final class Replication {
     /** Counts the delivery of a snapshot as its acknowledgement, because the reply to a snapshot has no fixed form. */
     void noteSnapshotArrival(String follower, Send send, InstallSnapshot snapshot) {
         term(snapshot.term()).ifPresent(term -> term.noteEntry(snapshot.end()));
-        noteAckArrival(snapshot.term(), follower, new Term.Ack(snapshot.end().index(), List.of(send)));
+        noteAckArrival(snapshot.term(), follower, new Term.Ack(snapshot, snapshot.end().index(), List.of(send)));
     }
 
     /** Notes that an acknowledgement has reached the leader of a term, who may now be allowed to commit more. */

@@ -28,6 +28,12 @@ final class Server {
     final Promises promises = new Promises();
     private AcknowledgedPrefix acknowledgedPrefix = AcknowledgedPrefix.NONE;
 
+    /**
+     * The same for only the requests that have brought entries. A node that writes those must also save their leader's
+     * term, so even after a kill, no earlier leader may replace them.
+     */
+    private AcknowledgedPrefix writtenPrefix = AcknowledgedPrefix.NONE;
+
     /** By term, the first {@code append_entries} that the node has sent as its leader. */
     private final Map<Long, Send> firstAppendEntries = new HashMap<>();
 
@@ -124,7 +130,24 @@ final class Server {
 
     /** Notes that the node has accepted a leader's entries or snapshot, and so must keep them. */
     void noteAcknowledgement(Delivery delivery, Send reply) {
-        acknowledgedPrefix = acknowledgedPrefix.afterAccepting(delivery.request(), delivery.send(), reply);
+        List<Send> evidence = List.of(delivery.send(), reply);
+        acknowledgedPrefix = acknowledgedPrefix.afterAccepting(delivery.request(), evidence);
+        boolean isHeartbeat = delivery.request() instanceof AppendEntries append && append.entries().isEmpty();
+        if (!isHeartbeat) {
+            writtenPrefix = writtenPrefix.afterAccepting(delivery.request(), evidence);
+        }
+    }
+
+    /** Notes that a commit of this index depends on the node's acknowledgement, so that it must keep those entries. */
+    void bindTo(Term.Ack ack, long index, Send commit) {
+        if (ack.request() instanceof AppendEntries append) { // a snapshot is always confirmed as a whole
+            Request committed = append.upTo(index);
+            acknowledgedPrefix = acknowledgedPrefix.afterAccepting(committed, Breaches.concat(ack.evidence(), commit));
+        }
+    }
+
+    AcknowledgedPrefix writtenPrefix() {
+        return writtenPrefix;
     }
 
     /** Adopts the entries and the commit index of a request that has passed the consistency check. */

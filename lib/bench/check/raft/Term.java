@@ -1,6 +1,7 @@
 package bench.check.raft;
 
 import module java.base;
+import bench.check.raft.RaftMessage.Request;
 import bench.history.Event.Send;
 
 /**
@@ -29,8 +30,21 @@ final class Term {
     /** The highest commit index that the leader has announced. */
     private long leaderCommit;
 
-    /** A follower's acknowledgement of all entries up to an index, with the messages that show it. */
-    record Ack(long index, List<Send> evidence) {}
+    /** By follower, the highest index that its replies have confirmed; see {@link Delivery#confirmedBy}. */
+    private final Map<String, Long> confirmedIndexes = new HashMap<>();
+
+    /**
+     * A follower's acknowledgement of a request, with the messages that show it.
+     *
+     * @param confirmedIndex the request's last index, or an earlier one that the reply names
+     */
+    record Ack(Request request, long confirmedIndex, List<Send> evidence) {
+
+        /** Returns the index up to which the leader may count this acknowledgement. */
+        long index() {
+            return request.end().index();
+        }
+    }
 
     Term(long number, Send firstAppendEntries) {
         this.number = number;
@@ -71,9 +85,10 @@ final class Term {
      */
     void noteAck(String follower, Ack ack) {
         Ack earlier = acks.get(follower);
-        if (earlier == null || ack.index >= earlier.index) {
+        if (earlier == null || ack.index() >= earlier.index()) {
             acks.put(follower, ack);
         }
+        confirmedIndexes.merge(follower, ack.confirmedIndex, Math::max);
         if (!termByIndex.isEmpty()) {
             lastIndexAtLatestAck = termByIndex.lastKey();
         }
@@ -90,24 +105,54 @@ final class Term {
 
     /** Returns the highest index that the leader knows to be on a majority, or 0 if there is none. */
     long highestIndexOnMajority(int clusterSize) {
-        return highestIndexOn(clusterSize / 2 + 1);
+        return highestIndexOn(clusterSize / 2 + 1, matchIndexes());
+    }
+
+    /** Returns the highest index that the leader may commit. */
+    long highestCommittableIndex(int clusterSize) {
+        return highestCommittableIndex(clusterSize, matchIndexes());
+    }
+
+    /**
+     * Returns the acknowledgements, by follower, without whose unconfirmed part the leader could not commit this index.
+     * For example, n1 accepts entries 1 to 3 with {@code match_index} 1, and the leader commits entry 3 on that alone.
+     */
+    Map<String, Ack> unconfirmedAcksNeededFor(long index, int clusterSize) {
+        Map<String, Ack> needed = new TreeMap<>();
+        acks.forEach((follower, ack) -> {
+            long confirmedIndex = confirmedIndexes.get(follower);
+            if (confirmedIndex < index && index <= ack.index() && index <= highestCommittableIndex(clusterSize)) {
+                Map<String, Long> withConfirmedOnly = matchIndexes();
+                withConfirmedOnly.put(follower, confirmedIndex);
+                if (highestCommittableIndex(clusterSize, withConfirmedOnly) < index) {
+                    needed.put(follower, ack);
+                }
+            }
+        });
+        return needed;
+    }
+
+    private Map<String, Long> matchIndexes() {
+        Map<String, Long> indexes = new HashMap<>();
+        acks.forEach((follower, ack) -> indexes.put(follower, ack.index()));
+        return indexes;
     }
 
     /** Returns the highest index that this many nodes, the leader included, are known to have, or else 0. */
-    private long highestIndexOn(int nodes) {
+    private static long highestIndexOn(int nodes, Map<String, Long> matchIndexes) {
         // If 3 nodes are needed and the followers have acknowledged 9, 7, 4 and 2, the leader and two of them have 7.
         int followers = nodes - 1;
-        List<Long> highestFirst = acks.values().stream().map(Ack::index).sorted(Comparator.reverseOrder()).toList();
+        List<Long> highestFirst = matchIndexes.values().stream().sorted(Comparator.reverseOrder()).toList();
         return followers <= highestFirst.size() ? highestFirst.get(followers - 1) : 0;
     }
 
     /**
-     * Returns the highest index that the leader may commit: an entry of its own term that is on a majority, or, as
-     * section 5.4.2 allows, any entry that is on all nodes.
+     * Returns the highest index that these acknowledgements let the leader commit: an entry of its own term that is on
+     * a majority, or, as section 5.4.2 allows, any entry that is on all nodes.
      */
-    long highestCommittableIndex(int clusterSize) {
-        long onMajority = highestIndexOnMajority(clusterSize);
+    private long highestCommittableIndex(int clusterSize, Map<String, Long> matchIndexes) {
+        long onMajority = highestIndexOn(clusterSize / 2 + 1, matchIndexes);
         boolean isOfThisTerm = termByIndex.getOrDefault(onMajority, 0L) == number;
-        return isOfThisTerm ? onMajority : highestIndexOn(clusterSize);
+        return isOfThisTerm ? onMajority : highestIndexOn(clusterSize, matchIndexes);
     }
 }

@@ -118,6 +118,15 @@ election restriction | replaced   | 2>1 append 2 0@0 0 2; 1>2 ack 2 yes; 0>1 ask
 election restriction | replicated | 0>1 append 1 1@1 2 1 1; \
                                     1>0 {'term':1,'success':true,'index':3,'last_log_index':0}; \
                                     2>1 ask 2 2@1; 1>2 vote 2 yes
+election restriction | elected    | 0>1 append 1 0@0 0 1 1 1; 1>0 {'term':1,'success':true,'match_index':1}; \
+                                    0-2 append 1 3@1 3; 2>1 ask 2 1@1; 1>2 vote 2 yes
+election restriction | elected    | 0>1 append 1 0@0 0 1 1 1; 1>0 {'term':1,'success':true,'commit_index':1}; \
+                                    0-2 append 1 3@1 2; 2>1 ask 2 1@1; 1>2 vote 2 yes
+persistent log       | elected    | 0>1 append 1 0@0 0 1 1 1; 1>0 {'term':1,'success':true,'match_index':1}; \
+                                    0>1 append 1 3@1 3; 1>0 ack 1 no
+stale terms          | elected    | 0-2 append 1 0@0 0 1; 2>1 ask 2 0@0; 1>2 vote 2 yes; 0>2 ask 3 1@1; \
+                                    2>0 vote 3 yes; 0>1 append 3 0@0 0 1; 1>0 ack 3 yes; kill 1; \
+                                    2>1 append 2 0@0 0 2; 1>2 ack 2 yes
 Log Matching         | replicated | 0>2 {'type':'append_entries','term':1,'entries':[{'term':1,'x':2}]}
 consistency check    | replicated | 0>2 append 1 2@1 0; 2>0 ack 1 yes
 consistency check    | -          | 2-1 ask 1 0@0; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
@@ -171,6 +180,13 @@ a pre-vote names their term  | -          | 2>1 poll 1 1@1; 0>1 ask 2 1@1; 1>0 v
                                             0>1 append 2 1@1 0 2; 1>0 ack 2 yes
 only a part is acknowledged  | replicated | 0>1 append 1 1@1 2 1 1; 1>0 {'term':1,'success':true,'matchIndex':2}; \
                                             2>1 ask 2 2@1; 1>2 vote 2 yes
+the commit needs no more     | elected    | 0>1 append 1 0@0 0 1 1 1; 1>0 {'term':1,'success':true,'index':1}; \
+                                            0>2 append 1 0@0 0 1 1 1; 2>0 ack 1 yes; \
+                                            0>1 append 1 3@1 3; 1>0 ack 1 no
+it counts the reply's index  | elected    | 0>1 append 1 0@0 0 1 1 1; 1>0 {'term':1,'success':true,'index':1}; \
+                                            0>1 append 1 3@1 1; 1>0 ack 1 no
+an old leader replaces none  | replicated | 0>2 ask 2 2@1; 2>0 vote 2 yes; 0>1 append 2 1@1 0 1; 1>0 ack 2 yes; \
+                                            kill 1; 0>1 append 1 0@0 0 1 1; 1>0 ack 1 yes
 no vote names the bootstrap  | -          | 0>1 {'type':'request_vote','term':2}; 1>0 vote 2 yes; \
                                             0>1 append 2 0@0 0; 1>0 ack 2 yes; 0>1 append 2 1@1 1 2; 1>0 ack 2 yes
 a silent leader's bootstrap  | bootstrap  | 0>1 ask 3 4@2; 1>0 vote 3 yes; 0>1 append 3 3@1 3 2; 1>0 ack 3 yes
