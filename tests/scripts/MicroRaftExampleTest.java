@@ -6,6 +6,8 @@ import module java.base;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The example on MicroRaft does what its README says. All these tests are slow, because building the example downloads
@@ -16,7 +18,7 @@ class MicroRaftExampleTest {
 
     private static final Path EXAMPLES = Shell.home().resolve("lib/examples");
     private static final Path NODE = EXAMPLES.resolve("microraft/microraft_kv.java");
-    private static final Path SCENARIO = EXAMPLES.resolve("microraft/abandoned-pre-vote.scenario");
+    private static final Path OLD_NODE = EXAMPLES.resolve("microraft/microraft_0_7.java");
 
     @TempDir Path folder;
 
@@ -37,7 +39,7 @@ class MicroRaftExampleTest {
 
     @Test
     void stallsBecauseAFollowerTimesOutOnlyOnce() throws IOException {
-        JsonResult result = replayOn(NODE);
+        JsonResult result = replay("abandoned-pre-vote", OLD_NODE);
         assertEquals(1, result.status(), result::toString);
         assertTrue(result.output().out().contains("Invalid: stalled-majority"), result::toString);
 
@@ -46,33 +48,43 @@ class MicroRaftExampleTest {
         assertEquals(1, timeouts.count());
 
         // The library's timers send heartbeats, for which the call of Maelstrom.serve is not the reason.
-        List<String> script = Files.readAllLines(NODE);
-        int serveLine = script.indexOf("    Maelstrom.serve(this::setUp);") + 1;
+        List<String> script = Files.readAllLines(OLD_NODE);
+        int serveLine = script.indexOf("    Maelstrom.serve(node -> new KvNode(node).start());") + 1;
         assertTrue(serveLine > 0);
-        assertFalse(stored("trace.txt").contains("microraft_kv.java:" + serveLine));
+        assertFalse(stored("trace.txt").contains("microraft_0_7.java:" + serveLine));
     }
 
     @Test
     void theSearchFindsTheStallAndNoBrokenRule() {
         String options = "--search-seed=1 --other-runs=70 --shrink-time=1";
-        List<String> command = new ArrayList<>(List.of("challenge", "7c", NODE.toString()));
+        List<String> command = new ArrayList<>(List.of("challenge", "7c", OLD_NODE.toString()));
         command.addAll(List.of(options.split(" ")));
         JsonResult result = JsonResult.run(folder, command.toArray(String[]::new));
         assertEquals("stalled-majority", result.codes().getFirst(), result::toString);
     }
 
     @Test
-    void aCorrectRaftPassesTheScenario() {
-        JsonResult result = replayOn(EXAMPLES.resolve("plain_raft.java"));
-        assertEquals(0, result.status(), result::toString);
+    void theOldVersionReturnsAStaleRead() {
+        JsonResult result = replay("stale-read", OLD_NODE);
+        assertEquals("not-linearizable", result.codes().getFirst(), result::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"abandoned-pre-vote", "stale-read"})
+    void correctRaftsPassTheScenario(String scenario) {
+        for (Path node : List.of(NODE, EXAMPLES.resolve("plain_raft.java"))) {
+            JsonResult result = replay(scenario, node);
+            assertEquals(0, result.status(), result::toString);
+        }
     }
 
     private JsonResult officialRun() {
         return JsonResult.run(folder, "challenge", "7c", NODE.toString(), "--seed", "1");
     }
 
-    private JsonResult replayOn(Path node) {
-        return JsonResult.run(folder, "test", "--scenario", SCENARIO.toString(), "--bin", node.toString());
+    private JsonResult replay(String scenario, Path node) {
+        Path file = EXAMPLES.resolve("microraft/" + scenario + ".scenario");
+        return JsonResult.run(folder, "test", "--scenario", file.toString(), "--bin", node.toString());
     }
 
     private String stored(String file) throws IOException {
