@@ -14,7 +14,7 @@ import bench.verify.TestSpec;
  * </pre>
  *
  * <p>Such a comment can add {@code --invariants raft} and {@code --power-loss} to the level's test, and pass arguments
- * to the nodes after {@code --}. All other options are ignored, because a program must not change its level's test.
+ * to the nodes after {@code --}. All other options are refused, because a program must not change its level's test.
  *
  * @param checksRaft     whether the header has {@code --invariants raft}
  * @param losesPower     whether the header has {@code --power-loss}

@@ -3,6 +3,7 @@ package bench.course;
 import module java.base;
 import bench.base.UsageException;
 import bench.base.shell.Arguments;
+import bench.base.text.Misspelling;
 import bench.program.BuildException;
 import bench.run.TestOption;
 
@@ -15,65 +16,59 @@ final class LevelHeaderReader {
     private static final String INVARIANTS = TestOption.INVARIANTS.toString();
     private static final String POWER_LOSS = TestOption.POWER_LOSS.toString();
 
-    /** The regex for a comment {@code // test LEVEL: CONTENT}, or the same after {@code #}. Group 1 is the content. */
-    private static final String COMMENT_FORMAT = "\\s*(?://|#)\\s*(?i:test %s):\\s*(%s)";
-
-    /** Content that has only arguments for the nodes, such as {@code -- 1740}. */
-    private static final String ONLY_NODE_ARGS = "--\\s.+";
-
-    /** Content that begins with an option, such as {@code --power-loss -- 1740}. */
-    private static final String BEGINS_WITH_OPTION = "-(?!-\\s).+";
-
-    /** Any number of words, each with the space after it, none of which is the separator {@code --}. */
-    private static final String WORDS_BEFORE_SEPARATOR = "(?:(?!--\\s)\\S++\\s++)*?";
-
-    private static final String SUPPORTED_OPTION = "(?:" + INVARIANTS + "|" + POWER_LOSS + ")";
-
-    /** What may follow the name of an option: nothing, or "=" or a space and then anything. */
-    private static final String REST_AFTER_OPTION = "(?:[=\\s].*)?";
-
     /**
-     * Matches content that mentions one of the two supported options before any {@code --}. For example, it matches
-     * {@code --rate 5 --power-loss}, but not {@code --rate 5 -- --power-loss}, where the option is meant for the nodes.
+     * The regex for a comment {@code // test LEVEL: CONTENT}, or the same after {@code #}. Group 1 is the content. It
+     * must begin with a hyphen, which tells it from prose. Before an option, the colon may be missing.
      */
-    private static final Pattern MENTIONS_SUPPORTED_OPTION =
-            Pattern.compile(WORDS_BEFORE_SEPARATOR + SUPPORTED_OPTION + REST_AFTER_OPTION);
+    private static final String COMMENT_FORMAT = "\\s*(?://|#)\\s*(?i:test\\s*%s)\\s*(?::|(?=--\\w))\\s*(-[-a-zA-Z].*)";
 
     private LevelHeaderReader() {}
 
-    /** Reads and combines the comments for one level in a source file. */
+    /**
+     * Reads and combines the comments for one level in a source file.
+     *
+     * @throws BuildException if a comment has anything but the two options and the nodes' arguments
+     */
     static LevelHeader read(String level, Path program) throws IOException {
+        requireKnownLevels(program);
         boolean checksRaft = false;
         Optional<String> powerLossPlace = Optional.empty();
         List<String> nodeArgs = new ArrayList<>();
-        for (OwnTest.Line line : OwnTest.linesInHead(program, commentPattern(level, BEGINS_WITH_OPTION))) {
-            // Skip an irrelevant line before splitting it into arguments, so that bad quoting in it is not an error.
-            if (!MENTIONS_SUPPORTED_OPTION.matcher(line.text()).matches()) {
-                continue;
-            }
-
+        for (OwnTest.Line line : OwnTest.linesInHead(program, Pattern.compile(COMMENT_FORMAT.formatted(level)))) {
             Arguments arguments = new Arguments(line.words());
-            boolean asksForRaft = asksForRaft(arguments, line.place());
-            boolean asksForPowerLoss = arguments.options().contains(POWER_LOSS);
-            if (asksForRaft) {
-                checksRaft = true;
-            }
-            if (asksForPowerLoss) {
+            checksRaft |= asksForRaft(arguments, line.place());
+            for (String option : arguments.without(INVARIANTS).options()) {
+                requirePowerLoss(option, line.place());
                 powerLossPlace = Optional.of(line.place());
             }
-            if (asksForRaft || asksForPowerLoss) {
-                nodeArgs.addAll(arguments.args());
-            }
+            nodeArgs.addAll(arguments.args());
         }
-
-        // A comment without options, such as "// test 3d: -- 100", can supply further arguments for the nodes.
-        List<String> withoutOptions = OwnTest.argumentsInHead(program, commentPattern(level, ONLY_NODE_ARGS));
-        nodeArgs.addAll(new Arguments(withoutOptions).args());
         return new LevelHeader(checksRaft, powerLossPlace.isPresent(), List.copyOf(nodeArgs), powerLossPlace);
     }
 
-    private static Pattern commentPattern(String level, String contentRegex) {
-        return Pattern.compile(COMMENT_FORMAT.formatted(level, contentRegex));
+    /** Refuses a comment such as {@code // test 7: --power-loss}, which no level would ever read. */
+    private static void requireKnownLevels(Path program) throws IOException {
+        String levels = Catalogue.levels().stream().map(Catalogue.Challenge::level).collect(Collectors.joining("|"));
+        String unknownLevel = "(?!(?:" + levels + ")\\b)\\d\\w?";
+        List<OwnTest.Line> lines =
+                OwnTest.linesInHead(program, Pattern.compile(COMMENT_FORMAT.formatted(unknownLevel)));
+        if (!lines.isEmpty()) {
+            String advice = "Name one level, as in: // test 7c: " + lines.getFirst().text();
+            throw new BuildException(lines.getFirst().place() + ": there is no such level. " + advice);
+        }
+    }
+
+    private static void requirePowerLoss(String option, String place) {
+        if (option.equals(POWER_LOSS)) {
+            return;
+        }
+        String rule =
+                "a level's header may have only --invariants raft, --power-loss, and the nodes' arguments after --";
+        String advice =
+                Misspelling.nearest(option, List.of(INVARIANTS, POWER_LOSS))
+                        .map("Did you mean %s?"::formatted)
+                        .orElse("For other options, use maelstrom test");
+        throw new BuildException("%s: %s is not allowed; %s. %s".formatted(place, option, rule, advice));
     }
 
     /**
@@ -85,7 +80,7 @@ final class LevelHeaderReader {
     private static boolean asksForRaft(Arguments arguments, String place) {
         boolean hasOption = !arguments.without(INVARIANTS).equals(arguments);
         if (!hasOption) {
-            return false; // the line may still mention the option, inside a quoted argument
+            return false;
         }
 
         String value = arguments.value(INVARIANTS).orElse("");

@@ -36,13 +36,11 @@ class LevelHeaderTest {
                     "# test 7c: --invariants=raft -- a b"                  | true  | a b
                     // test 7c: -- a;// test 7c: --invariants raft         | true  | a
                     // test 7c: --invariants raft;// test 7c: -- a         | true  | a
-                    // test 7c: --rate fast \\;// --invariants raft -- a   | true  | a
                     // test 7c: -- --invariants raft                       | false | --invariants raft
+                    // test 7c: --invariants \\;// raft -- a              | true  | a
+                    //Test 7c --invariants raft                            | true  |
+                    // test 7d: --rate 5                                   | false |
                     // test 7d: --invariants raft                          | false |
-                    // test 7c: --rate 5 -- a                              | false |
-                    // test 7c: --rate 'five -- --invariants raft          | false |
-                    // test 7c: --rate 5 # --invariants raft               | false |
-                    // test 7c: --rate 5 \\;// test 7c: -- a               | false | a
                     // test 7c: fails with --invariants raft               | false |
                     """)
     void onlyThatOptionAndTheArgumentsCount(String lines, boolean checksRaft, String args) throws IOException {
@@ -65,11 +63,24 @@ class LevelHeaderTest {
                 "--invariants",
                 "--invariants=",
                 "--invariants -- raft",
-                "--invariants 'raft"
+                "--invariants 'raft",
+                "--powerloss",
+                "--power-loss=false",
+                "--invariant raft",
+                "--rate 5 -- a",
+                "--nemesis kill --power-loss",
+                "--other-runs 500"
             })
-    void aBadValueIsRefusedWithItsPlace(String options) {
+    void aBadOptionOrValueIsRefusedWithItsPlace(String options) {
         String message = assertThrows(BuildException.class, () -> read(";// test 7c: " + options)).getMessage();
         assertTrue(message.startsWith("node.py, line 2") && !message.contains("\n"), message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7", "7x", "12"})
+    void aHeaderForALevelThatDoesNotExistIsRefused(String level) {
+        BuildException refusal = assertThrows(BuildException.class, () -> read("# test " + level + ": --power-loss"));
+        assertTrue(refusal.getMessage().startsWith("node.py, line 1: there is no such level"), refusal::getMessage);
     }
 
     @Test

@@ -142,6 +142,9 @@ public final class CompareCommand extends Subcommand {
     /** Runs a node on the real Maelstrom and on the bench, and collects both judgements. */
     private Comparison compare(Subject subject) throws IOException, InterruptedException {
         TestOptions options = TestCommand.parse(subject.test().all());
+        List<String> unused = TestCommand.optionsThatChooseRuns(subject.test().all());
+        require(unused.isEmpty(), "%s: compare cannot use %s from the test line. Its number of runs is set by --runs"
+                .formatted(subject.name(), String.join(", ", unused)));
         Request request = Request.of(ShellWords.join(List.of(subject.file().toString())), cli.engines.builder(),
                 subject.test().args(), options);
         Optional<String> refusal = cli.engines.sim().refusal(request);

@@ -43,8 +43,8 @@ public final class HuntOptions {
             + FIXED_SEED + " where the variable CI is set.")
     private Long searchSeed;
 
-    @Option(names = "--grade", hidden = true, description = OURS + "Grades a submission: the search has a fixed seed, "
-            + "can fail the test before upstream Maelstrom runs, and remembers no failure.")
+    @Option(names = "--grade", hidden = true, description = OURS + "Grades a submission: endless traffic fails the "
+            + "test, and the search has a fixed seed and remembers no failure.")
     private boolean grade;
 
     @Option(names = "--check-determinism", description = OURS + "Runs the same seed in two JVMs, and compares the "
@@ -139,14 +139,6 @@ public final class HuntOptions {
         return grade || isPipeline ? all.withSeed(FIXED_SEED).thorough() : all;
     }
 
-    /** Refuses options that would have no effect beside the others. */
-    public void check(Optional<String> singleRun) {
-        require(searchSeed == null || !once && singleRun.isEmpty(),
-                "--search-seed repeats a search, and with " + singleRun.orElse("--once") + " there is none");
-        require(!checkDeterminism || seeds == null && !exhaustive, "--check-determinism compares two runs of one "
-                + "--seed, so it cannot be combined with " + ofMany().orElse(""));
-    }
-
     public Set<String> names() {
         return spec.optionsMap().keySet();
     }
@@ -161,7 +153,7 @@ public final class HuntOptions {
 
     /** The stdout of a shard is JSON, so nothing else may be printed there. */
     public boolean isShard() {
-        return shard != null;
+        return shard != null && seeds != null;
     }
 
     /** The option that makes a run something other than its test, if there is one. */
@@ -172,8 +164,6 @@ public final class HuntOptions {
     /** Empty if the runs of the scenario are not all to be played. */
     public Optional<Bounds> exhaustive() {
         if (!exhaustive) {
-            require(bound == null && exhaustiveSeconds == null,
-                    "--bound and --exhaustive-time need --exhaustive");
             return Optional.empty();
         }
         require(seeds == null && !shrink && !debug,
@@ -206,8 +196,6 @@ public final class HuntOptions {
     /** The seeds to run, or the share of this machine; empty for a single run. */
     public Optional<Seeds> seeds() {
         if (seeds == null) {
-            require(shard == null && !keepGoing,
-                    "--shard and --keep-going need --seeds, as in --seeds 1..1000");
             return Optional.empty();
         }
         require(!debug, "--seeds and --debug: a debugger needs a single run");

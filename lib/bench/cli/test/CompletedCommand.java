@@ -30,6 +30,7 @@ final class CompletedCommand {
     private final Context context;
     private final Validation validation;
     private final String name;
+    private final Set<String> ineffectiveOptions;
 
     /** @param name the name of the test in result files */
     CompletedCommand(RootCommand cli, Validation validation, String name, InputCompleter.Completed completed) {
@@ -39,6 +40,7 @@ final class CompletedCommand {
         this.context = cli.context;
         this.validation = validation;
         this.name = name;
+        this.ineffectiveOptions = completed.ineffective();
     }
 
     /** Whether the user has asked for {@code --debug}, but this JVM was started without the debug agent. */
@@ -95,7 +97,7 @@ final class CompletedCommand {
 
     /**
      * Returns the typed arguments that define a single run. That leaves out the options that choose among runs or
-     * investigate one (except {@code --scenario}), the engine, and Jepsen's ignored options.
+     * investigate one (except {@code --scenario}), the engine, and the options without effect.
      *
      * @param alsoOmitted further options to leave out
      */
@@ -105,6 +107,7 @@ final class CompletedCommand {
         omitted.add("--engine");
         omitted.addAll(List.of(alsoOmitted));
         omitted.addAll(input.flags.ignored.givenNames());
+        omitted.addAll(ineffectiveOptions); // such as a level's faults beside a scenario
         return input.flags.test.withNodesListed(input.typedArguments).without(omitted, validation::takesValue);
     }
 }

@@ -22,6 +22,14 @@ public final class TestCommand extends Subcommand {
         return invocation.reportingErrors(invocation::name, () -> invocation.test(UnaryOperator.identity()));
     }
 
+    /** Returns those options of a test line that choose runs, such as {@code --other-runs}, and define no run. */
+    public static List<String> optionsThatChooseRuns(List<String> words) {
+        TestFlags flags = new TestFlags();
+        flags.parser().parseArgs(words.toArray(String[]::new));
+        return flags.parsedNames().stream()
+                .filter(name -> name.equals("--test-count") || flags.search.names().contains(name)).toList();
+    }
+
     /** Unlike {@code CommandReader}, this takes all that a test line may have, such as {@code --engine}. */
     public static TestOptions parse(List<String> words) {
         TestFlags flags = new TestFlags();

@@ -100,6 +100,21 @@ final class TestFlags {
         return flags;
     }
 
+    /** Whether an option without a default has a value, which {@link #fillMissingFrom} may have copied. */
+    boolean has(String flag) {
+        Object value = spec.findOption(flag).getValue();
+        return value != null && !value.equals(false) && !value.equals("");
+    }
+
+    /** Returns the long names of the options in the arguments that were parsed. A switch that is off is left out. */
+    List<String> parsedNames() {
+        return spec.options().stream()
+                .filter(option -> !option.originalStringValues().isEmpty())
+                .map(OptionSpec::longestName)
+                .filter(this::has)
+                .toList();
+    }
+
     /**
      * Copies the options that a file has and that the user has not typed. The options in {@link #test} are left out,
      * because {@link TestArguments#over} merges their values.

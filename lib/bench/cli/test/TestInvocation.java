@@ -7,6 +7,7 @@ import bench.base.shell.Arguments;
 import bench.cli.RootCommand;
 import bench.cli.Subcommand;
 import bench.cli.options.Validation;
+import bench.cli.test.InputCompleter.Purpose;
 import bench.program.ShellWords;
 import bench.report.StoredRun;
 import bench.verify.TestResult;
@@ -62,7 +63,6 @@ final class TestInvocation {
         input.flags.search.ofMany().ifPresent(input.flags.output::refuseResultFilesWith);
         input.flags.output.checkResultFiles();
         try {
-            input.flags.search.check(input.optionThatDisablesSearch(input.simOnlyOption()));
             return action.run();
         } catch (IOException | RuntimeException e) {
             input.flags.output.writeResultFiles(context, resultOfError(name.get(), e));
@@ -85,7 +85,7 @@ final class TestInvocation {
      * @param grading adds to the test what a level requires beyond its options
      */
     int test(UnaryOperator<TestSpec> grading) throws IOException, InterruptedException {
-        return new TestDispatcher(completeWithDefaults(), service, grading).run();
+        return new TestDispatcher(completeWithDefaults(Purpose.TEST), service, grading).run();
     }
 
     /**
@@ -94,11 +94,12 @@ final class TestInvocation {
      * @param stored the run that the options come from; empty if the user has typed them
      */
     int explain(Optional<StoredRun> stored) throws IOException, InterruptedException {
-        return new WhyRunner(completeWithDefaults(), service).run(stored);
+        Purpose purpose = stored.isPresent() ? Purpose.WHY_OF_STORED_RUN : Purpose.WHY;
+        return new WhyRunner(completeWithDefaults(purpose), service).run(stored);
     }
 
-    private CompletedCommand completeWithDefaults() throws IOException {
-        InputCompleter.Completed completed = new InputCompleter(input, validation).complete();
+    private CompletedCommand completeWithDefaults(Purpose purpose) throws IOException {
+        InputCompleter.Completed completed = new InputCompleter(input, validation, purpose).complete();
         input.flags.output.checkResultFiles(); // a scenario or a test line may have named further files
         return new CompletedCommand(cli, validation, name(), completed);
     }

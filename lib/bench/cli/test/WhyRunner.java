@@ -36,7 +36,6 @@ final class WhyRunner {
     int run(Optional<StoredRun> stored) throws IOException, InterruptedException {
         HuntOptions search = input.flags.search;
         Optional<String> simOnly = Optional.of("why");
-        search.check(input.optionThatDisablesSearch(simOnly));
         require(!input.flags.watch, "--watch cannot be combined with why");
 
         TestSpec spec = command.buildSpec(simOnly).askingForShrink();
