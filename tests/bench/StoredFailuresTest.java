@@ -93,7 +93,7 @@ class StoredFailuresTest {
         Files.writeString(memory.resolve("3b.command"), "test -w broadcast --node-count 2 --time-limit 2 --seed 4\n");
         String level = LEVEL.replace("3c", "3b");
 
-        assertTrue(run(0, level).contains("remembered scenario still fails"));
+        assertTrue(run(1, level).contains("still fails: .maelstrom-failures/flooding.java/3b.scenario"));
         assertTrue(Files.readString(scenario).contains(LABEL));
 
         fix("flooding.java");

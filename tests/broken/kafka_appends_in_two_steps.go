@@ -55,8 +55,10 @@ func answer(r request) {
 		write(r.Body.Key, r.Body.Msg)
 	case "poll":
 		reply["msgs"] = poll(r.Body.Offsets)
-	case "list_committed_offsets":
-		reply["offsets"] = map[string]int{} // clients begin at 0
+	case "commit_offsets", "list_committed_offsets":
+		if committed := commit(r.Body.Offsets); r.Body.Offsets == nil {
+			reply["offsets"] = committed
+		}
 	}
 	line, _ := json.Marshal(map[string]any{"src": r.Dest, "dest": r.Src, "body": reply})
 	fmt.Println(string(line))
@@ -69,4 +71,22 @@ func main() {
 			go answer(r)
 		}
 	}
+}
+
+var commits = map[string]int{}
+
+// commit records these offsets, and returns a copy of all committed offsets.
+func commit(offsets map[string]int) map[string]int {
+	lock.Lock()
+	defer lock.Unlock()
+	for key, offset := range offsets {
+		if offset >= commits[key] {
+			commits[key] = offset
+		}
+	}
+	all := map[string]int{}
+	for key, offset := range commits {
+		all[key] = offset
+	}
+	return all
 }

@@ -44,8 +44,6 @@ class ExamplesTest extends ScriptPromise {
             leader      | 3  | -w lin-kv --node-count 3 --concurrency 2n --nemesis partition --nemesis-interval 5
             majority    | 3  | -w lin-kv --node-count 3 --concurrency 2n --nemesis kill,partition --nemesis-interval 5
             write_ahead | 30 | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis kill,partition
-            raft        | 20 | -w lin-kv --node-count 3 --nemesis kill,partition --nemesis-interval 7
-            raft        | 20 | -w lin-kv --node-count 5 --nemesis kill,partition --nemesis-interval 5
             raft        | 10 | -w lin-kv --node-count 3 --nemesis pause,loss,duplicate,reorder --nemesis-interval 5
             list_append | 20 | -w txn-list-append --node-count 2 --rate 100 --time-limit 10 --nemesis partition
             list_append | 20 | -w txn-list-append --node-count 3 --latency 10 --nemesis kill,partition \
@@ -68,6 +66,18 @@ class ExamplesTest extends ScriptPromise {
     @CsvSource(delimiter = '|', textBlock = TESTS)
     void isValidWithMoreSeeds(String name, int seeds, String options) {
         scripts.assertValid(name, words(options), 2, seeds);
+    }
+
+    /** It has no disk, so it stops for good if a majority is killed. It must still give no wrong reply. */
+    @ParameterizedTest
+    @CsvSource({"3, 7", "5, 5"})
+    void raftStaysSafeUnderKills(int nodes, int interval) {
+        String options = "-w lin-kv --node-count %d --nemesis kill,partition --nemesis-interval %d";
+        for (int seed = 1; seed <= 20; seed++) {
+            Scripts.Run run = scripts.run("raft", words(options.formatted(nodes, interval)), seed);
+            assertTrue(Set.of("failed-requests").containsAll(run.outcome().reason().anomalies()), "seed " + seed);
+            assertTrue(run.ending().isJudged(), "seed " + seed);
+        }
     }
 
     @Test

@@ -10,27 +10,32 @@ import bench.search.swarm.IdEntropyEstimator;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 
-// Gives each correct node the quiet run of its level, and a whole search with each of the first seeds, one by default.
+// Gives each correct node its quiet run, and a whole search with each of the first seeds, one by default.
 // No run may fail, or warn of an exception that only its wording excuses. For each that does, this prints the command
 // that repeats it, and exits with 1.
 //
-//     lib/bin/jbang tests/tools/Run.java Acquittals [--seeds N] [runs] [folders and files ...]
+//     lib/bin/jbang tests/tools/Run.java Acquittals [--seeds N] [--plain] [runs] [folders and files ...]
 //
 // By default, it takes the solutions, lib/records, lib/examples and tests/good, each node at each of its levels. An
 // example that is wrong on purpose needs a header line that begins with `// Buggy: `, and is then left out.
+//
+// With --plain, each node gets four tests without requirements instead, each with its official run: the options of its
+// level, and the same with more load, with more latency, and with more nodes.
 //
 // A search keeps to its budget, as in `maelstrom challenge`. With a number of runs, it makes all runs of its plan and
 // at least that many, whatever they cost. Each processor searches one node at a time.
 
 int seeds;
 OptionalInt runs;
+boolean isPlain;
 
-/** @param quietRun empty for a node without a level */
-record Results(Optional<RunResult> quietRun, List<SwarmResult> searches) { }
+/** @param failedRuns the quiet runs, and with --plain the official runs, that have failed */
+record Results(List<RunResult> failedRuns, List<SwarmResult> searches) { }
 
 void main(String... args) throws Exception {
     ToolArguments arguments = new ToolArguments(args);
     seeds = arguments.takeOption("--seeds", 1);
+    isPlain = arguments.takeSwitch("--plain");
     runs = arguments.takeNumber();
     List<NodeAtLevel> nodes = NodeAtLevel.correctIn(arguments.restOr(List.of()));
     ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors(),
@@ -48,15 +53,31 @@ void main(String... args) throws Exception {
 
 Results searchWithEachSeed(NodeAtLevel node) throws IOException, InterruptedException {
     BuiltNode built = build(node);
-    List<SwarmResult> results = new ArrayList<>();
-    for (int seed = 1; seed <= seeds; seed++) {
-        results.add(search(built, node.test().withSeed(seed)));
+    List<RunResult> singleRuns = new ArrayList<>();
+    List<SwarmResult> searches = new ArrayList<>();
+    for (TestOptions test : isPlain ? plainTests(node.test()) : List.of(node.test())) {
+        for (int seed = 1; seed <= seeds; seed++) {
+            searches.add(search(built, test.withSeed(seed)));
+        }
+        if (test.without().isEmpty()) {
+            singleRuns.add(built.run(test.quietRun()));
+        }
+        if (isPlain) {
+            singleRuns.add(built.run(test));
+        }
     }
-    return new Results(node.challenge().map(_ -> built.run(quietRun(node.test()))), results);
+    return new Results(singleRuns.stream().filter(run -> run.ending().isFailure()).toList(), searches);
 }
 
-TestOptions quietRun(TestOptions official) {
-    return official.withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true);
+/** A node for a single-node level is not designed for more nodes, and gets more clients instead. */
+List<TestOptions> plainTests(TestOptions level) {
+    TestOptions plain = level.reset(TestOption.REQUIRE).withoutLimits();
+    int nodes = plain.get(TestOption.NODE_COUNT);
+    int clients = plain.settings().ownClients();
+    TestOptions busy = plain.shortened(5).with(TestOption.RATE, 5 * plain.rate());
+    TestOptions distant = plain.with(TestOption.LATENCY, plain.latency().meanMillis() + 20);
+    TestOptions large = nodes == 1 ? plain.withClients(5 * clients) : plain.with(TestOption.NODE_COUNT, nodes + 2);
+    return List.of(plain, busy, distant, large);
 }
 
 /** All nodes share one builder. */
@@ -68,19 +89,17 @@ synchronized BuiltNode build(NodeAtLevel node) throws IOException {
 boolean report(NodeAtLevel node, Results all) throws IOException {
     List<SwarmResult> results = all.searches();
     long failed = results.stream()
-            .filter(result -> result.showsBug() || result.firstWarning().isPresent()
-                    || result.runWithToleratedException().isPresent()
-                    || result.validRuns() == 0).count();
+            .filter(result -> result.showsBug() || result.validRuns() == 0
+                    || !isPlain && result.runWithToleratedException().isPresent()).count();
     IO.println("| %s | %s | %d | %d/%d |".formatted(node.file(), node.level(),
-            results.stream().mapToInt(SwarmResult::endedRuns).sum(), failed, seeds));
+            results.stream().mapToInt(SwarmResult::endedRuns).sum(), failed, results.size()));
     for (SwarmResult result : results) {
         printFailures(node, result);
     }
-    if (all.quietRun().orElse(null) instanceof RunResult quiet && quiet.ending().isFailure()) {
-        printFailure(node, quiet);
-        return false;
+    for (RunResult run : all.failedRuns()) {
+        printFailure(node, run);
     }
-    return failed == 0;
+    return failed == 0 && all.failedRuns().isEmpty();
 }
 
 SwarmResult search(BuiltNode node, TestOptions official) throws InterruptedException {
@@ -92,11 +111,10 @@ SwarmResult search(BuiltNode node, TestOptions official) throws InterruptedExcep
 }
 
 void printFailures(NodeAtLevel node, SwarmResult result) throws IOException {
-    for (SwarmResult.Failure failure
-            : Stream.concat(result.failures().stream(), result.firstWarning().stream()).toList()) {
+    for (SwarmResult.Failure failure : result.failures()) {
         printFailure(node, failure.run().result());
     }
-    if (result.runWithToleratedException().isPresent()) {
+    if (!isPlain && result.runWithToleratedException().isPresent()) {
         IO.println("Only its wording excuses an exception in this run:");
         printFailure(node, result.runWithToleratedException().get());
     }

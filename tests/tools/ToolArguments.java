@@ -18,6 +18,10 @@ final class ToolArguments {
         return takeNumberAt(index).orElseThrow(() -> new IllegalArgumentException(flag + " needs a positive number"));
     }
 
+    boolean takeSwitch(String flag) {
+        return rest.remove(flag);
+    }
+
     OptionalInt takeNumber() {
         return takeNumberAt(0);
     }

@@ -13,14 +13,9 @@ public final class DurabilityChecker {
 
     private DurabilityChecker() {}
 
-    /**
-     * Finds a register that existed, and was missing later. That is always a bug, because no workload deletes a key.
-     *
-     * @param readsProve whether a successful read proves that a key exists, as an acknowledged write does. This matters
-     *                   if the write has timed out
-     */
-    public static Optional<Violation> forgotten(History history, boolean readsProve) {
-        return new ForgottenKeyChecker(history, readsProve).check();
+    /** Finds a register that existed, and was missing later. That is always a bug, as no workload deletes a key. */
+    public static Optional<Violation> forgotten(History history) {
+        return new ForgottenKeyChecker(history).check();
     }
 
     /**

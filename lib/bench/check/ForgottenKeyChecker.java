@@ -18,9 +18,6 @@ final class ForgottenKeyChecker {
 
     private final History history;
 
-    /** Whether a successful read is a witness, as an acknowledged write is. */
-    private final boolean readsProveExistence;
-
     /** The latest acknowledged write of each key, or else the first read that found the key. */
     private final Map<Object, Op> witnessByKey = new HashMap<>();
 
@@ -46,9 +43,8 @@ final class ForgottenKeyChecker {
         }
     }
 
-    ForgottenKeyChecker(History history, boolean readsProve) {
+    ForgottenKeyChecker(History history) {
         this.history = history;
-        this.readsProveExistence = readsProve;
     }
 
     /** Returns a violation that shows the first forgotten key, and names the others. */
@@ -89,7 +85,7 @@ final class ForgottenKeyChecker {
         boolean isWrite = !end.f().equals("read");
         if (isWrite) {
             witnessByKey.put(key, end);
-        } else if (readsProveExistence && !foundNothing(end)) {
+        } else if (!foundNothing(end)) {
             witnessByKey.putIfAbsent(key, end);
         }
     }

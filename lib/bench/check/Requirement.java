@@ -4,7 +4,8 @@ import module java.base;
 
 /**
  * A property that a test can require of the nodes, in addition to what upstream Maelstrom checks. Levels and the option
- * {@code --require} choose these. A violation fails a test that has the requirement, and is a warning in other tests.
+ * {@code --require} choose these. A violation fails a test that has the requirement. In other tests, it is a warning if
+ * it may be only slowness.
  */
 public enum Requirement {
     LIVENESS("Without faults, and after recovery, the nodes serve every kind of request."),

@@ -44,7 +44,7 @@ public final class ClosingAudit {
     private Consumer<Result> done;
 
     /**
-     * @param violations count only in a test that requires safety
+     * @param violations the violations of safety
      * @param answers    what each node has read, to compare it with another audit
      */
     public record Result(Map<String, Verdict> verdicts, List<Violation> violations, Set<String> answers,

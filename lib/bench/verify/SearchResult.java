@@ -33,16 +33,10 @@ public record SearchResult(
      *
      * @param ended   all runs, including those that were stopped early
      * @param judged  the runs that got a verdict
-     * @param warning the judged runs that failed, but only count as a warning
      */
-    public record RunCounts(int ended, int judged, int warning) {
+    public record RunCounts(int ended, int judged) {
 
-        static final RunCounts NONE = new RunCounts(0, 0, 0);
-
-        /** Returns how many runs were checked and had no wrong answer. Only correct if the search shows no bug. */
-        public int withoutWrongAnswer() {
-            return judged - warning;
-        }
+        static final RunCounts NONE = new RunCounts(0, 0);
     }
 
     /** Returns the result of a search that has not begun. */
@@ -57,7 +51,7 @@ public record SearchResult(
 
     /** Returns a copy whose counts, evidence and failure are those of these randomized runs. */
     public SearchResult withSwarm(SwarmResult result) {
-        RunCounts newCounts = new RunCounts(result.endedRuns(), result.judgedRuns(), result.warnings().size());
+        RunCounts newCounts = new RunCounts(result.endedRuns(), result.judgedRuns());
         List<Finding> newEvidence = result.evidence().stream().toList();
         Optional<RecordedRun> newFailure = result.failure().map(SwarmResult.Failure::run);
         return new SearchResult(seed, newCounts, Optional.of(result), races, newEvidence, remembered, newFailure);

@@ -33,8 +33,8 @@ public sealed interface TestEvent {
     /** A run has added an event to its journal. Sent only if the test has a logging flag, such as for stderr. */
     record Recorded(long nanos, Event event) implements TestEvent {}
 
-    /** Upstream Maelstrom has written these bytes to its stdout, or to its stderr if {@code isError} is true. */
-    record UpstreamOutput(byte[] bytes, boolean isError) implements TestEvent {}
+    /** Upstream Maelstrom has printed these bytes, and has left no folder in which to keep them. */
+    record UpstreamOutput(byte[] bytes) implements TestEvent {}
 
     /** In the quiet run with which a level begins, all replies have matched the workload's model. */
     record ModelMatched(long requests) implements TestEvent {}

@@ -12,8 +12,5 @@ public enum WorkloadRule {
      * The final polls of the Kafka workload commit nothing. Their commits would otherwise restore the lost commits that
      * the audit of commits looks for.
      */
-    READ_ONLY_FINAL_POLLS,
-
-    /** A successful read proves that its key exists, just as an acknowledged write does. */
-    READS_PROVE_KEYS
+    READ_ONLY_FINAL_POLLS
 }

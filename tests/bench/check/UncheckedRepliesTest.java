@@ -1,9 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.ReadChecker;
-import bench.check.Status;
 import bench.check.Violation;
 import bench.check.kafka.CommittedOffsetsChecker;
 import bench.history.Event;
@@ -135,7 +133,7 @@ class UncheckedRepliesTest {
     }
 
     @Test
-    void aNodeThatDropsCommitsIsValidWithAWarning(@TempDir Path folder) throws IOException {
+    void aNodeThatDropsCommitsFails(@TempDir Path folder) throws IOException {
         Path script =
                 Files.writeString(
                         folder.resolve("script.java"),
@@ -163,8 +161,7 @@ class UncheckedRepliesTest {
                         "20");
         assertEquals("", scripts.run("script", test, 1).outcome().warning());
         Scripts.Run dropping = scripts.run("script", test, List.of("drop"), 1);
-        assertEquals(Status.VALID, dropping.ending());
-        assertTrue(dropping.outcome().warning().contains("committed offset"), dropping.outcome().warning());
+        assertEquals("invalid: lost-commit", dropping.outcome().reason().toString());
     }
 
     @ParameterizedTest

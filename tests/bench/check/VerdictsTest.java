@@ -98,7 +98,7 @@ class VerdictsTest {
                 Map.of(),
                 Stream.of(
                                 DurabilityChecker.leftOver(history, accesses),
-                                DurabilityChecker.forgotten(history, false),
+                                DurabilityChecker.forgotten(history),
                                 DurabilityChecker.nothingRead(history, accesses).filter(_ -> hasTransactions))
                         .flatMap(Optional::stream)
                         .toList());

@@ -66,7 +66,7 @@ class FindingsTest {
                         Finding.of(Code.EXCEPTION).with(Finding.Severity.ERROR),
                         Finding.of(Code.FAILED_TEST),
                         Finding.of(Code.SECOND_REPLY),
-                        Finding.of(Code.FAILS_IN_SIMULATION),
+                        Finding.of(Code.REMEMBERED_SCENARIO_FAILS),
                         Finding.of(Code.BENCH_LATE));
         Explanations findings = Explanations.of(ranked.reversed());
         assertEquals(ranked, findings.ranked().stream().map(Explanation::finding).toList());
@@ -107,9 +107,9 @@ class FindingsTest {
 
     @Tag("slow")
     @Test
-    void aPlainTestKeepsItsVerdictAndWarnsLast() throws IOException {
-        echo("if (++count > 7) throw new IllegalStateException(\"worn out\");");
-        Shell.Result result = maelstrom("test -w echo --bin node.java --node-count 1 --time-limit 10");
+    void aPlainTestPassesANodeThatServesAgainAndWarnsLast() throws IOException {
+        echo("if (++count % 7 == 0) throw new IllegalStateException(\"worn out\");");
+        Shell.Result result = maelstrom("test -w echo --bin node.java --node-count 1 --time-limit 10 --once");
         assertEquals(0, result.status(), result.out());
         List<String> lines = result.out().lines().toList().reversed();
         assertTrue(lines.get(1).startsWith("Everything looks good"), result.out());

@@ -74,7 +74,7 @@ if (adds == 50) throw cancelled                             | invalid: failed-ha
 if (adds == 50) throw new TimeoutException()                | invalid: failed-handler
 if (adds == 50) { node.sleep(1); throw cancelled; }         | valid
 if (adds == 50) { node.linKv().write(1, 0L); throw cancelled; } | valid
-if (adds == 50) return new ReadOk(0)                        | invalid: failed-handler
+if (adds == 50) return new ReadOk(0)                        | invalid: failed-handler, unusable-reply
 if (adds > 50) throw busy                                   | invalid: failed-requests
 if (adds > 50) return null                                  | invalid: no-answers
 if (adds == 50) return new AddOk()                          | invalid: lost

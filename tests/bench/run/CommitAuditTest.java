@@ -42,7 +42,7 @@ void main(String[] args) {
         scripts = Scripts.compile(List.of(script, Shell.home().resolve("tests/broken/Logs.java")), folder);
     }
 
-    /** Only a test that requires safety has the audit. */
+    /** A test without requirements waits as long as a node makes progress. */
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
@@ -52,7 +52,8 @@ void main(String[] args) {
                     lags 35;    --require safety;              invalid: lost-commit
                     lags 35;    --require safety --allow-slow; valid
                     lags 999;   --require safety --allow-slow; invalid: lost-commit
-                    lags 999;   --require liveness;            valid
+                    lags 999;   --seed 1;                      invalid: lost-commit
+                    lags 25;    --seed 1;                      valid
                     refuses 25; --require safety;              valid
                     crawls;     --require safety;              valid
                     crawls 999; --require safety;              invalid: lost-commit

@@ -85,8 +85,8 @@ class WriteCyclesTest {
     }
 
     @Test
-    void aTestWithoutRequirementsKeepsTheVerdictOfUpstream() {
-        assertEquals("valid", reason(run(scripts, BUGGY, "--nodes n0,n1", CROSSING)));
+    void aTestWithoutRequirementsFailsToo() {
+        assertEquals("invalid: G0", reason(run(scripts, BUGGY, "--nodes n0,n1", CROSSING)));
     }
 
     @Test

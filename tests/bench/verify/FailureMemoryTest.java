@@ -125,9 +125,26 @@ class FailureMemoryTest {
         assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains(FIXED));
     }
 
+    @Test
+    void aScenarioThatLeavesTheFixTooLittleTimeIsOnlyAWarning() throws IOException {
+        write("broadcast.java");
+        Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
+        Files.writeString(kept.resolve("3b.command"), SAVED_RUN);
+        Files.writeString(
+                kept.resolve("3b.scenario"),
+                """
+                test -w broadcast --nodes n0,n1,n2,n3,n4 --latency 12000 --seed 1
+                ----
+                20 s  n1 broadcast 0
+                30 s  n1 read nil :final?
+                30.5 s  n2 read nil :final?
+                """);
+        assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains(SCENARIO_FAILS));
+    }
+
     /** The fix tells only half of the peers, and so needs more nodes than the bug did. */
     @Test
-    void aScenarioWithTooFewNodesForTheFixWarnsOnlyWhileItsBugIsThere() throws IOException {
+    void aScenarioWithTooFewNodesForTheFixFailsOnlyWhileItsBugIsThere() throws IOException {
         write("lib/examples/flooding.java");
         Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
         Files.writeString(kept.resolve("3b.command"), SAVED_RUN);
@@ -141,7 +158,7 @@ class FailureMemoryTest {
                 4 s  heal
                 31 s  n1 read nil :final?
                 """);
-        assertTrue(run(0, "challenge 3b node.java --other-runs 1").contains(SCENARIO_FAILS));
+        assertTrue(run(1, "challenge 3b node.java --other-runs 1").contains(STILL_FAILS));
 
         Files.copy(Shell.home().resolve("tests/broken/RingMessages.java"), folder.resolve("RingMessages.java"));
         write("tests/good/broadcast_around_a_ring.java");

@@ -68,10 +68,10 @@ class StuckNodesTest {
     }
 
     @Test
-    void aSweepFailsItAndAPlainTestKeepsUpstreamsVerdict() {
+    void aSweepAndAPlainTestFailIt() {
         run(1, TEST + "stuck.java --seeds 1..3");
         String plain = run(1, TEST.replace("--require liveness ", "") + "stuck.java --seed 1").out();
-        assertTrue(plain.contains("Invalid: never-succeeded\n"), plain);
+        assertTrue(plain.contains("Invalid: never-succeeded, failed-requests\n"), plain);
     }
 
     @Test

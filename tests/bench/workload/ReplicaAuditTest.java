@@ -15,6 +15,7 @@ import bench.workload.Transactions;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** After a quiet period every node is asked for every key, and all answers must agree. */
@@ -47,26 +48,38 @@ class ReplicaAuditTest {
         assertEquals(Status.VALID, FakeNode.run(test, () -> register(steps -> count[0]++ % 3 == 0)).ending());
         assertEquals(Status.VALID, FakeNode.run(test, () -> register(steps -> steps > 4)).ending());
         count[0] = 0;
+        FakeNode.Behaviour correct = register(_ -> false);
         Scripts.Run deaf = FakeNode.run(test, () -> (node, message) -> {
             if (count[0]++ == 200) {
                 node.print("");
             }
-            register(steps -> false).on(node, message);
+            correct.on(node, message);
         });
-        assertEquals(Status.VALID, deaf.ending(), () -> deaf.complaints().toString());
+        assertEquals("invalid: deaf-node", deaf.outcome().reason().toString());
         Finding note = deaf.outcome().findings(Finding.Kind.CAVEAT).getFirst();
         assertEquals("audit-unanswered", note.code());
         assertEquals(List.of("n0"), note.nodes());
     }
 
-    /** A node whose reads return null, which read-committed allows. Some transactions are aborted. */
+    /** A single node that stores its registers. Some transactions are aborted. */
     private static FakeNode.Behaviour register(IntPredicate aborts) {
+        Map<JsonNode, JsonNode> values = new HashMap<>();
         return (node, message) -> {
-            if (FakeNode.type(message).equals("txn")) {
-                JsonNode txn = message.at("/body/txn");
-                node.reply(message, aborts.test(txn.size()) ? "{'type': 'error', 'code': 30, 'text': 'aborted'}"
-                        : "{'type': 'txn_ok', 'txn': " + txn + "}");
+            if (!FakeNode.type(message).equals("txn")) {
+                return;
             }
+            JsonNode txn = message.at("/body/txn");
+            if (aborts.test(txn.size())) {
+                node.reply(message, "{'type': 'error', 'code': 30, 'text': 'aborted'}");
+                return;
+            }
+            for (JsonNode step : txn) {
+                if (step.get(0).asString().equals("w")) {
+                    values.put(step.get(1), step.get(2));
+                }
+                ((ArrayNode) step).set(2, values.get(step.get(1)));
+            }
+            node.reply(message, "{'type': 'txn_ok', 'txn': " + txn + "}");
         };
     }
 

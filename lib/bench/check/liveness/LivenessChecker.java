@@ -7,6 +7,7 @@ import bench.check.KeyAccess;
 import bench.check.Violation;
 import bench.history.History;
 import bench.history.Op;
+import bench.history.OpError;
 
 /**
  * Finds nodes that keep failing requests although no fault hinders them. Upstream Maelstrom asks only that each kind of
@@ -79,13 +80,27 @@ public final class LivenessChecker {
      */
     public Optional<Violation> violation(boolean isStressed) {
         List<Violation> violations = new ArrayList<>();
-        for (List<Attempt> group : Attempt.groupBy(unexcused, attempt -> List.of(attempt.node(), attempt.kind()))) {
+        for (List<Attempt> group : unexcusedByNodeAndKind()) {
             findFrequentFailures(group, isStressed).or(() -> findOutage(group)).ifPresent(violations::add);
         }
         if (violations.isEmpty()) {
             return new FinalReadChecker(coordination, isStressed).findViolation(attempts, unexcused);
         }
         return violations.stream().min(Comparator.comparingInt(violation -> violation.operations().getFirst().index()));
+    }
+
+    /** Whether an error is a node's deliberate answer that it cannot serve a request just now. */
+    public static boolean isRefusal(OpError error) {
+        return error instanceof OpError.Reply && Attempt.isTimeoutOrRefusal(error);
+    }
+
+    /** Whether a node has stopped serving one kind of request, and has not begun again by the end of the run. */
+    public boolean findsOutage() {
+        return unexcusedByNodeAndKind().stream().anyMatch(group -> findOutage(group).isPresent());
+    }
+
+    private Collection<List<Attempt>> unexcusedByNodeAndKind() {
+        return Attempt.groupBy(unexcused, attempt -> List.of(attempt.node(), attempt.kind()));
     }
 
     /** Returns the failures that are too rare for a {@link #violation}, but point to a bug. */

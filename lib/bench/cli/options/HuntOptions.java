@@ -166,8 +166,7 @@ public final class HuntOptions {
         if (!exhaustive) {
             return Optional.empty();
         }
-        require(seeds == null && !shrink && !debug,
-                "--exhaustive cannot be combined with --seeds, --shrink or --debug");
+        require(seeds == null && !shrink, "--exhaustive cannot be combined with --seeds or --shrink");
         require(scenario != null,
                 "--exhaustive needs a scenario: give one with --scenario FILE");
         require(bound == null || bound >= 0, "--bound is a number of messages, 0 or more");
@@ -198,7 +197,6 @@ public final class HuntOptions {
         if (seeds == null) {
             return Optional.empty();
         }
-        require(!debug, "--seeds and --debug: a debugger needs a single run");
         Seeds all = parsed("--seeds", seeds, Seeds::parse);
         return Optional.of(shard == null ? all : parsed("--shard", shard, all::shard));
     }

@@ -10,7 +10,6 @@ import bench.cli.print.progress.VerdictSoFar;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
 import bench.engine.RunFlag;
-import bench.engine.jepsen.JepsenEngine;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
@@ -100,23 +99,12 @@ final class RunPrinter {
 
     /**
      * Whether the test has several runs that get one common verdict, so that their output is held. That is not done for
-     * {@code --shrink}, or if the user is following logs or upstream Maelstrom's output, which appear as they come.
+     * {@code --shrink}, or if the user is following logs, which appear as they come.
      */
     boolean runsShareVerdict() {
         TestSpec spec = plan.spec();
         boolean hasSeveralRuns = spec.level().isPresent() || plan.hasStep(Step.Kind.SEARCH);
-        boolean showsUpstream = plan.engine() instanceof JepsenEngine && !JepsenEngine.isQuiet(spec.options());
-        boolean hasLiveOutput = plan.request().isLogged() || showsUpstream;
-        return hasSeveralRuns && !spec.asksForShrink() && !hasLiveOutput;
-    }
-
-    /** Returns Maelstrom's closing line for a verdict, unless upstream Maelstrom's own output has shown that line. */
-    Optional<String> closingLine(Status ending, boolean ranOnUpstream) {
-        boolean hasUpstreamPrintedIt = ranOnUpstream && !JepsenEngine.isQuiet(plan.spec().options());
-        if (!ending.isJudged() || hasUpstreamPrintedIt) {
-            return Optional.empty();
-        }
-        return Optional.of(RunReport.closingLine(ending));
+        return hasSeveralRuns && !spec.asksForShrink() && !plan.request().isLogged();
     }
 
     void on(TestEvent event) {
@@ -126,7 +114,7 @@ final class RunPrinter {
             case TestEvent.Progress _ -> {} // only for the ProgressPrinter
             case TestEvent.Built built -> onBuilt(built.plan());
             case TestEvent.RunBegan(Engine engine, Request request) -> onRunBegan(engine, request);
-            case TestEvent.UpstreamOutput output -> onUpstreamOutput(output);
+            case TestEvent.UpstreamOutput(byte[] bytes) -> console.writeBytes(bytes);
             case TestEvent.RunEnded ended -> onRunEnded(ended.report(), ended.getsShrunk());
             case TestEvent.ModelMatched(long requests) ->
                     out.println("Quiet run: the replies to " + Nouns.count(requests, "request") + " match the model");
@@ -175,7 +163,9 @@ final class RunPrinter {
 
     private void onRunBegan(Engine engine, Request request) {
         pendingErrors.printAndClear();
-        precedingSearch.ifPresent(this::printEndOfSearch);
+        if (precedingSearch.isPresent()) {
+            out.println();
+        }
         precedingSearch = Optional.empty();
         isLastRunShrunk = false;
 
@@ -186,22 +176,6 @@ final class RunPrinter {
             new StatusLine(console).show(() -> "Engine: " + engine.name());
         }
         new EnginePrinter(context).print(engine, request);
-    }
-
-    /** Separates a search from the run that follows it. Warns if the search has failed without failing the test. */
-    private void printEndOfSearch(SearchResult search) {
-        boolean searchDecides = plan.step(Step.Kind.SEARCH).filter(Step::decidesVerdict).isPresent();
-        if (searchDecides) {
-            out.println();
-        } else if (search.showsBug() || verdictSoFar.get() == VerdictSoFar.OVER_LIMITS) {
-            String warning = "\n! Warning: the node fails in simulated runs. Upstream Maelstrom may still accept it.\n";
-            out.println(out.doubtful(warning));
-        }
-    }
-
-    private void onUpstreamOutput(TestEvent.UpstreamOutput output) {
-        TerminalStream stream = output.isError() ? context.err() : console;
-        stream.writeBytes(output.bytes());
     }
 
     /**
@@ -253,8 +227,7 @@ final class RunPrinter {
         switch (restart) {
             case REPETITION -> {
                 passedRepetitions++;
-                boolean ranOnUpstream = plan.engine() instanceof JepsenEngine;
-                closingLine(Status.VALID, ranOnUpstream).ifPresent(line -> out.println("\n" + line));
+                out.println("\n" + RunReport.closingLine(Status.VALID));
             }
             case INCONCLUSIVE -> out.println("\nThat run does not count, so here is another one.");
             case WITHOUT_FAULTS -> out.println("\nThe same run without faults shows the cause.");

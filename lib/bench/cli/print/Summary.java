@@ -90,9 +90,7 @@ public final class Summary {
         if (report.run().store().isEmpty()) {
             return;
         }
-        if (JepsenEngine.isQuiet(report.run().test())) {
-            file("Log", report.folder().resolve(JepsenEngine.LOG));
-        }
+        file("Log", report.folder().resolve(JepsenEngine.LOG));
         if (RunReport.hasJournal(report.run())) {
             findings(report);
             Optional.ofNullable(Figures.of(upstream.results()).msgsPerOp())

@@ -62,7 +62,7 @@ record SwarmPrinter(Context context, TestSpec spec) {
      * @param result a search that shows no bug
      */
     static Optional<String> describeCorrectRuns(SearchResult result) {
-        int runs = result.counts().withoutWrongAnswer();
+        int runs = result.counts().judged();
         return runs == 0 ? Optional.empty() : Optional.of("no wrong answer in " + Nouns.count(runs, "randomized run"));
     }
 
@@ -98,11 +98,11 @@ record SwarmPrinter(Context context, TestSpec spec) {
     }
 
     /**
-     * Returns the run that the user should look at, if there is one: a failure that may be chance, a failure beyond the
-     * test's sizes, or a valid run with a suspicious exception, in this order.
+     * Returns the run that the user should look at, if there is one: a failure that may be chance, or else a valid
+     * run with a suspicious exception.
      */
     private static Optional<RunResult> doubtfulRun(SwarmResult swarm) {
-        Optional<SwarmResult.Failure> failure = swarm.possibleChanceFailure().or(swarm::firstWarning);
+        Optional<SwarmResult.Failure> failure = swarm.possibleChanceFailure();
         return failure.isPresent() ? Optional.of(failure.get().run().result()) : swarm.runWithToleratedException();
     }
 

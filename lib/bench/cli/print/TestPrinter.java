@@ -11,6 +11,7 @@ import bench.course.MissedLimits;
 import bench.engine.EngineKind;
 import bench.finding.Finding;
 import bench.program.ShellWords;
+import bench.report.RunReport;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.Judge;
@@ -117,9 +118,10 @@ public final class TestPrinter implements TestListener {
             printMissedLimits(MissedLimits.of(plan().spec().options(), result.figures()));
         }
 
-        boolean ranOnUpstream = result.run().flatMap(RunResult::upstream).isPresent();
-        String gap = showsOnlyFailure ? "" : "\n";
-        runPrinter.closingLine(result.ending(), ranOnUpstream).ifPresent(line -> out.println(gap + line));
+        if (result.ending().isJudged()) {
+            String gap = showsOnlyFailure ? "" : "\n";
+            out.println(gap + RunReport.closingLine(result.ending()));
+        }
 
         int testCount = plan().spec().testCount();
         if (testCount > 1) {

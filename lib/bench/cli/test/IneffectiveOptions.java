@@ -77,6 +77,9 @@ final class IneffectiveOptions {
             String advice = "To try faults on it, use --seeds 1..1000 or --exhaustive, or add lines to the file";
             add(OF_RANDOM_FAULTS, "has no effect on a scenario, which lists its own faults. " + advice);
             add(OF_REQUESTS, "has no effect on a scenario, which lists its own requests");
+            if (!options.plan().hasOwnRequests()) {
+                add("--quiet-run", "checks only requests in JSON. Leave it out, or leave out --scenario");
+            }
             if (!options.with(TestOption.POWER_LOSS, true).losesPower()) {
                 add("--power-loss", "has no effect on a scenario that kills no node. Add a line such as: 2 s  kill n0");
             }
@@ -98,9 +101,9 @@ final class IneffectiveOptions {
             add("--require", "has no effect on requests in JSON. Write the expected replies into the scenario");
         }
 
-        // The command that repeats a run of level 7c has all of that level's requirements, even if the run has no
-        // faults.
-        boolean repeatsRun = options.has(TestOption.SEED) || flags.has("--search-seed") || options.hasPlan();
+        // The command that repeats a randomized run has all requirements of its test, even if that run has no faults.
+        boolean isSteadyRun = options.has(TestOption.SEED) && options.required().contains(Requirement.LIVENESS);
+        boolean repeatsRun = options.stress() || isSteadyRun || options.hasPlan();
         boolean hasPartitions = options.nemesis().contains(FaultType.PARTITION);
         if (options.required().contains(Requirement.MAJORITY) && !hasPartitions && !repeatsRun) {
             add("--require", "majority needs partitions: add --nemesis partition");
@@ -135,6 +138,9 @@ final class IneffectiveOptions {
             add(List.of("--shard", "--keep-going"), "needs --seeds, as in: --seeds 1..1000");
         } else if (!options.hasPlan()) {
             add("--seed", "names one run, and --seeds names others. Use only one of the two");
+        }
+        if (flags.has("--debug")) {
+            add(List.of("--seeds", "--exhaustive"), "cannot be combined with --debug: a debugger needs a single run");
         }
         if (!flags.has("--exhaustive")) {
             add(List.of("--bound", "--exhaustive-time"), "needs --exhaustive");

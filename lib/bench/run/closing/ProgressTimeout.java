@@ -26,7 +26,7 @@ final class ProgressTimeout {
      * Starts a timeout now.
      *
      * @param usualNanos how long the timeout lasts at least
-     * @param operations how many operations the run has had
+     * @param operations for how many operations the nodes get further time, if the timeout grows with the run
      * @param growsWithRun whether the timeout is longer after a long or busy run, and starts again after progress
      * @param toleratesLag whether the test tolerates nodes that are slow to answer a single request
      */

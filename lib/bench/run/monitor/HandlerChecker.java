@@ -22,13 +22,11 @@ import bench.run.log.Occurrence.Effect;
  *
  * <p>This class reads the exceptions and the ends of operations from the journal, and passes them to two independent
  * checks. The {@link ExceptionChecker} is for runs that tolerate failed requests, which would otherwise hide a
- * malformed reply or an exception. The {@link ConcurrentModificationChecker} is for tests with requirements; a test
- * without any keeps upstream Maelstrom's verdict.
+ * malformed reply or an exception. The {@link ConcurrentModificationChecker} is for all runs.
  */
 public final class HandlerChecker implements Journal {
 
     private final boolean checksHandlers;
-    private final boolean checksRaces;
 
     private final LogReader reader = new LogReader();
     private final LostReplies replies = new LostReplies();
@@ -40,16 +38,12 @@ public final class HandlerChecker implements Journal {
 
     public HandlerChecker(TestOptions options) {
         this.checksHandlers = options.rules().toleratesFailedRequests();
-        this.checksRaces = !options.required().isEmpty();
         this.exceptions = new ExceptionChecker(replies, options.newWorkload());
     }
 
     /** Returns the journal that must get the events of the run. It does no more work than the run's rules need. */
     public Journal journal() {
-        if (checksHandlers) {
-            return new ReplyLinker(this);
-        }
-        return checksRaces ? this : Journal.NOBODY;
+        return checksHandlers ? new ReplyLinker(this) : this;
     }
 
     @Override
@@ -58,9 +52,7 @@ public final class HandlerChecker implements Journal {
         if (checksHandlers) {
             exceptions.noteEvent(nanos, event);
         }
-        if (checksRaces) {
-            races.noteEvent(event);
-        }
+        races.noteEvent(event);
 
         switch (event) {
             case Event.Send send when Message.isClient(send.src()) -> lastRequestByClient.put(send.src(), send.body());
@@ -81,9 +73,7 @@ public final class HandlerChecker implements Journal {
         }
 
         NodeException exception = newException(nanos, log, reported.get());
-        if (checksRaces) {
-            races.noteException(exception, log.attribution().task());
-        }
+        races.noteException(exception, log.attribution().task());
         if (checksHandlers) {
             exceptions.noteException(exception);
         }
@@ -105,9 +95,7 @@ public final class HandlerChecker implements Journal {
         if (checksHandlers) {
             exceptions.noteEnd(ended);
         }
-        if (checksRaces) {
-            races.noteEnd(ended);
-        }
+        races.noteEnd(ended);
     }
 
     /** Returns the first violation so far. A data race comes before any other. */

@@ -40,7 +40,7 @@ public enum StricterCheck {
     /** Upstream does not check fly.io's limits on messages and latencies. */
     LIMITS(Judge.LIMITS),
 
-    /** Only a level's requirements ({@code --require}) forbid these anomalies. */
+    /** The anomalies of the {@link bench.check.Requirement}s, for which upstream has no check. */
     REQUIREMENTS(
             LivenessChecker.NO_ANSWERS,
             LivenessChecker.FAILED_REQUESTS,
@@ -50,6 +50,7 @@ public enum StricterCheck {
             ServiceUseChecker.SERVICE_USED,
             ReplicaAudit.INVISIBLE_WRITE,
             FailedCasChecker.WRONG_CAS_FAILURE,
+            "unusable-reply",
             "left-over",
             "nothing-read",
             "impossible-total",

@@ -32,6 +32,12 @@ public final class SwarmSearch {
     /** After a duplicate id that may be chance, this many more runs of its kind must pass. A bug mostly fails one. */
     private static final int RUNS_AFTER_CHANCE = 5;
 
+    /**
+     * After the first run that breaks a rule of Raft, up to this many more runs of its kind look for a wrong reply.
+     * They may cost as much as the usual budget of a search, so a costly node gets fewer.
+     */
+    private static final int MAX_RUNS_AFTER_BROKEN_RULE = 40;
+
     private static final SearchProgress NO_PROGRESS = (_, _) -> {};
 
     private final Optional<IdEntropyEstimator> shortIds;
@@ -82,7 +88,7 @@ public final class SwarmSearch {
         this.budget = new WorkBudget(costs, official);
         this.plan = SwarmPlan.of(official, table, budget);
         this.executor = new PlanExecutor(plan, budget);
-        this.tally = new SwarmTally(official, shortIds, hasLongRandomIds);
+        this.tally = new SwarmTally(shortIds, hasLongRandomIds);
     }
 
     /** Plans the usual search of a test; see {@link RunTable}. May run the node, to measure its ids or its timeouts. */
@@ -227,9 +233,14 @@ public final class SwarmSearch {
         if (isAllowed.test(kind)) {
             RunOutcome outcome = SimulationPool.await(pending.get(task));
             budget.charge(kind, outcome.cost());
-            tally.add(nextIndex, kind, outcome);
+            boolean hadBrokenRule = tally.hasBrokenRaftRule();
+            tally.add(nextIndex, outcome);
             if (outcome.status().isFailure()) {
-                repeatKindIfFailureMayBeChance(nextIndex, pool);
+                repeatKind(nextIndex, RUNS_AFTER_CHANCE, tally::mayBeChance, pool);
+            } else if (tally.hasBrokenRaftRule() && !hadBrokenRule) {
+                long affordableRuns = Math.round(budget.costs.searchBudgetMillis() / outcome.cost().millis());
+                int runs = Math.clamp(affordableRuns, 1, MAX_RUNS_AFTER_BROKEN_RULE);
+                repeatKind(nextIndex, runs, () -> !hasWrongAnswer(tally.result()), pool);
             }
         } else if (budget.isLargeMessageBudgetSpent()) {
             tally.addSkipped();
@@ -238,12 +249,12 @@ public final class SwarmSearch {
         nextIndex++;
     }
 
-    /** Makes more runs of the same kind as the one with this index, for as long as its failure may be chance. */
-    private void repeatKindIfFailureMayBeChance(int index, SimulationPool pool) throws InterruptedException {
-        for (int round = 1; round <= RUNS_AFTER_CHANCE && tally.mayBeChance(); round++) {
+    /** Makes up to this many more runs of the same kind as the one with this index, while a condition holds. */
+    private void repeatKind(int index, int runs, BooleanSupplier isNeeded, SimulationPool pool)
+            throws InterruptedException {
+        for (int round = 1; round <= runs && isNeeded.getAsBoolean(); round++) {
             int again = index + round * plan.size(); // beyond its end, the plan repeats its kinds with other numbers
-            RunOutcome outcome = SimulationPool.await(pool.submit(player -> executor.execute(again, player)));
-            tally.add(index, plan.kind(index), outcome);
+            tally.add(index, SimulationPool.await(pool.submit(player -> executor.execute(again, player))));
         }
     }
 

@@ -2,7 +2,7 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.check.Status;
-import bench.run.TestOptions;
+import bench.finding.Code;
 import bench.run.result.RunResult;
 import bench.search.swarm.SwarmResult.Failure;
 import bench.workload.larger.Sizes;
@@ -15,11 +15,7 @@ final class SwarmTally {
     private final Optional<IdEntropyEstimator> shortIds;
     private final Supplier<Boolean> hasLongRandomIds;
 
-    /** A test without requirements keeps upstream Maelstrom's verdict, so a failed larger run is only a warning. */
-    private final boolean largerRunsOnlyWarn;
-
     private final List<Failure> failures = new ArrayList<>();
-    private final List<Failure> warnings = new ArrayList<>();
     private final List<RunFinding> runFindings = new ArrayList<>();
     private int endedRuns;
     private int unjudged;
@@ -35,14 +31,13 @@ final class SwarmTally {
      * @param shortIds the evidence that the node's random ids are too short, if there is any
      * @param hasLongRandomIds see {@link SwarmSearch#hasLongRandomIds}
      */
-    SwarmTally(TestOptions official, Optional<IdEntropyEstimator> shortIds, Supplier<Boolean> hasLongRandomIds) {
+    SwarmTally(Optional<IdEntropyEstimator> shortIds, Supplier<Boolean> hasLongRandomIds) {
         this.shortIds = shortIds;
         this.hasLongRandomIds = hasLongRandomIds;
-        this.largerRunsOnlyWarn = official.required().isEmpty();
     }
 
     /** Counts the run with this index in the plan. */
-    void add(int index, RunKind kind, RunOutcome outcome) {
+    void add(int index, RunOutcome outcome) {
         endedRuns++;
         if (outcome.status() == Status.VALID) {
             addValid(outcome);
@@ -51,7 +46,7 @@ final class SwarmTally {
         if (outcome.status() == Status.UNKNOWN) {
             addUnjudged(outcome);
         }
-        outcome.run().ifPresent(run -> addFailure(kind, new Failure(endedRuns, index, run)));
+        outcome.run().ifPresent(run -> addFailure(new Failure(endedRuns, index, run)));
     }
 
     /** Counts a run that was skipped because large messages had used up their part of the budget. */
@@ -93,10 +88,8 @@ final class SwarmTally {
     }
 
     /** Adds a failed run. A run that only exceeds a limit is dropped if there is an earlier failure. */
-    private void addFailure(RunKind kind, Failure failure) {
-        if (kind.isLarger() && largerRunsOnlyWarn) {
-            warnings.add(failure);
-        } else if (!failure.isOnlyLimits() || failures.isEmpty()) {
+    private void addFailure(Failure failure) {
+        if (!failure.isOnlyLimits() || failures.isEmpty()) {
             failures.add(failure);
         }
     }
@@ -112,12 +105,16 @@ final class SwarmTally {
                 skippedRuns,
                 reached,
                 List.copyOf(failures),
-                List.copyOf(warnings),
                 runWithToleratedException,
                 List.copyOf(runFindings),
                 hasTornWrites,
                 mayBeChance(),
                 shortIds);
+    }
+
+    /** Whether a valid run has broken a rule of Raft, which is only a warning without {@code --invariants raft}. */
+    boolean hasBrokenRaftRule() {
+        return runFindings.stream().anyMatch(found -> found.finding().is(Code.RAFT_RULE_BROKEN));
     }
 
     /** Whether there is a single failure, and a correct node could have had it by chance. */

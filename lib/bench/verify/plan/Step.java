@@ -3,13 +3,8 @@ package bench.verify.plan;
 import bench.engine.Engine;
 import bench.engine.jepsen.JepsenEngine;
 
-/**
- * One step of a test: what to do, and on which engine.
- *
- * @param decidesVerdict whether a failure in this step fails the test. If not, the failure is only a warning, and
- *     upstream Maelstrom gives the verdict
- */
-public record Step(Kind kind, Engine engine, boolean decidesVerdict) {
+/** One step of a test: what to do, and on which engine. A failure in any step fails the test. */
+public record Step(Kind kind, Engine engine) {
 
     public enum Kind {
         // Planner chooses among these for a test that passes.
@@ -46,18 +41,13 @@ public record Step(Kind kind, Engine engine, boolean decidesVerdict) {
         REAL_TIME_RUN
     }
 
-    /** Returns a step whose failure fails the test. */
-    public static Step deciding(Kind kind, Engine engine) {
-        return new Step(kind, engine, true);
-    }
-
     /** Whether upstream Maelstrom runs this step, and not one of the bench's own engines. */
     public boolean isUpstream() {
         return engine instanceof JepsenEngine;
     }
 
-    /** Returns a step of another kind on the same engine, which decides the test if this step does. */
+    /** Returns a step of another kind on the same engine. */
     Step withKind(Kind newKind) {
-        return new Step(newKind, engine, decidesVerdict);
+        return new Step(newKind, engine);
     }
 }

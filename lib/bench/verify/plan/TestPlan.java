@@ -27,9 +27,6 @@ public record TestPlan(
         Optional<FailureMemory> memory,
         Optional<FailureMemory.Entry> rememberedOfficialRun) {
 
-    /** With a fixed seed, the quiet run is the same in every test, so its failure need not be saved. */
-    private static final long QUIET_SEED = 1;
-
     /** Returns the first step of this kind. */
     public Optional<Step> step(Step.Kind kind) {
         return steps.stream().filter(step -> step.kind() == kind).findFirst();
@@ -62,12 +59,6 @@ public record TestPlan(
         };
     }
 
-    /** Whether a failure in the search is only a warning, because upstream Maelstrom gives the verdict. */
-    public boolean isSearchAdvisory() {
-        Optional<Step> search = step(Step.Kind.SEARCH);
-        return search.isPresent() && !search.get().decidesVerdict();
-    }
-
     /** Returns the seed that determines the official run and the search. */
     public long seed() {
         return request.options().seed();
@@ -75,13 +66,6 @@ public record TestPlan(
 
     public List<Finding> omissions(Finding.Kind kind) {
         return omissions.stream().filter(finding -> finding.kind() == kind).toList();
-    }
-
-    /** Returns the options of the quiet run: one request at a time, no faults, and at least one client per node. */
-    public TestOptions quietRunOptions() {
-        TestOptions quiet = spec.options().withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true);
-        int clients = Math.max(quiet.settings().ownClients(), quiet.get(TestOption.NODE_COUNT));
-        return quiet.withSeed(QUIET_SEED).withClients(clients);
     }
 
     /**

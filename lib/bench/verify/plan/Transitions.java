@@ -13,6 +13,7 @@ import static bench.verify.plan.Step.Kind.TRAFFIC_CHECK;
 
 import module java.base;
 import bench.engine.Engine;
+import bench.engine.EngineKind;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 
@@ -32,12 +33,11 @@ public record Transitions(TestPlan plan, Engine live) {
         return switch (outcome) {
             case PASSED -> rest;
             case FOUND -> concat(summary(step, rest), counterexample(step), rest);
-            case OVER_LIMITS -> afterExceededLimit(step, rest);
+            case OVER_LIMITS -> afterExceededLimit(rest);
             case STOPPED_AT_LIMIT -> afterStopAtLimit(rest);
-            case UNFINISHED ->
-                    concat(summary(step, rest), List.of(step.withKind(ELECTION_CHECK)), afterFailure(step, rest));
-            case FAILED -> concat(summary(step, rest), afterFailure(step, rest));
-            case STOPPED -> concat(summary(step, rest), afterStop(step, rest));
+            case UNFINISHED -> concat(summary(step, rest), List.of(step.withKind(ELECTION_CHECK)));
+            case FAILED -> summary(step, rest);
+            case STOPPED -> concat(summary(step, rest), afterStop(step));
             case REFUSED -> afterRefusal(step);
             case DISTURBED, DIFFERS -> List.of();
         };
@@ -61,21 +61,12 @@ public record Transitions(TestPlan plan, Engine live) {
     }
 
     /** Returns the steps that may still fail the test with a wrong answer, which matters more than a limit. */
-    private List<Step> afterExceededLimit(Step step, List<Step> rest) {
+    private List<Step> afterExceededLimit(List<Step> rest) {
         boolean searchContinues = rest.stream().anyMatch(plan::isPartOfSearch);
-        List<Step> remaining = new ArrayList<>();
-        for (Step later : rest) {
-            boolean isStillUseful =
-                    switch (later.kind()) {
-                        case SUMMARY -> searchContinues;
-                        case QUIET_RUN -> later.decidesVerdict();
-                        default -> !later.isUpstream() || !step.decidesVerdict(); // upstream need not confirm a failure
-                    };
-            if (isStillUseful) {
-                remaining.add(later);
-            }
-        }
-        return List.copyOf(remaining);
+        return rest.stream()
+                .filter(later -> later.kind() != SUMMARY || searchContinues)
+                .filter(later -> !later.isUpstream()) // upstream Maelstrom need not confirm a failure
+                .toList();
     }
 
     /**
@@ -88,32 +79,23 @@ public record Transitions(TestPlan plan, Engine live) {
         return rest.stream().filter(later -> remainingKinds.contains(later.kind())).toList();
     }
 
-    /** Returns no steps if the failure decides the test. If it is only a warning, upstream Maelstrom still runs. */
-    private static List<Step> afterFailure(Step step, List<Step> rest) {
-        return step.decidesVerdict() ? List.of() : rest.stream().filter(Step::decidesVerdict).toList();
-    }
-
     /**
-     * Returns the steps after a run that had to be stopped. Unless upstream Maelstrom gives the verdict anyway, the
-     * traffic is checked first. If that check does not fail the test, the run is repeated in real time where allowed.
+     * Returns the steps after a run that had to be stopped. The traffic is checked first. If that check does not
+     * fail the test, the run is repeated in real time where allowed.
      */
-    private List<Step> afterStop(Step step, List<Step> rest) {
-        List<Step> upstreamSteps = afterFailure(step, rest);
-        if (!upstreamSteps.isEmpty()) {
-            return upstreamSteps;
-        }
+    private List<Step> afterStop(Step step) {
         if (step.kind() != TRAFFIC_CHECK) {
             return List.of(step.withKind(TRAFFIC_CHECK));
         }
 
         TestSpec spec = plan.spec();
         boolean wasSimulated = step.engine().isRepeatable();
-        boolean mustKeepEngine = spec.engine().isPresent() || spec.policy() == Policy.SEEDED;
-        if (!wasSimulated || mustKeepEngine) {
+        boolean mustBeSimulated = spec.engine().equals(Optional.of(EngineKind.SIM)) || spec.policy() == Policy.SEEDED;
+        if (!wasSimulated || mustBeSimulated) {
             return List.of();
         }
         Engine realTime = plan.engine().isRepeatable() ? live : plan.engine();
-        return List.of(Step.deciding(REAL_TIME_RUN, realTime));
+        return List.of(new Step(REAL_TIME_RUN, realTime));
     }
 
     /**
@@ -122,7 +104,7 @@ public record Transitions(TestPlan plan, Engine live) {
      */
     private List<Step> afterRefusal(Step step) {
         if (step.kind() == REAL_TIME_RUN) {
-            return List.of(Step.deciding(OFFICIAL_RUN, live));
+            return List.of(new Step(OFFICIAL_RUN, live));
         }
         // Only a level has an early quiet run, and that step is always on one of the bench's own engines.
         Optional<Step> earlyQuietRun = plan.step(EARLY_QUIET_RUN);

@@ -93,17 +93,19 @@ final class FailureSearch {
         }
 
         Optional<Replay> worst = worstOf(replays, state);
-        if (worst.isEmpty()) {
-            return state.with(search).endStep(Outcome.PASSED);
-        }
+        TestState next = state.with(search);
+        return worst.isPresent() ? failBy(worst.get(), next) : next.endStep(Outcome.PASSED);
+    }
 
-        RecordedRun failure = worst.get().failure().orElseThrow();
+    /** Ends a step with a saved failure that still occurs. */
+    StepResult failBy(Replay replay, TestState state) {
+        RecordedRun failure = replay.failure().orElseThrow();
         if (!runs.parity.admits(failure.result())) {
             return state.endStep(Outcome.DIFFERS);
         }
         runs.reportFallbacks(engine, request.withOptions(failure.test()));
-        return state.with(search.withSavedFailureFinding(worst.get().finding()).withFailure(failure))
-                .endStep(Outcome.FOUND);
+        SearchResult search = state.search().withSavedFailureFinding(replay.finding()).withFailure(failure);
+        return state.with(search).endStep(Outcome.FOUND);
     }
 
     /** Replays the saved failures in order, up to and including the first that still gives a wrong answer. */

@@ -16,6 +16,7 @@ import bench.verify.TestResult;
 import bench.verify.TestSpec;
 import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
+import bench.verify.steps.FixCheck.Replay;
 import bench.verify.steps.TestState.StepResult;
 
 /**
@@ -45,7 +46,8 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         }
 
         TestResult result = admitted.get();
-        if (result.ending() == Status.REFUSED && runs.plan.isConfirmedUpstream()) {
+        boolean isOnlyConfirmation = runs.plan.isConfirmedUpstream() && runs.plan.spec().engine().isEmpty();
+        if (result.ending() == Status.REFUSED && isOnlyConfirmation) {
             // Upstream Maelstrom lacks one of the test's faults, so the simulator's verdict stands.
             return state.endStep(Outcome.PASSED);
         }
@@ -67,13 +69,14 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         }
         TestResult result = admitted.get();
 
+        Optional<Replay> replay =
+                savedFailure.flatMap(saved -> new FixCheck(runs, remembered).checkAfterOfficialRun(saved, result));
         TestState next = state.withOfficialRun(result);
-        if (savedFailure.isPresent()) {
-            FixCheck fixCheck = new FixCheck(runs, remembered);
-            Optional<Finding> whetherFixed = fixCheck.checkAfterOfficialRun(savedFailure.get(), result);
-            if (whetherFixed.isPresent()) {
-                next = next.with(state.search().withSavedFailureFinding(whetherFixed.get()));
-            }
+        if (replay.isPresent() && replay.get().failure().isPresent()) {
+            return search.failBy(replay.get(), next.with(result));
+        }
+        if (replay.isPresent()) {
+            next = next.with(state.search().withSavedFailureFinding(replay.get().finding()));
         }
         if (state.result().isValid()) {
             return replaceVerdict(next, result);
@@ -98,7 +101,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         NodeFailure failure = state.result().run().flatMap(RunResult::failure).orElseThrow();
         Engine engine = step.isUpstream() ? step.engine() : runs.engines.liveBecause(whyRealTime(failure));
 
-        Step inRealTime = Step.deciding(step.kind(), engine);
+        Step inRealTime = new Step(step.kind(), engine);
         TestResult result = repeatAsRequested(inRealTime, runs.plan.seed(), _ -> {}).orElseThrow();
         return replaceVerdict(state, result);
     }
@@ -205,10 +208,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
      * Returns the warnings that remain of a verdict when an official run replaces it. There are none if the replaced
      * verdict only says that its engine has refused the test, or has given up.
      */
-    private Explanations warningsFrom(TestResult replaced) {
-        if (!replaced.isValid() && runs.plan.isSearchAdvisory()) {
-            return Explanations.of(List.of(Finding.of(Code.FAILS_IN_SIMULATION)));
-        }
+    private static Explanations warningsFrom(TestResult replaced) {
         boolean hadEndlessTraffic = replaced.run().filter(RunResult::isRunaway).isPresent();
         return replaced.isValid() || hadEndlessTraffic ? replaced.findings().asWarnings() : Explanations.NONE;
     }

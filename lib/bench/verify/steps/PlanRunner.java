@@ -1,7 +1,10 @@
 package bench.verify.steps;
 
 import module java.base;
+import bench.check.Status;
+import bench.engine.EngineKind;
 import bench.engine.Engines;
+import bench.finding.Code;
 import bench.finding.Finding;
 import bench.verify.RetainedRuns;
 import bench.verify.SearchResult;
@@ -106,6 +109,17 @@ public final class PlanRunner {
         TestResult verdict = state.result();
         RetainedRuns retained = verdict.runs().withFinalState(state.official(), state.search());
         TestResult withWarnings = verdict.with(retained).withFindings(OtherRunWarnings.of(runs.plan.spec(), state));
-        return runs.finish(withWarnings.withFindings(BlindSpots.of(runs, state)), state.search());
+        TestResult withNotes =
+                withWarnings.withFindings(BlindSpots.of(runs, state)).withFindings(noteOnUpstream(state));
+        return runs.finish(withNotes, state.search());
+    }
+
+    /** Says so if a plain test fails although its official run is valid. A level's statement says that it asks more. */
+    private List<Finding> noteOnUpstream(TestState state) {
+        boolean isOfficialRunValid =
+                state.official().isPresent() && state.official().get().run().ending() == Status.VALID;
+        boolean failsOnBench = state.result().ending().isFailure() && !state.result().ranOn(EngineKind.JEPSEN);
+        boolean needsNote = isOfficialRunValid && failsOnBench && !plan.spec().isGraded();
+        return needsNote ? List.of(Finding.of(Code.OFFICIAL_RUN_VALID)) : List.of();
     }
 }

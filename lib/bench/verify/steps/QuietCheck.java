@@ -1,6 +1,7 @@
 package bench.verify.steps;
 
 import module java.base;
+import bench.check.Requirement;
 import bench.check.Status;
 import bench.engine.Engine.Request;
 import bench.report.RunReport;
@@ -32,7 +33,8 @@ record QuietCheck(TestRuns runs) {
         }
 
         TestState next = state.withQuietRun(report);
-        if (run.ending() == Status.INVALID || run.isRunaway() || failsByLoop(step, run)) {
+        boolean failsNow = run.ending() == Status.INVALID && !isLeftToOfficialRun(run);
+        if (failsNow || run.isRunaway() || failsByLoop(run)) {
             Optional<StepResult> failure = repeatAndShow(step, next);
             if (failure.isPresent()) {
                 return failure.get();
@@ -42,12 +44,21 @@ record QuietCheck(TestRuns runs) {
     }
 
     /**
+     * Whether a wrong reply waits until after the other runs. Levels 1 and 2 do not require safety, because their own
+     * checker finds any wrong reply, and names it better, such as {@code duplicate-id}.
+     */
+    private static boolean isLeftToOfficialRun(RunResult run) {
+        boolean hasWrongReply = run.reason().anomalies().equals(List.of("wrong-reply"));
+        return hasWrongReply && !run.test().required().contains(Requirement.SAFETY);
+    }
+
+    /**
      * Whether an endless loop in the early quiet run fails the test at once. It does if a search would follow, because
      * each run of the search would wait for that loop again. Without a search the test goes on, so that a user who
      * names a run by its seed gets to see that run.
      */
-    private boolean failsByLoop(Step step, RunResult run) {
-        if (!step.decidesVerdict() || !run.hasEndlessLoop() || !runs.plan.hasStep(Step.Kind.SEARCH)) {
+    private boolean failsByLoop(RunResult run) {
+        if (!run.hasEndlessLoop() || !runs.plan.hasStep(Step.Kind.SEARCH)) {
             return false;
         }
         boolean mayBeLimitOfSimulator = runs.parity.adjustVerdict(run).simulatorGaveUp();
@@ -55,8 +66,8 @@ record QuietCheck(TestRuns runs) {
     }
 
     /**
-     * Judges the quiet run of a node that has given no wrong answer in the other runs. A failing quiet run fails a test
-     * with {@code --require}. In any other case, the problems of the quiet run become warnings.
+     * Judges the quiet run of a node that has given no wrong answer in the other runs. If it does not fail the test,
+     * its problems become warnings. So does endless traffic in a test without {@code --require}.
      */
     StepResult checkAfterOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
         Optional<RunReport> early = state.quietRun();
@@ -66,8 +77,8 @@ record QuietCheck(TestRuns runs) {
             return next.endStep(Outcome.PASSED);
         }
 
-        boolean hasRequirements = !runs.plan.spec().options().required().isEmpty();
-        if (report.run().ending().isFailure() && hasRequirements) {
+        boolean hasToleratedTraffic = report.run().isRunaway() && runs.plan.spec().options().required().isEmpty();
+        if (report.run().ending().isFailure() && !hasToleratedTraffic) {
             Optional<StepResult> failure = repeatAndShow(step, next);
             if (failure.isPresent()) {
                 return failure.get();
@@ -115,6 +126,6 @@ record QuietCheck(TestRuns runs) {
     }
 
     private Request request() {
-        return runs.requestWith(runs.plan.quietRunOptions());
+        return runs.requestWith(runs.plan.spec().options().quietRun());
     }
 }

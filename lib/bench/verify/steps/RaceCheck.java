@@ -111,16 +111,12 @@ final class RaceCheck {
      */
     private Optional<RecordedRun> provokeViolation(RaceResult races, int cores) throws InterruptedException {
         // Some races appear only with more clients than the test has. Those can be provoked only in the "larger" runs,
-        // which go beyond the test's sizes. Runs of the usual sizes can provoke only the other races. A test without
-        // requirements keeps upstream Maelstrom's verdict, and so stays within its sizes.
-        boolean usesLargerRuns = !request.options().required().isEmpty();
-        List<DataRace> racesAtUsualSizes = races.races();
-        boolean usesUsualRuns = !racesAtUsualSizes.isEmpty();
-        Predicate<RunKind> isWorthRunning = kind -> kind.isLarger() ? usesLargerRuns : usesUsualRuns;
+        // which go beyond the test's sizes. Runs of the usual sizes can provoke only the other races.
+        boolean usesUsualRuns = !races.races().isEmpty();
+        Predicate<RunKind> isWorthRunning = kind -> kind.isLarger() || usesUsualRuns;
 
         try {
-            List<String> lines = racingLines(usesLargerRuns ? races.allRaces() : racesAtUsualSizes);
-            return searchWithStalls(lines, isWorthRunning, cores);
+            return searchWithStalls(racingLines(races.allRaces()), isWorthRunning, cores);
         } catch (BuildException e) {
             runs.reportFinding(Finding.of(Code.NO_STALLS).with("reason", e.getMessage()));
             return Optional.empty();

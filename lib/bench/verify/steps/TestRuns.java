@@ -169,8 +169,8 @@ public final class TestRuns {
         }
 
         @Override
-        public void output(byte[] bytes, boolean isError) {
-            listener.on(new TestEvent.UpstreamOutput(bytes, isError));
+        public void output(byte[] bytes) {
+            listener.on(new TestEvent.UpstreamOutput(bytes));
         }
     }
 

@@ -33,12 +33,9 @@ record Mismatch(List<Exchange> causes, Exchange firstTry, Exchange lastTry, Expe
 
     private static final List<Exchange> NO_CAUSES = List.of();
 
-    /**
-     * Returns what the mismatch violates: safety if the node gave a wrong answer, and liveness if it gave none. A reply
-     * that Maelstrom cannot use is no answer.
-     */
+    /** Returns what the mismatch violates: safety if the reply is wrong or unusable, and liveness if there is none. */
     Requirement requirement() {
-        boolean isWrongAnswer = lastTry.isAnswered() && !expected.isUnusable(lastTry);
+        boolean isWrongAnswer = lastTry.isAnswered() || expected.isUnusable(lastTry);
         return isWrongAnswer ? Requirement.SAFETY : Requirement.LIVENESS;
     }
 

@@ -16,7 +16,7 @@ class SoakTableTest {
 
     @Test
     void aRunWithoutAVerdictIsNoViolationAndSaysWhy() {
-        String options = "-w kafka --node-count 1 --time-limit 1 --rate 100 --without poll";
+        String options = "-w kafka --node-count 1 --time-limit 1 --rate 100 --without poll,assign";
         Scripts.Run run = FakeNode.run(options, FakeNode.answering("{'type': 'send_ok', 'offset': 2000000000000}"));
         String line = Tally.of(1, run.outcome(), new LogHead(), Series.Origin.VARIANT).toLine();
         assertTrue(line.contains("\"reason\":\"unknown: unknown\""), "earlier releases read this: " + line);

@@ -77,7 +77,9 @@ class IneffectiveOptionsTest {
 --max-median 1        | quiet
 --max-latency 1       | quiet
 --require safety      | json
---require majority    | plain once
+--require majority    | plain once seed
+--seeds 1..2          | debug
+--quiet-run           | scenario
 --other-runs 5        | once seed stress quiet live shrink debug seeds determinism scenario exhaustive why level
 --search-seed 5       | once seed stress quiet live shrink debug seeds determinism scenario exhaustive why level soak
 --test-count 2        | seeds determinism exhaustive why
@@ -101,7 +103,7 @@ class IneffectiveOptionsTest {
             textBlock =
                     """
                     once,     --topology line --consistency-models serializable --sim-version 7
-                    seed,     --require majority
+                    stress,   --require majority
                     quiet,    --require liveness
                     scenario, --require liveness --test-count 2 --stress
                     level,    --quiet-run

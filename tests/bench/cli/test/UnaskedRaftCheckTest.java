@@ -34,6 +34,8 @@ class UnaskedRaftCheckTest {
         assertEquals("warning", warning.get("severity").asString());
         assertTrue(warning.get("title").asString().contains("\"commitment\""), warning::toString);
         assertFalse(result.codes().contains("no-invariants"), result::toString);
+        int runs = result.json().get("randomized-runs").asInt();
+        assertTrue(2 < runs && runs <= 42, "the broken rule leads to a bounded number of further runs, not " + runs);
 
         String command = warning.get("repeat").asString();
         assertTrue(result.output().out().contains("\nRepeat      " + command + "\n"), result::toString);

@@ -1,8 +1,10 @@
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Verdict;
+import bench.check.Violation;
+import bench.check.liveness.Coordination;
+import bench.check.liveness.LivenessChecker;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
@@ -18,7 +20,7 @@ class HangingTest {
 
     /** It answers both kinds of requests, and then none, as if a handler had kept a lock. */
     @Test
-    void aNodeThatKeepsALockIsWarnedOf() {
+    void aNodeThatKeepsALockFails() {
         List<Timed> events = new ArrayList<>();
         AtomicInteger asked = new AtomicInteger();
         Scripts.Run run =
@@ -35,17 +37,21 @@ class HangingTest {
                                                         : "{'type': 'broadcast_ok'}");
                                     }
                                 });
-        assertEquals("requests without an answer", run.outcome().warning());
+        assertTrue(run.outcome().reason().anomalies().contains("no-answers"));
+        boolean hasRecoveryPhase = false; // as on upstream Maelstrom
+        Violation outage =
+                new LivenessChecker(run.outcome().history(), _ -> "n0", Coordination.NONE, hasRecoveryPhase)
+                        .violation(/* isStressed= */ false)
+                        .orElseThrow();
         Explanation story =
                 new Explainer(run.outcome().history(), journal -> replay(events, journal))
-                        .tell(run.outcome().advice())
+                        .tell(Map.of("liveness", Verdict.of(Map.of(), List.of(outage))))
                         .getFirst();
         assertTrue(story.text().toString().contains("which got no answer in time"), story.toString());
         assertTrue(story.lines().getLast().startsWith("n0 last replied to a client at "), story.toString());
 
-        Map<String, Verdict> all = new LinkedHashMap<>(run.verdicts());
-        all.putAll(run.outcome().advice());
-        List<Explanation> ranked = new Explainer(run.outcome().history(), journal -> replay(events, journal)).tell(all);
+        List<Explanation> ranked =
+                new Explainer(run.outcome().history(), journal -> replay(events, journal)).tell(run.verdicts());
         assertTrue(
                 ranked.getFirst().finding().kind() == Finding.Kind.HANG
                         && ranked.stream().anyMatch(each -> each.title().endsWith(" is lost.")),

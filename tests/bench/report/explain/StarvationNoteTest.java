@@ -2,6 +2,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.check.liveness.Starvation;
+import bench.engine.sim.Player;
+import bench.history.History;
+import bench.history.Journal;
 import bench.program.ShellWords;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,9 +55,11 @@ class StarvationNoteTest {
                     silent    | 3 s begin duplicate; 4 s n0 generate nil; 12 s end duplicate       | false
                     """)
     void onlyFailuresThatAFaultCanCauseGetTheNote(String node, String steps, boolean getsNote) throws IOException {
-        String out = runScenario(node, "", steps).out();
-        assertTrue(out.contains("No generate ever succeeded"), out);
-        assertEquals(getsNote, out.contains(OPTION), out);
+        String handler = NODE.formatted(Shell.home().resolve("lib/Maelstrom.java"), HANDLERS.get(node));
+        String scenario = "test -w unique-ids --nodes n0,n1\n----\n" + steps.replace("; ", "\n");
+        Player player = Scripts.compile("node", handler, folder).player("node");
+        History history = player.play(Scripts.parse(Scripts.scenario(scenario)), Journal.NOBODY).history();
+        assertEquals(getsNote, Starvation.isCausedByFaults(history, "generate"));
     }
 
     @ParameterizedTest
@@ -61,13 +67,6 @@ class StarvationNoteTest {
     void theOptionPassesOnlyANodeThatServesTheRequest(String node, int status) throws IOException {
         Shell.Result result = runScenario(node, OPTION, "3 s kill n0; 4 s n0 generate nil; 5 s restart");
         assertEquals(status, result.status(), result::toString);
-    }
-
-    /** There is no recovery phase while a fault lasts, so the option cannot help there. */
-    @Test
-    void theNoteSaysWhatTheOptionNeeds() throws IOException {
-        String out = runScenario("correct", "", "3 s kill n0; 4 s n0 generate nil").out();
-        assertTrue(out.contains("ends all its faults"), out);
     }
 
     @Test

@@ -122,11 +122,10 @@ class CatchUpTest {
     }
 
     @Test
-    void aPlainTestKeepsUpstreamsVerdictAndWarns() {
+    void aPlainTestFailsTooAlthoughUpstreamWouldAcceptTheRun() {
         RunResult run = run(passedByUpstream("broadcast").getFirst(), NEVER, Journal.NOBODY);
 
-        assertEquals("valid", run.reason().toString());
-        assertEquals("a value lost", run.warning());
+        assertEquals("invalid: lost", run.reason().toString());
     }
 
     @Test

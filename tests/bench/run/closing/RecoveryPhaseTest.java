@@ -100,7 +100,9 @@ class RecoveryPhaseTest {
                     --require liveness --allow-slow,     126, valid
                     --allow-slow,                        140, invalid: failed-requests
                     --allow-starvation,                  130, invalid: failed-requests
-                    --require safety,                    130, valid
+                    --require safety,                    130, invalid: failed-requests
+                    --rate 5,                            126, valid
+                    --rate 5,                            140, invalid: failed-requests
                     """)
     void aNodeHasTwoMinutesFromTheEndOfTheLastFault(String options, int recoversAt, String verdict) {
         assertEquals(verdict, run(REGISTERS.formatted(options), between(3, recoversAt, 0)).reason().toString());
@@ -197,7 +199,7 @@ class RecoveryPhaseTest {
     /** Each of 3,000 keys fails once in a partition. */
     private static String manyKeys() {
         return "test -w txn-rw-register --consistency-models read-uncommitted --nodes n0,n1 --require liveness\n----\n"
-                + "2 s  n0 txn [[:w 0 1]]\n3 s  cut n0 | n1\n"
+                + "2 s  n0 txn [[:r 0 nil]]\n3 s  cut n0 | n1\n"
                 + IntStream.rangeClosed(1, 3_000)
                         .mapToObj("4 s  n0 txn [[:w %d 1] [:r 0 nil]]\n"::formatted)
                         .collect(Collectors.joining())
@@ -291,12 +293,20 @@ class RecoveryPhaseTest {
     }
 
     @Test
+    void theLatencyOfATestWithoutRequirementsIsLoweredSoThatOnlyAStuckNodeFails() {
+        String scenario = "test -w echo --nodes n0,n1 --latency 200000 --allow-starvation\n----\n2 s  n0 echo \"a\"\n";
+        TestOptions slow = Scripts.parse(Scripts.scenario(scenario));
+        assertEquals("valid", run(slow, pinging(true)).reason().toString());
+        assertTrue(run(slow, (_, _) -> {}).isStuck());
+    }
+
+    @Test
     void theLatencyOfAChaosRunEndsWithItsFaults() {
         TestOptions slow =
                 Scripts.parse(
                         Scripts.scenario(
                                 """
-                                test -w echo --nodes n0,n1 --stress --latency 3000 --allow-starvation
+                                test -w echo --nodes n0,n1 --stress --latency 3000 --allow-starvation --require safety
                                 ----
                                 2 s  n0 echo "a"
                                 """));

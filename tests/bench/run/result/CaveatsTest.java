@@ -24,8 +24,9 @@ class CaveatsTest {
     @Test
     void aKafkaKeyThatIsAlwaysEmptyIsValidWithANoteOnUpstream() {
         Map<String, List<List<Integer>>> logs = new HashMap<>(Map.of("unused", List.of()));
+        ObjectNode commits = FakeNode.JSON.createObjectNode();
         Scripts.Run run = FakeNode.run("-w kafka --node-count 1 --rate 50 --time-limit 2 --stress",
-                () -> (node, message) -> kafka(node, message, logs));
+                () -> (node, message) -> kafka(node, message, logs, commits));
         assertEquals(List.of(), run.complaints());
         Finding note = run.outcome().test().newWorkload().checkers().upstreamCaveat()
                 .apply(run.outcome().history()).orElseThrow();
@@ -33,7 +34,8 @@ class CaveatsTest {
     }
 
     /** Names every key in every poll, with an empty list if it has nothing new or was not asked for. */
-    private static void kafka(FakeNode node, ObjectNode message, Map<String, List<List<Integer>>> logs) {
+    private static void kafka(FakeNode node, ObjectNode message, Map<String, List<List<Integer>>> logs,
+                              ObjectNode commits) {
         switch (FakeNode.type(message)) {
             case "send" -> {
                 var log = logs.computeIfAbsent(message.at("/body/key").asString(), _ -> new ArrayList<>());
@@ -46,9 +48,12 @@ class CaveatsTest {
                         log.subList(message.at("/body/offsets").path(key).asInt(log.size()), log.size())));
                 node.reply(message, "{'type': 'poll_ok', 'msgs': " + polled + "}");
             }
-            case "commit_offsets" -> node.reply(message, "{'type': 'commit_offsets_ok'}");
+            case "commit_offsets" -> {
+                commits.setAll((ObjectNode) message.at("/body/offsets"));
+                node.reply(message, "{'type': 'commit_offsets_ok'}");
+            }
             case "list_committed_offsets" ->
-                    node.reply(message, "{'type': 'list_committed_offsets_ok', 'offsets': {}}");
+                    node.reply(message, "{'type': 'list_committed_offsets_ok', 'offsets': " + commits + "}");
             default -> { }
         }
     }

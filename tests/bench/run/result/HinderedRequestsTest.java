@@ -29,13 +29,12 @@ class HinderedRequestsTest {
         return scripts.player(node).play(Scripts.parse(Scripts.scenario(scenario)), Journal.NOBODY).reason().toString();
     }
 
-    /** Only a test that requires safety excuses such a request. */
     @ParameterizedTest
     @CsvSource(
             textBlock =
                     """
                     write_ahead,                     --require safety, valid
-                    write_ahead,                     --rate 5,         invalid: never-succeeded
+                    write_ahead,                     --rate 5,         valid
                     broadcast_saved_after_its_reply, --require safety, invalid: lost
                     """)
     void aKillMayHitTheOnlyWrite(String node, String options, String expected) {
@@ -56,10 +55,9 @@ class HinderedRequestsTest {
 
     /** This node refuses every request. */
     @ParameterizedTest
-    @CsvSource({"2, invalid: never-succeeded", "3.5, valid", "13, valid", "15, invalid: never-succeeded"})
-    void onlyTheFaultAndItsRecoveryAreExcused(String seconds, String expected) {
-        assertEquals(
-                expected,
+    @CsvSource({"2, false", "3.5, true", "13, true", "15, false"})
+    void onlyTheFaultAndItsRecoveryAreExcused(String seconds, boolean isExcused) {
+        String verdict =
                 verdict(
                         "echo",
                         """
@@ -69,6 +67,7 @@ class HinderedRequestsTest {
                         4 s  restart
                         %s s  n0 generate nil
                         """
-                                .formatted(seconds)));
+                                .formatted(seconds));
+        assertEquals(isExcused ? "invalid: failed-requests" : "invalid: never-succeeded, failed-requests", verdict);
     }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -243,8 +244,9 @@ class RequirementCheckerTest {
         assertEquals(1, StricterCheck.notes(List.of(atLevel.outcome().reason())).size());
 
         Scripts.Run plain = run(level, habit, false);
-        assertEquals(Status.VALID, plain.ending());
-        assertTrue(anomalies(plain.outcome().advice()).contains(anomaly));
+        boolean servesAgain = Set.of(Habit.THROWS_MOSTLY, Habit.REFUSES_HALF).contains(habit);
+        assertEquals(servesAgain ? Status.VALID : Status.INVALID, plain.ending());
+        assertTrue(anomalies(servesAgain ? plain.outcome().advice() : plain.verdicts()).contains(anomaly));
     }
 
     @ParameterizedTest
@@ -313,13 +315,8 @@ class RequirementCheckerTest {
 
     /** A write times out, n0 reads its value, and n1 does not find the key. */
     @ParameterizedTest
-    @CsvSource(
-            textBlock =
-                    """
-                    --require safety,   invalid: forgotten-key
-                    --require majority, valid
-                    """)
-    void aValueThatWasReadProvesThatItsKeyExists(String options, String verdict) {
+    @ValueSource(strings = {"--require safety", "--rate 5"})
+    void aValueThatWasReadProvesThatItsKeyExists(String options) {
         TestOptions test =
                 Scripts.parse(
                         Scripts.scenario(
@@ -352,6 +349,6 @@ class RequirementCheckerTest {
                                                         : "{'type': 'write_ok'}");
                                     }
                                 });
-        assertEquals(verdict, run.outcome().reason().toString());
+        assertEquals("forgotten-key", run.outcome().reason().anomalies().getFirst());
     }
 }

@@ -3,7 +3,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Violation;
+import bench.check.liveness.LivenessChecker;
 import bench.history.OpError;
+import bench.run.result.RunResult;
+import bench.workload.Workload;
 import org.junit.jupiter.api.Test;
 
 /** A key on which nothing succeeds for ever is noticed, and one that is only busy is not. */
@@ -14,26 +17,25 @@ class StuckKeysTest {
                     + "--time-limit 30 --rate 20 --key-count 4 --max-writes-per-key 1000";
 
     private static List<Violation> notes(Predicate<String> isRefused) {
-        return FakeNode.run(
-                        TEST,
-                        () ->
-                                (node, message) -> {
-                                    String txn = message.at("/body/txn").toString();
-                                    if (FakeNode.type(message).equals("txn")) {
-                                        node.reply(
-                                                message,
-                                                isRefused.test(txn)
-                                                        ? "{'type': 'error', 'code': 30, 'text': 'locked'}"
-                                                        : "{'type': 'txn_ok', 'txn': " + txn + "}");
-                                    }
-                                })
-                .outcome()
-                .advice()
-                .values()
-                .stream()
-                .flatMap(verdict -> verdict.violations().stream())
-                .filter(note -> note.anomaly().equals("stuck-key"))
-                .toList();
+        RunResult run =
+                FakeNode.run(
+                                TEST,
+                                () ->
+                                        (node, message) -> {
+                                            String txn = message.at("/body/txn").toString();
+                                            if (FakeNode.type(message).equals("txn")) {
+                                                node.reply(
+                                                        message,
+                                                        isRefused.test(txn)
+                                                                ? "{'type': 'error', 'code': 30, 'text': 'locked'}"
+                                                                : "{'type': 'txn_ok', 'txn': " + txn + "}");
+                                            }
+                                        })
+                        .outcome();
+        Workload workload = run.test().newWorkload();
+        boolean hasRecoveryPhase = false; // as on upstream Maelstrom
+        return new LivenessChecker(run.history(), _ -> "n0", workload.coordination(), hasRecoveryPhase)
+                .findWarnings(workload::accesses).stream().filter(note -> note.anomaly().equals("stuck-key")).toList();
     }
 
     @Test

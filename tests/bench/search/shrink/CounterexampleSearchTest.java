@@ -179,7 +179,7 @@ class CounterexampleSearchTest {
                                         "read"),
                                 1),
                         player);
-        assertEquals(List.of("never-succeeded"), large.result().cause().anomalies());
+        assertEquals(List.of("wrong-cas-failure"), large.result().cause().anomalies());
         assertOnlyFailedBy(player, large, shrink(large, player).orElseThrow());
     }
 

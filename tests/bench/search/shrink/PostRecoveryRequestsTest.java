@@ -5,16 +5,13 @@ import module java.base;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
-import bench.history.Op;
 import bench.run.TestOptions;
-import bench.run.result.Judge;
 import bench.run.result.Reason;
 import bench.scenario.Scenario;
 import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.ScenarioRepair;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,29 +135,5 @@ txn-list-append, stays busy,   never-succeeded, --nemesis pause
         assertTrue(ScenarioRepair.isFair(small, large.test().settings().nodes()), stored);
         assertTrue(large.result().failsLike(buggy.play(small, Journal.NOBODY)), stored);
         assertEquals(Reason.valid(), twin.play(small, Journal.NOBODY).reason(), stored);
-    }
-
-    @Test
-    void theProofHasTheRequestThatNoFaultExcuses() throws IOException {
-        Player buggy = player("buggy", "unique-ids", BUGS.get("stays busy"));
-        RecordedRun written =
-                RecordedRun.of(
-                        Scripts.parse(
-                                Scripts.scenario(
-                                        """
-                                        test -w unique-ids --nodes n0,n1
-                                        ----
-                                        1.1 s  cut {"n0" ["n1"]}
-                                        1.2 s  n0 generate nil
-                                        1.9 s  n0 generate nil
-                                        """)),
-                        buggy);
-        assertEquals(
-                "invalid: never-succeeded",
-                player("twin", "unique-ids", "").play(written.test(), Journal.NOBODY).reason().toString());
-        TestOptions small = Scripts.parse(Scripts.scenario(shrink(written, buggy)));
-        List<Op> proof =
-                buggy.play(small, Journal.NOBODY).verdicts().get(Judge.STATS).violations().getFirst().operations();
-        assertTrue(proof.getLast().time() > small.plan().faults().getLast().nanos() + TimeUnit.SECONDS.toNanos(10));
     }
 }

@@ -40,7 +40,7 @@ class RunWindowsTest {
     private static RecordedRun failingRun(Player buggy) {
         return LongStream.rangeClosed(1, 50)
                 .mapToObj(seed -> RecordedRun.of(Scripts.parse(CHAOS, seed), buggy))
-                .filter(run -> run.result().cause().anomalies().equals(List.of("not-linearizable")))
+                .filter(run -> run.result().cause().anomalies().contains("not-linearizable"))
                 .filter(run -> !run.schedule().recordedMessageFaults().isEmpty())
                 .findFirst()
                 .orElseThrow();

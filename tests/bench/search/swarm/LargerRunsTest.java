@@ -118,7 +118,7 @@ class LargerRunsTest {
 
     @Tag("slow")
     @Test
-    void aPlainTestOnlyWarnsWithACommandThatFails() {
+    void aPlainTestFailsTooWithACommandThatRepeatsTheFailure() {
         JsonResult result =
                 JsonResult.run(
                         folder,
@@ -137,9 +137,8 @@ class LargerRunsTest {
                         "5",
                         "--bin",
                         segments());
-        assertEquals(0, result.status());
-        assertTrue(result.codes().contains("wide-run-fails"), result::toString);
-        assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
+        assertEquals(1, result.status());
+        assertTrue(result.codes().contains("official-run-valid"), result::toString);
         String repeat =
                 result.output().out().lines().filter(line -> line.startsWith("Repeat")).findFirst().orElseThrow();
         List<String> words = ShellWords.split("the output", repeat);

@@ -159,7 +159,7 @@ class SwarmSearchTest {
     }
 
     /**
-     * Each reply has half a megabyte that nobody reads, so that a few runs use up the work of the search. Each of the
+     * Each request leads to a message of half a megabyte, so that a few runs use up the work of the search. Each of the
      * two kinds of runs is then sure of only one run.
      */
     @Tag("slow")
@@ -170,9 +170,16 @@ class SwarmSearchTest {
                         "bulky",
 """
 record Echo(Object echo) {}
-record EchoOk(Object echo, String padding) {}
+record EchoOk(Object echo) {}
+record Padding(String text) {}
 void main() {
-    Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo(), "x".repeat(1 << 19))));
+    Maelstrom.serve(node -> {
+        node.hear(Padding.class, (_, _) -> {});
+        node.on(Echo.class, it -> {
+            node.send(node.id(), new Padding("x".repeat(1 << 19)));
+            return new EchoOk(it.echo());
+        });
+    });
 }\
 """,
                         folder);

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The steps of each kind of test, whose verdict counts, and what follows each outcome. A step in parentheses only
- * warns, and all others decide. A step runs on the simulator unless it names another engine.
+ * The steps of each kind of test, and what follows each outcome. A step runs on the simulator unless it names another
+ * engine.
  */
 class PlannerTest {
 
@@ -39,20 +39,20 @@ class PlannerTest {
             delimiter = '|',
             textBlock =
 """
-test                    |        | no   | remembered early official search summary (quiet)
-test                    |        | yes  | (remembered) (search) (summary) (quiet) official@jepsen
-test                    | sim    | both | remembered early official search summary (quiet)
+test                    |        | no   | remembered early official search summary quiet
+test                    |        | yes  | remembered early official search summary quiet official@jepsen
+test                    | sim    | both | remembered early official search summary quiet
 test                    | live   | both | official@live
-test                    | jepsen | both | (remembered) (search) (summary) (quiet) official@jepsen
+test                    | jepsen | both | remembered early official search summary quiet official@jepsen
 test --once             |        | no   | official
 test --once             |        | yes  | official@jepsen
 test --seed             |        | both | official
-test --watch            |        | both | remembered early official search summary (quiet)
+test --watch            |        | both | remembered early official search summary quiet
 test --seeds            | sim    | both | official
 test --exhaustive       | sim    | both | official
 test --shrink           | sim    | both | official
-test --shrink-time      |        | no   | remembered early official search summary (quiet)
-test --shrink-time      |        | yes  | (remembered) (search) (summary) (quiet) official@jepsen
+test --shrink-time      |        | no   | remembered early official search summary quiet
+test --shrink-time      |        | yes  | remembered early official search summary quiet official@jepsen
 test --require          | sim    | both | official quiet
 test --without          |        | both | official
 why                     | sim    | both | official
@@ -61,7 +61,8 @@ challenge               |        | yes  | Quiet remembered early official search
 official@jepsen
 challenge               | sim    | both | Quiet remembered early official search summary quiet
 challenge               | live   | both | Quiet@live official@live quiet@live
-challenge               | jepsen | both | (Quiet) (remembered) (search) (summary) (quiet) official@jepsen
+challenge               | jepsen | both | Quiet remembered early official search summary quiet \
+official@jepsen
 challenge --once        |        | no   | Quiet official quiet
 challenge --once        |        | yes  | Quiet official@jepsen quiet
 challenge --seed        |        | both | Quiet official quiet
@@ -110,7 +111,7 @@ challenge        |        | yes | remembered FOUND, counterexample OVER_LIMITS |
 summary quiet
 challenge --search-seed | | no  | remembered FOUND, counterexample OVER_LIMITS | quiet
 challenge --seed |        | no  | official OVER_LIMITS                      | quiet
-test             |        | no  | official OVER_LIMITS                      | search summary
+test             |        | no  | official OVER_LIMITS                      | search summary quiet
 
 challenge        |        | yes | official STOPPED_AT_LIMIT                 | summary quiet
 challenge --search-seed | | yes | official STOPPED_AT_LIMIT                 | remembered summary quiet
@@ -129,12 +130,12 @@ challenge --once | jepsen | yes | official REFUSED                          |
 test --once      |        | yes | official REFUSED                          |
 challenge        |        | yes | official STOPPED, traffic STOPPED, restart REFUSED | official@live
 
-test             |        | yes | search FAILED                             | (summary) official@jepsen
-test             |        | yes | search FOUND, counterexample FAILED       | official@jepsen
-test             |        | yes | search FOUND, counterexample STOPPED      | official@jepsen
-test             |        | yes | search FOUND, counterexample OVER_LIMITS  | (search) (summary) \
-official@jepsen
-challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        | official@jepsen
+test             |        | yes | search FAILED                             | summary
+test             |        | yes | search FOUND, counterexample FAILED       |
+test             |        | yes | search FOUND, counterexample OVER_LIMITS  | search summary quiet
+test             |        | yes | quiet FOUND, counterexample FAILED        |
+test             | jepsen | yes | official STOPPED, traffic STOPPED         | restart@jepsen
+challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        |
 """)
     void goesOnLikeThis(String command, String engine, String upstream, String outcomes, String remaining)
             throws IOException {
@@ -229,8 +230,7 @@ challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        | of
         return steps.stream()
                 .map(step -> {
                     String engine = step.engine().name();
-                    String name = name(step) + (engine.equals("sim") ? "" : "@" + engine);
-                    return step.decidesVerdict() ? name : "(" + name + ")";
+                    return name(step) + (engine.equals("sim") ? "" : "@" + engine);
                 })
                 .collect(Collectors.joining(" "));
     }
