@@ -39,31 +39,18 @@ class User {
         assertCompiles(folder, helper, user);
     }
 
-    /** Declares a class for each capitalized word of the helper, but for its own and the commonest of java.lang. */
+    /** Declares a class for each plain capitalized word of the helper, except those that nobody would choose. */
     @Test
     void aScriptsOwnClassesHideNoneThatTheHelperUses(@TempDir Path folder) throws IOException {
-        Set<String> taken =
-                Set.of(
-                        "Maelstrom",
-                        "MaelstromKv",
-                        "MaelstromNames",
-                        "Class",
-                        "IllegalStateException",
-                        "InterruptedException",
-                        "Long",
-                        "Object",
-                        "Override",
-                        "Runnable",
-                        "RuntimeException",
-                        "ScopedValue",
-                        "String",
-                        "System",
-                        "Thread",
-                        "Throwable");
+        String ofJavaLang =
+                "Boolean Class Exception Integer Long Math Number Object Override Runnable String System "
+                        + "Thread Throwable";
+        String ofLibraries = "Arrays Callable Collections Collectors Comparator Executors Locale Objects Optional";
+        Set<String> taken = Set.of(("Maelstrom " + ofJavaLang + " " + ofLibraries).split(" "));
         Path helper = Shell.home().resolve("lib/Maelstrom.java");
         List<String> classes =
-                Pattern.compile("\\b[A-Z]\\w*")
-                        .matcher(Files.readString(helper))
+                Pattern.compile("\\b[A-Z][a-z]+\\b")
+                        .matcher(Files.readString(helper) + " Queue Log Timer Message Node Record Type Future")
                         .results()
                         .map(MatchResult::group)
                         .distinct()

@@ -1,5 +1,4 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -107,20 +106,12 @@ class RepliesTest {
     }
 
     @Test
-    void anotherRecordIsReadAsAskedAndLoggedOnce() {
-        String log =
-                ask(
-                        "n1",
-                        Granted.class,
-                        "'type': 'granted', 'term': 1",
-                        "'type': 'denied', 'term': 2",
-                        "'type': 'denied', 'term': 3");
-        assertLinesMatch(
-                Stream.of(
-                        ".misuse. RepliesTest.java:\\d+: mistake: the reply Denied is read as Granted, .*"
-                                + "sealed interface.*"),
-                log.lines());
-        assertEquals(List.of(new Granted(1), new Granted(2), new Granted(3)), results);
+    void anotherRecordThrowsAtTheLineOfTheCall() {
+        String log = ask("n1", Granted.class, "'type': 'granted', 'term': 1", "'type': 'denied', 'term': 2");
+        assertTrue(
+                log.matches("(?s).*RepliesTest.java:\\d+: .*the reply is Denied, not Granted.*sealed interface.*"),
+                log);
+        assertEquals(List.of(new Granted(1)), results);
     }
 
     @Test

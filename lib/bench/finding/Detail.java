@@ -35,13 +35,6 @@ public interface Detail {
     /** An rpc has thrown a timeout that the node did not catch, after waiting for {@code millis} milliseconds. */
     record Timeout(long millis) implements Detail {}
 
-    /**
-     * A script has decoded a reply as the wrong record type.
-     *
-     * @param name the name of the record that was actually sent
-     */
-    record MisreadReply(String name) implements Detail {}
-
     /** The finding is the cause of this violation. The violation's trace is the evidence for both. */
     record CauseOf(Finding violation) implements Detail {}
 

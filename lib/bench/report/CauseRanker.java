@@ -47,7 +47,7 @@ final class CauseRanker {
         for (Incident suspect : suspects) {
             if (hasLeftRequestUnanswered(suspect)) {
                 causes.add(suspect);
-            } else if (stoppedWork.hasStoppedNeededWork(suspect, suspects)) {
+            } else if (stoppedWork.hasStoppedNeededWork(suspect)) {
                 // Say that the handler of the failed request has thrown. That explains the missing reply, and an
                 // unrelated exception of a second earlier has nothing to add.
                 if (!isMissingReplyExplained || wasStillInEffect(suspect)) {

@@ -1,7 +1,6 @@
 package bench.report;
 
 import module java.base;
-import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.run.log.Occurrence;
@@ -28,11 +27,6 @@ record Incident(Finding finding, List<Occurrence> occurrences) {
     /** Whether the incident has stopped a node, or one of its threads, for the rest of the run. */
     boolean isPermanent() {
         return finding.kind() == Finding.Kind.DEAF_NODE || finding.detail() == Detail.Plain.ENDED_THREAD;
-    }
-
-    /** Whether this is an exception at the source line of a misuse, as when a misread reply lacks a field. */
-    boolean isExceptionAtLineOf(Incident misuse) {
-        return finding.is(Code.EXCEPTION) && finding.hasSameStackAs(misuse.finding);
     }
 
     /** Whether any occurrence had this effect on the node's work. */

@@ -2,7 +2,6 @@ package bench.report;
 
 import module java.base;
 import bench.base.Lazy;
-import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Op;
 import bench.history.OpError;
@@ -57,15 +56,8 @@ final class StoppedWorkAnalyzer {
         this.explanation = new Lazy<>(() -> explainer.explain(violation, getsTrace));
     }
 
-    /**
-     * Whether an incident has stopped work that would have prevented the violation.
-     *
-     * @param suspects all incidents in question, because a misread reply may do its harm through an exception
-     */
-    boolean hasStoppedNeededWork(Incident incident, List<Incident> suspects) {
-        if (incident.finding().detail() instanceof Detail.MisreadReply(String recordName)) {
-            return hasMisreadNeededReply(incident, recordName, suspects);
-        }
+    /** Whether an incident has stopped work that would have prevented the violation. */
+    boolean hasStoppedNeededWork(Incident incident) {
         if (violation.operations().isEmpty()) {
             // Nothing links the incident to the violation, so any incident counts that has certainly ended some work.
             boolean mayBeHarmless = incident.hasEffect(Effect.PRINTED) || incident.hasEffect(Effect.BLOCKED);
@@ -85,23 +77,6 @@ final class StoppedWorkAnalyzer {
         Supplier<Holders> holders = new Lazy<>(() -> hasLogTimes ? missedWrite.findHolders(incident) : Holders.NONE);
         return incident.occurrencesUntil(violationNanos)
                 .anyMatch(occurrence -> explainsWrongAnswer(occurrence, holders));
-    }
-
-    /**
-     * Whether a script has read a needed reply as the wrong record type. It also counts if the misread reply has caused
-     * an exception, and that exception has stopped needed work.
-     */
-    private boolean hasMisreadNeededReply(Incident misuse, String recordName, List<Incident> suspects) {
-        if (!detail.mayBeCausedByStuckNode()) {
-            return false;
-        }
-        List<Long> carriers = carrierMessageIds();
-        if (new MisreadReplies(run, recordName).wereNeeded(carriers)) {
-            return true;
-        }
-        return suspects.stream()
-                .filter(suspect -> suspect.isExceptionAtLineOf(misuse))
-                .anyMatch(exception -> carriers.isEmpty() || hasStoppedNeededWork(exception, suspects));
     }
 
     /** Whether one occurrence of an incident has stopped work that a failed request needed. */

@@ -60,26 +60,11 @@ class CauseRankerTest {
 
     @Tag("slow")
     @Test
-    void aMisreadReplyLeadsUnlessItOnlyAcknowledges() throws IOException {
-        String call = "node.rpc(\"n1\", copy, CopyOk.class);";
-        assertFindings("misuse lost", call, "node.on(Copy.class, _ -> new Busy());");
-        assertFindings("lost misuse", call, "node.on(Copy.class, _ -> new BroadcastOk());");
-        assertFindings("lost misuse", call, "node.on(Copy.class, _ -> new ReadOk(seen));");
-        assertFindings(
-                "misuse lost",
-                "",
-                "node.on(Pull.class, _ -> new ReadOk(seen));"
-                        + "node.every(900, () -> node.rpc(node.peers().getFirst(), new Pull(), CopyOk.class));");
-    }
-
-    @Tag("slow")
-    @Test
-    void aMisreadReplyLeadsIfItCostsARequest() throws IOException {
-        String acknowledge = "node.on(Copy.class, _ -> new CopyOk());";
-        String screen = LostValue.run(folder, "node.rpc(\"n1\", copy, ReadOk.class);", acknowledge).out();
-        assertTrue(screen.lines().anyMatch(line -> line.matches("✗ .*CopyOk.* ReadOk.*")), screen);
-        screen = LostValue.run(folder, "node.rpc(\"n1\", copy, Busy.class); node.sleep(60_000);", acknowledge).out();
-        assertTrue(screen.lines().anyMatch(line -> line.matches(" *Also: .*CopyOk.* Busy.*")), screen);
+    void aMisreadReplyIsAnExceptionAtItsLine() throws IOException {
+        String refuse = "node.on(Copy.class, _ -> new Busy());";
+        String screen = LostValue.run(folder, "node.rpc(\"n1\", copy, CopyOk.class);", refuse).out();
+        assertTrue(screen.lines().anyMatch(line -> line.matches("✗ .*the reply is Busy, not CopyOk.*")), screen);
+        assertTrue(screen.lines().anyMatch(line -> line.matches(".*\\d+ \\| .*node.rpc.*CopyOk.class.*")), screen);
     }
 
     @Tag("slow")

@@ -15,7 +15,7 @@ import bench.run.log.Occurrence.Effect;
  */
 final class HelperWarnings {
 
-    /** Splits the helper's "mistake: X is an inner class. Fix it." for display. Matches any text. */
+    /** Splits the helper's "mistake: X is never sent. Use Y." for display. Matches any text. */
     private static final Pattern MISUSE = Pattern.compile("(?:mistake: )?(?<problem>.*?)(?:\\. (?<advice>.+))?");
 
     /**
@@ -24,9 +24,6 @@ final class HelperWarnings {
      */
     private static final Pattern REFUSAL =
             Pattern.compile("(?:.*? error \\d+: )?(?<refusal>(?<general>.*?)(?:(?:; it was| in \\{).*)?)");
-
-    /** A misuse that is recognized by its text, because the helper has no code that tells it from others. */
-    private static final Pattern MISREAD_REPLY = Pattern.compile("the reply (?<type>\\S+) is read as ");
 
     /** Maelstrom's error code for a type that has no handler at all. */
     private static final String NOT_SUPPORTED = "10";
@@ -102,11 +99,8 @@ final class HelperWarnings {
 
         MatchResult parts = line.matchText(MISUSE);
         String problem = parts.group("problem");
-        Matcher misread = MISREAD_REPLY.matcher(problem);
-        Detail detail = misread.lookingAt() ? new Detail.MisreadReply(misread.group("type")) : Detail.Plain.NONE;
         Finding finding =
                 Finding.of(Code.MISUSE)
-                        .with(detail)
                         .with("place", line.place())
                         .with("mistake", problem)
                         .with("advice", parts.group("advice"))

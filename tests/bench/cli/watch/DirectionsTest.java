@@ -15,6 +15,7 @@ import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
+import bench.report.explain.ViolationDetail;
 import bench.verify.TestSpec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -250,9 +251,17 @@ class DirectionsTest {
 
     @Test
     void aFailureWithAdviceOfItsOwnGetsNone() throws Exception {
+        FinishedTest test = failure("6b", script(UNVERSIONED_STORE.formatted("Integer")));
+        Explanation error = test.findings().errors().getFirst();
+        ViolationDetail advised = ((ViolationDetail) error.finding().detail()).asAdvised();
+        assertTrue(test.direction().isPresent(), test::toString);
+        assertEquals(Optional.empty(), Directions.after(error.with(error.finding().with(advised)), List.of(), "6b"));
+    }
+
+    @Test
+    void numbersAsKeysOfAMapOfObjectsAreToldAboutTheirType() throws Exception {
         FinishedTest test = failure("6b", script(UNVERSIONED_STORE.formatted("Object")));
-        assertTrue(test.text().contains("arrived at") || test.findings().toString().contains("arrived at"));
-        assertEquals(Optional.empty(), test.direction());
+        assertTrue(test.findings().problems().toString().contains("Map<Integer, ...>"), test::toString);
     }
 
     @Test
@@ -271,7 +280,7 @@ class DirectionsTest {
                                 "node.send(peer, new News(request.message()))",
                                 "node.rpc(peer, new News(1), News.class)");
         FinishedTest test = failure("3b", script(waiting));
-        assertTrue(test.direction().orElse("").contains("node.on, not node.hear"), test::toString);
+        assertTrue(test.findings().errors().getFirst().toString().contains("Take it with node.on"), test::toString);
     }
 
     @Test
@@ -280,7 +289,10 @@ class DirectionsTest {
                 UNVERSIONED_STORE
                         .formatted("Integer")
                         .replace("request -> new TxnOk(", "request -> afterPeers(node, new TxnOk(")
-                        .replace(".toList()));", ".toList())));");
+                        .replace(".toList()));", ".toList())));")
+                        .replace("node.hear(", "node.on(")
+                        .replace("-> store.putAll(gossip.all())", "-> { store.putAll(gossip.all()); return gossip; }")
+                        .replaceAll("node.every.*", "");
         String afterPeers =
                 """
                 TxnOk afterPeers(Maelstrom.Node node, TxnOk reply) {

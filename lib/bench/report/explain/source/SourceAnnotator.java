@@ -184,11 +184,6 @@ public final class SourceAnnotator {
         return replay.turns();
     }
 
-    /** Returns the text of each of the user's files in which the replay has recorded a line. */
-    List<String> sources() {
-        return files.wholeTexts();
-    }
-
     /** Returns why no explanation got a line, as the end of a sentence. */
     public String whyNoLines() {
         boolean hasNoUserLines = messages.all().stream().allMatch(sent -> sent.stack().isEmpty());

@@ -121,11 +121,6 @@ public final class SourceFiles {
         return number >= 1 && number <= texts.get(file).size();
     }
 
-    /** Returns the whole text of each of the user's files that any frame so far was in. */
-    List<String> wholeTexts() {
-        return texts.values().stream().map(lines -> String.join("\n", lines)).toList();
-    }
-
     /** Whether any frame so far was in one of the user's files. */
     boolean hasFoundUserFile() {
         return !texts.isEmpty();

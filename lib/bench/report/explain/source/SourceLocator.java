@@ -18,7 +18,6 @@ import bench.report.explain.SourceExcerpt;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.log.CrashExplainer;
 import bench.report.explain.mistake.BulkReadNote;
-import bench.report.explain.mistake.MapKeyNote;
 import bench.report.explain.mistake.WaitingHandlerNote;
 import bench.report.explain.source.AnnotatingReplay.Annotation;
 import bench.run.TestOption;
@@ -88,7 +87,6 @@ public record SourceLocator(SimEngine engine, Request request, TestOptions test,
         WaitingHandlerNote waitingHandler = new WaitingHandlerNote(explainer.run, test, request.usesHelper(), turns);
         List<Finding> all = findings.ranked().stream().map(Explanation::finding).toList();
         List<String> notes = new ArrayList<>(waitingHandler.linesFor(leading.finding(), all));
-        notes.addAll(new MapKeyNote(explainer.run, turns, annotator.sources()).linesFor(leading));
         if (request.options().has(TestOption.BULK_INPUT)) {
             notes.addAll(new BulkReadNote(explainer.run).lines());
         }

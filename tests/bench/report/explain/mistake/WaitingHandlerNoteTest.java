@@ -10,7 +10,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broadcast that times out gets the advice to reply first, but only if its own handler waited for a peer. */
-@Tag("slow")
 class WaitingHandlerNoteTest {
 
     private static final String ADVICE = "Reply first, and pass the value on in ";
@@ -31,6 +30,7 @@ class WaitingHandlerNoteTest {
             record NewsOk() {}
             record Hint() {}
             record Ack() {}
+            record Ignored() {}
             Set<Long> values = new HashSet<>();
             boolean isAcked;
             NewsOk tell(Maelstrom.Node node, String peer, long pauseMillis) {
@@ -48,6 +48,7 @@ class WaitingHandlerNoteTest {
                     node.on(Read.class, _ -> new ReadOk(values));
                     node.on(News.class, _ -> new NewsOk());
                     node.on(Add.class, _ -> tell(node, "n1", 0));
+                    node.on(Ignored.class, _ -> null);
                     node.hear(Hint.class, (_, from) -> node.send(from, new Ack()));
                     node.hear(Ack.class, (_, _) -> isAcked = true);
                     node.on(Broadcast.class, request -> {
@@ -115,6 +116,7 @@ class WaitingHandlerNoteTest {
 
     @TempDir private Path folder;
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -132,6 +134,7 @@ class WaitingHandlerNoteTest {
         assertTrue(out.contains("The handler was waiting for n1. " + ADVICE + "node.after(0, …)."), out);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -147,6 +150,7 @@ class WaitingHandlerNoteTest {
         assertNoAdvice(failure(script(handler), "broadcast", PARTITION + BROADCAST));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -159,14 +163,16 @@ class WaitingHandlerNoteTest {
         assertTrue(out.contains(ADVICE), out);
     }
 
+    @Tag("slow")
     @Test
     void anotherWorkloadGetsNone() throws IOException {
         assertNoAdvice(failure(script(""), "g-set", PARTITION + "2.0 s  n0 add 1\n"));
     }
 
+    @Tag("slow")
     @Test
     void theQuietRunGetsItUnlessTheLevelKillsNodes() throws IOException {
-        String node = script("node.rpc(node.peers().getFirst(), new Hint(), NewsOk.class, 60_000);");
+        String node = script("node.rpc(node.peers().getFirst(), new Ignored(), NewsOk.class, 60_000);");
         String out = MaelstromCommand.run(folder, "challenge", "3b", node, "--seed", "1").out();
         assertTrue(out.contains(ADVICE), out);
 
@@ -175,6 +181,7 @@ class WaitingHandlerNoteTest {
         assertNoAdvice(durable);
     }
 
+    @Tag("slow")
     @Test
     void anotherLanguageGetsItInGeneralWords() throws IOException {
         String out = failure(python(PYTHON), "broadcast", PARTITION + BROADCAST);
