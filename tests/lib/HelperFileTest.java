@@ -43,7 +43,7 @@ class User {
     @Test
     void aScriptsOwnClassesHideNoneThatTheHelperUses(@TempDir Path folder) throws IOException {
         String ofJavaLang =
-                "Boolean Class Exception Integer Long Math Number Object Override Runnable String System "
+                "Boolean Class Enum Exception Integer Long Math Number Object Override Runnable String System "
                         + "Thread Throwable";
         String ofLibraries = "Arrays Callable Collections Collectors Comparator Executors Locale Objects Optional";
         Set<String> taken = Set.of(("Maelstrom " + ofJavaLang + " " + ofLibraries).split(" "));

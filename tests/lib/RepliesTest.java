@@ -114,6 +114,17 @@ class RepliesTest {
         assertEquals(List.of(new Granted(1)), results);
     }
 
+    static class Accepted {
+        public long term;
+    }
+
+    @Test
+    void aPlainClassIsCheckedLikeARecord() {
+        String log = ask("n1", Accepted.class, "'type': 'accepted', 'term': 1", "'type': 'denied', 'term': 2");
+        assertTrue(log.contains("the reply is Denied, not Accepted"), log);
+        assertEquals(1, results.size());
+    }
+
     @Test
     void aTypeThatIsMeantForAnyReplyIsNoMistake() {
         record AnyVote(String type, long term) {}
