@@ -20,7 +20,8 @@ import bench.search.swarm.SwarmSearch;
 // example that is wrong on purpose needs a header line that begins with `// Buggy: `, and is then left out.
 //
 // With --plain, each node gets four tests without requirements instead, each with its official run: the options of its
-// level, and the same with more load, with more latency, and with more nodes.
+// level, and the same with more load, with more latency, and with more nodes. A node that is designed for no latency
+// has a header line that begins with `// No latency: `, and gets more clients instead.
 //
 // A search keeps to its budget, as in `maelstrom challenge`. With a number of runs, it makes all runs of its plan and
 // at least that many, whatever they cost. Each processor searches one node at a time.
@@ -55,7 +56,7 @@ Results searchWithEachSeed(NodeAtLevel node) throws IOException, InterruptedExce
     BuiltNode built = build(node);
     List<RunResult> singleRuns = new ArrayList<>();
     List<SwarmResult> searches = new ArrayList<>();
-    for (TestOptions test : isPlain ? plainTests(node.test()) : List.of(node.test())) {
+    for (TestOptions test : isPlain ? plainTests(node) : List.of(node.test())) {
         for (int seed = 1; seed <= seeds; seed++) {
             searches.add(search(built, test.withSeed(seed)));
         }
@@ -70,14 +71,15 @@ Results searchWithEachSeed(NodeAtLevel node) throws IOException, InterruptedExce
 }
 
 /** A node for a single-node level is not designed for more nodes, and gets more clients instead. */
-List<TestOptions> plainTests(TestOptions level) {
-    TestOptions plain = level.reset(TestOption.REQUIRE).withoutLimits();
+List<TestOptions> plainTests(NodeAtLevel node) throws IOException {
+    TestOptions plain = node.test().reset(TestOption.REQUIRE).withoutLimits();
     int nodes = plain.get(TestOption.NODE_COUNT);
     int clients = plain.settings().ownClients();
     TestOptions busy = plain.shortened(5).with(TestOption.RATE, 5 * plain.rate());
     TestOptions distant = plain.with(TestOption.LATENCY, plain.latency().meanMillis() + 20);
     TestOptions large = nodes == 1 ? plain.withClients(5 * clients) : plain.with(TestOption.NODE_COUNT, nodes + 2);
-    return List.of(plain, busy, distant, large);
+    boolean needsNoLatency = Files.readString(node.file()).contains("\n// No latency: ");
+    return List.of(plain, busy, needsNoLatency ? plain.withClients(2 * clients) : distant, large);
 }
 
 /** All nodes share one builder. */
