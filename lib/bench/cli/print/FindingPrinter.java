@@ -16,6 +16,7 @@ import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.print.ExplanationLayout;
 import bench.report.explain.trace.print.LastScreen;
+import bench.report.explain.trace.print.TraceTable;
 
 /**
  * Prints the errors and warnings of a run. The first one gets its full explanation with a trace, which is a table of
@@ -163,7 +164,7 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief,
     /** Returns the rows of three blocks: the first problem's sentences, its trace, and the further problems. */
     private LastScreen buildRows(List<Explanation> problems, ExplanationLayout layout) {
         List<String> headline = title(problems.getFirst()).lines().toList();
-        List<String> trace = traceRows(layout);
+        TraceTable trace = tableOf(layout);
 
         List<String> aboveTrace = new ArrayList<>(headline);
         for (String detail : layout.detailLines()) {
@@ -186,7 +187,7 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief,
     /** Prints only the trace of a scenario that has passed. */
     Printed printTraceOfPass(Explanation pass) {
         ExplanationLayout layout = ExplanationLayout.ofPass(pass);
-        printRows(traceRows(layout));
+        printRows(tableOf(layout).rows());
         boolean isLong = false; // only an error counts as long
         return new Printed(Optional.of(layout), isLong);
     }
@@ -255,18 +256,16 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief,
         return lines;
     }
 
-    private List<String> traceRows(ExplanationLayout layout) {
-        return layout.table(Math.min(out.columns(), MAX_TRACE_COLUMNS));
+    private TraceTable tableOf(ExplanationLayout layout) {
+        return layout.table(Math.min(out.columns(), MAX_TRACE_COLUMNS)).highlighted(out::bad);
     }
 
-    /** Prints rows after an empty line, and colours those that mark a failure. */
+    /** Prints rows after an empty line. */
     private void printRows(List<String> rows) {
         if (!rows.isEmpty()) {
             out.println();
         }
-        for (String row : rows) {
-            out.println(row.startsWith("✗") ? out.bad(row) : row);
-        }
+        rows.forEach(out::println);
     }
 
     private String wrap(String line) {

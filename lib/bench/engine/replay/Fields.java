@@ -13,7 +13,8 @@ import bench.engine.replay.Snapshot.Parts;
  */
 public record Fields(Parts values, Map<Snapshot, Object> origins) {
 
-    private static final BinaryOperator<String> SHORTER = BinaryOperator.minBy(Comparator.comparingInt(String::length));
+    private static final BinaryOperator<FieldPath> SHORTER =
+            BinaryOperator.minBy(Comparator.comparingInt(path -> path.toString().length()));
 
     /**
      * Returns how these fields differ from an earlier copy. A change to a shared object is listed only once, under its
@@ -22,20 +23,22 @@ public record Fields(Parts values, Map<Snapshot, Object> origins) {
      * @param node the name of the node, with which each path begins
      */
     public Stream<Change> changesSince(Fields earlier, String node) {
+        FieldPath root = FieldPath.of(node);
+
         // The first pass lists all changes, and finds the shortest path of each object that was modified.
-        Map<Object, String> shortestPaths = new IdentityHashMap<>();
+        Map<Object, FieldPath> shortestPaths = new IdentityHashMap<>();
         List<Change> changes =
-                values.changesSince(earlier.values, node, recordingPaths(earlier, shortestPaths)).toList();
+                values.changesSince(earlier.values, root, recordingPaths(earlier, shortestPaths)).toList();
         if (changes.size() <= 1) {
             return changes.stream();
         }
 
         // The second pass skips a modified object wherever it appears under another path.
-        return values.changesSince(earlier.values, node, onlyShortestPaths(earlier, shortestPaths));
+        return values.changesSince(earlier.values, root, onlyShortestPaths(earlier, shortestPaths));
     }
 
     /** Returns a filter that admits every change, and puts the shortest path of each modified object into a map. */
-    private Snapshot.Filter recordingPaths(Fields earlier, Map<Object, String> shortestPaths) {
+    private Snapshot.Filter recordingPaths(Fields earlier, Map<Object, FieldPath> shortestPaths) {
         return (before, now, path) -> {
             Optional<Object> modified = modifiedObject(earlier, before, now);
             if (modified.isPresent()) {
@@ -46,9 +49,9 @@ public record Fields(Parts values, Map<Snapshot, Object> origins) {
     }
 
     /** Returns a filter that admits the changes of a modified object only under that object's shortest path. */
-    private Snapshot.Filter onlyShortestPaths(Fields earlier, Map<Object, String> shortestPaths) {
+    private Snapshot.Filter onlyShortestPaths(Fields earlier, Map<Object, FieldPath> shortestPaths) {
         return (before, now, path) -> {
-            Optional<String> shortest = modifiedObject(earlier, before, now).map(shortestPaths::get);
+            Optional<FieldPath> shortest = modifiedObject(earlier, before, now).map(shortestPaths::get);
             return shortest.isEmpty() || shortest.get().equals(path);
         };
     }

@@ -142,7 +142,7 @@ record NodeState(
 
     /** Returns a change such as {@code 12 bytes → empty}. {@code now} is null if the file was deleted. */
     private Change describeLoss(String name, FileState before, FileState now) {
-        String subject = "%s's file %s".formatted(node, Printable.text(name));
+        FieldPath subject = FieldPath.of("%s's file %s".formatted(node, Printable.text(name)));
         return new Change(subject, Nouns.count(before.bytes, "byte") + " → " + describeSize(now));
     }
 

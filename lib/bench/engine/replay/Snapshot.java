@@ -75,20 +75,26 @@ public sealed interface Snapshot {
      * @param removed    the texts of the removed elements, or of the old value
      * @param added      the texts of the added elements, or of the new value
      */
-    record Change(String subject, String difference, boolean isOfItems, List<String> removed, List<String> added) {
+    record Change(FieldPath subject, String difference, boolean isOfItems, List<String> removed, List<String> added) {
 
         /** Creates the change of a file, for which it is not known what was removed or added. */
-        Change(String subject, String difference) {
+        Change(FieldPath subject, String difference) {
             this(subject, difference, false, List.of(), List.of());
         }
 
-        /** Whether a path is this change's subject, lies within that subject, or contains it. */
-        public boolean overlaps(String path) {
-            return isWithin(subject, path) || isWithin(path, subject);
+        /** Returns the value that a field had before it was replaced, as the difference shows it. */
+        public String oldValue() {
+            return brief(removed.isEmpty() ? NONE.text() : removed.getFirst());
         }
 
-        private static boolean isWithin(String part, String whole) {
-            return part.equals(whole) || part.startsWith(whole + ".") || part.startsWith(whole + "[");
+        /** Returns the value that has replaced a field's old one, as the difference shows it. */
+        public String newValue() {
+            return brief(added.isEmpty() ? NONE.text() : added.getFirst());
+        }
+
+        /** Whether the whole value of a field was replaced. */
+        public boolean isReplacement() {
+            return !isOfItems && !(removed.isEmpty() && added.isEmpty());
         }
 
         @Override
@@ -101,7 +107,7 @@ public sealed interface Snapshot {
     interface Filter {
 
         /** Whether to list the changes at and below this path. */
-        boolean admits(Snapshot before, Snapshot now, String path);
+        boolean admits(Snapshot before, Snapshot now, FieldPath path);
     }
 
     /**
@@ -109,7 +115,7 @@ public sealed interface Snapshot {
      *
      * @param path the path of both values, such as {@code n0.seen}
      */
-    default Stream<Change> changesSince(Snapshot before, String path, Filter filter) {
+    default Stream<Change> changesSince(Snapshot before, FieldPath path, Filter filter) {
         if (equals(before) || !filter.admits(before, this, path)) {
             return Stream.empty();
         }
@@ -122,18 +128,18 @@ public sealed interface Snapshot {
         return Stream.of(replacement(before, this, path));
     }
 
-    private static Stream<Change> changesOfParts(Parts before, Parts now, String path, Filter filter) {
+    private static Stream<Change> changesOfParts(Parts before, Parts now, FieldPath path, Filter filter) {
         Stream<String> names = Stream.concat(before.parts.keySet().stream(), now.parts.keySet().stream()).distinct();
         return names.flatMap(name -> {
             Snapshot oldPart = before.parts.getOrDefault(name, NONE);
             Snapshot newPart = now.parts.getOrDefault(name, NONE);
-            String partPath = now.isMap ? path + "[" + brief(name) + "]" : path + "." + name;
+            FieldPath partPath = path.child(new FieldPath.Part(now.isMap ? brief(name) : name, now.isMap));
             return newPart.changesSince(oldPart, partPath, filter);
         });
     }
 
     /** Returns a change such as {@code −3 +7,8}, or one that shows the new order if the elements are the same. */
-    private static Change changeOfItems(Items before, Items now, String path) {
+    private static Change changeOfItems(Items before, Items now, FieldPath path) {
         List<String> removed = surplus(before.items, now.items);
         List<String> added = surplus(now.items, before.items);
         String signedItems = signed(" −", removed) + signed(" +", added);
@@ -142,7 +148,7 @@ public sealed interface Snapshot {
     }
 
     /** Returns a change such as {@code 1 → 2}. */
-    private static Change replacement(Snapshot before, Snapshot now, String path) {
+    private static Change replacement(Snapshot before, Snapshot now, FieldPath path) {
         String difference = brief(before.text()) + " → " + brief(now.text());
         List<String> removed = before == NONE ? List.of() : List.of(before.text());
         List<String> added = now == NONE ? List.of() : List.of(now.text());

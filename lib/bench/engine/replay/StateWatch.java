@@ -42,10 +42,10 @@ final class StateWatch {
     private final NodeState baseline;
 
     /** By the path of a field or file, the last line that has changed it. The latest change is the last entry. */
-    private final SequencedMap<String, Frame> changedAt = new LinkedHashMap<>();
+    private final SequencedMap<FieldPath, Frame> changedAt = new LinkedHashMap<>();
 
     /** By the path of a field, the last line that has removed something from it, in the same order. */
-    private final SequencedMap<String, Frame> removedAt = new LinkedHashMap<>();
+    private final SequencedMap<FieldPath, Frame> removedAt = new LinkedHashMap<>();
 
     /** The copy of the state after the previous line. */
     private NodeState latestState;
@@ -151,9 +151,9 @@ final class StateWatch {
             return Optional.empty();
         }
         boolean onlyRemoves = !change.removed().isEmpty() && change.added().isEmpty();
-        SequencedMap<String, Frame> linesByPath = onlyRemoves ? removedAt : changedAt;
+        SequencedMap<FieldPath, Frame> linesByPath = onlyRemoves ? removedAt : changedAt;
         return linesByPath.reversed().entrySet().stream()
-                .filter(entry -> change.overlaps(entry.getKey()))
+                .filter(entry -> change.subject().overlaps(entry.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();
     }

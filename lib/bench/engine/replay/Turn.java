@@ -68,10 +68,10 @@ public record Turn(
      * @param line    the source line that caused the effect, if that is known
      * @param change  the details, if the effect is on a field or a file
      */
-    public record Effect(String subject, String text, Optional<Frame> line, Optional<Snapshot.Change> change) {
+    public record Effect(FieldPath subject, String text, Optional<Frame> line, Optional<Snapshot.Change> change) {
 
         Effect(String subject, String text, Optional<Frame> line) {
-            this(subject, text, line, Optional.empty());
+            this(FieldPath.of(subject), text, line, Optional.empty());
         }
 
         /** Whether this effect only adds elements to a collection, and a later one only removes those elements. */

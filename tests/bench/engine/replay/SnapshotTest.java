@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.engine.replay.FieldPath;
 import bench.engine.replay.Fields;
 import bench.engine.replay.Snapshot;
 import bench.engine.replay.SnapshotReader;
@@ -54,7 +55,7 @@ class SnapshotTest {
 
     private static String change(Object before, Object after) {
         return of(after)
-                .changesSince(of(before), "x", (_, _, _) -> true)
+                .changesSince(of(before), FieldPath.of("x"), (_, _, _) -> true)
                 .map(Object::toString)
                 .collect(Collectors.joining("; "));
     }

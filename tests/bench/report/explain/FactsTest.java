@@ -126,7 +126,7 @@ node.send("n9", request); return null;                           | had stopped r
     }
 
     private static String text(Explanation explanation) {
-        return explanation.text() + String.join("\n", ExplanationLayout.unabridged(explanation).table(300));
+        return explanation.text() + String.join("\n", ExplanationLayout.unabridged(explanation).table(300).rows());
     }
 
     private List<Explanation> tell(String script, String... options) throws IOException {

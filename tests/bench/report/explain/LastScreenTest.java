@@ -1,7 +1,11 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import bench.report.explain.trace.Trace;
+import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.print.LastScreen;
+import bench.report.explain.trace.print.TraceTable;
+import bench.report.explain.trace.print.TraceTable.Block;
 import org.junit.jupiter.api.Test;
 
 /** The order of made-up failures. Each step takes two rows. */
@@ -11,14 +15,27 @@ class LastScreenTest {
     private static final List<String> HEAD = List.of("✗ It is lost.", "  A wrote it.", "");
     private static final List<String> GAP = List.of("");
 
-    private static List<String> steps(int first, int last, int failing) {
+    private static List<Block> steps(int first, int last, int failing) {
         return IntStream.rangeClosed(first, last)
-                .boxed()
-                .flatMap(step ->
-                        Stream.of(
-                                "%s %2d  1.000  A → n0  read".formatted(step == failing ? "✗" : " ", step),
-                                "      · a change"))
+                .mapToObj(number -> block(number, number == failing ? Role.FAILURE : Role.CAUSE))
                 .toList();
+    }
+
+    private static Block block(int number, Role role) {
+        Trace.Step step =
+                new Trace.Step(
+                        new Trace.Place(number, 0, "", List.of()),
+                        Trace.Kind.MESSAGE,
+                        role,
+                        Trace.Rank.of(role),
+                        new Trace.Wording("A → n0", "read", "", ""),
+                        new Trace.Execution(Optional.empty(), List.of(), Map.of(), List.of(), Map.of()),
+                        Optional.empty());
+        return new Block(Optional.of(step), List.of("step " + number, "  · a change"));
+    }
+
+    private static List<String> text(int first, int last) {
+        return new TraceTable(steps(first, last, 0), List.of()).rows();
     }
 
     private static List<String> listing(int lines) {
@@ -29,56 +46,55 @@ class LastScreenTest {
         return parts.stream().flatMap(List::stream).toList();
     }
 
-    private static List<String> rows(List<String> steps, List<String> listing) {
-        return new LastScreen(HEADLINE, HEAD, joined(List.of(steps, GAP, listing)), List.of()).rowsForConsole();
+    private static List<String> rows(List<Block> steps, List<String> listing) {
+        return new LastScreen(HEADLINE, HEAD, new TraceTable(steps, listing), List.of()).rowsForConsole();
     }
 
     @Test
     void aShortFailureKeepsItsOrder() {
-        assertEquals(joined(List.of(HEAD, steps(1, 6, 6), GAP, listing(16))), rows(steps(1, 6, 6), listing(16)));
+        assertEquals(joined(List.of(HEAD, text(1, 6), GAP, listing(16))), rows(steps(1, 6, 6), listing(16)));
     }
 
     @Test
     void aLongListingGoesAboveTheTrace() {
-        assertEquals(joined(List.of(listing(17), GAP, HEAD, steps(1, 6, 6))), rows(steps(1, 6, 6), listing(17)));
+        assertEquals(joined(List.of(listing(17), GAP, HEAD, text(1, 6))), rows(steps(1, 6, 6), listing(17)));
     }
 
     @Test
     void aLongTraceIsFollowedByItsHeadline() {
         assertEquals(
-                joined(List.of(listing(3), GAP, HEAD, steps(1, 40, 38), GAP, HEADLINE)),
-                rows(steps(1, 40, 38), listing(3)));
+                joined(List.of(listing(3), GAP, HEAD, text(1, 40), GAP, HEADLINE)), rows(steps(1, 40, 38), listing(3)));
     }
 
     @Test
     void aFailingStepThatManyOthersFollowIsRepeated() {
         assertEquals(
-                joined(List.of(listing(3), GAP, HEAD, steps(1, 40, 9), GAP, HEADLINE, GAP, steps(7, 9, 9))),
+                joined(List.of(listing(3), GAP, HEAD, text(1, 40), GAP, HEADLINE, GAP, text(7, 9))),
                 rows(steps(1, 40, 9), listing(3)));
     }
 
     @Test
     void aWindowOpensAtTheTopIfTheFailingStepIsInSight() {
-        assertEquals(joined(List.of(HEAD, steps(1, 6, 6), GAP, listing(6))), window(steps(1, 6, 6)));
+        assertEquals(joined(List.of(HEAD, text(1, 6), GAP, listing(6))), window(steps(1, 6, 6)));
     }
 
     @Test
     void otherwiseTheFailingStepIsCopiedBelowTheHead() {
-        List<String> excerpt = joined(List.of(List.of("  The last steps up to the failure:"), steps(17, 20, 20)));
-        List<String> trace = joined(List.of(List.of("  The trace from its start:"), steps(1, 4, 20)));
+        List<String> excerpt = joined(List.of(List.of("  The last steps up to the failure:"), text(17, 20)));
+        List<String> trace = joined(List.of(List.of("  The trace from its start:"), text(1, 4)));
         assertEquals(joined(List.of(HEAD, excerpt, GAP, trace)), window(steps(1, 40, 20)));
     }
 
     @Test
     void aHeadThatFillsTheWindowIsFollowedByTheTraceAlone() {
-        LastScreen screen = new LastScreen(HEADLINE, HEAD, steps(1, 40, 20), List.of());
+        LastScreen screen = new LastScreen(HEADLINE, HEAD, new TraceTable(steps(1, 40, 20), List.of()), List.of());
         assertEquals(screen.rowsInNaturalOrder(), screen.rowsForScrollableWindow(HEAD.size()));
     }
 
-    private static List<String> window(List<String> steps) {
+    private static List<String> window(List<Block> steps) {
         int height = 22;
         List<String> page =
-                new LastScreen(HEADLINE, HEAD, joined(List.of(steps, GAP, listing(50))), List.of())
+                new LastScreen(HEADLINE, HEAD, new TraceTable(steps, listing(50)), List.of())
                         .rowsForScrollableWindow(height);
         return page.stream().limit(height).toList();
     }

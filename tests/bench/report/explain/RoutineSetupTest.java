@@ -52,7 +52,7 @@ class RoutineSetupTest {
     void theListingKeepsALineOfTheSetupThatAssignsAUsedVariable() {
         add(Kind.SETUP, Role.CONTEXT, "topology", "ok");
         add(Kind.MESSAGE, Role.FAILURE, "read", "ok");
-        List<String> table = layout().table(100);
+        List<String> table = layout().table(100).rows();
         assertTrue(table.stream().anyMatch(row -> row.endsWith("10 | peers = topology(peers);")), table::toString);
     }
 
@@ -74,6 +74,6 @@ class RoutineSetupTest {
     }
 
     private List<String> stepRows() {
-        return layout().table(100).stream().takeWhile(row -> !row.isBlank()).toList();
+        return layout().table(100).rows().stream().takeWhile(row -> !row.isBlank()).toList();
     }
 }

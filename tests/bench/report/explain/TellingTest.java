@@ -52,7 +52,9 @@ class TellingTest {
                 .flatMap(story ->
                         (switch (question.group(1)) {
                                     case "trace" ->
-                                            ExplanationLayout.unabridged(stories.stories().trace(story)).table(100);
+                                            ExplanationLayout.unabridged(stories.stories().trace(story))
+                                                    .table(100)
+                                                    .rows();
                                     case "clues" ->
                                             List.of(
                                                     "value %s, messages %s"

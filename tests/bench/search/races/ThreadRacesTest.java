@@ -67,7 +67,7 @@ class ThreadRacesTest {
                 leading.title()
                         + leading.lines()
                         + leading.source()
-                        + String.join("\n", ExplanationLayout.ofFailure(leading).table(120));
+                        + String.join("\n", ExplanationLayout.ofFailure(leading).table(120).rows());
         assertTrue(screen.contains(text), screen);
         assertTrue(screen.contains("// fix:"), screen);
         TraceOracle oracle = new TraceOracle(result.run().orElseThrow().store().orElseThrow().recording()::replay);

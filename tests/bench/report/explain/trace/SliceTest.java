@@ -59,6 +59,6 @@ class SliceTest {
                 };
         Explanation leading = new Explainer(history, run::replay).leading(Map.of("workload", verdict));
         assertEquals(1, leading.trace().steps().stream().filter(step -> step.role() == Trace.Role.FAILURE).count());
-        return ExplanationLayout.unabridged(leading).table(110);
+        return ExplanationLayout.unabridged(leading).table(110).rows();
     }
 }

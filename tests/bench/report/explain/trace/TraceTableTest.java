@@ -48,7 +48,7 @@ class TraceTableTest {
     }
 
     private List<String> failure(Coverage coverage, SourceExcerpt... ofFinding) {
-        return ExplanationLayout.ofFailure(explanation(coverage, ofFinding)).table(80);
+        return ExplanationLayout.ofFailure(explanation(coverage, ofFinding)).table(80).rows();
     }
 
     private static String text(List<String> rows) {
@@ -98,7 +98,7 @@ class TraceTableTest {
         add(Kind.SETUP, Role.CONTEXT, "init", 1, 2);
         IntStream.range(1, 79).forEach(line -> add(Kind.LOG, Role.CONTEXT, "logs", line));
         add(Kind.MESSAGE, Role.FAILURE, "does not exist ".repeat(40), 99);
-        List<String> rows = ExplanationLayout.unabridged(explanation(Coverage.WITH_READ_LOOP)).table(80);
+        List<String> rows = ExplanationLayout.unabridged(explanation(Coverage.WITH_READ_LOOP)).table(80).rows();
         assertTrue(rows.stream().allMatch(row -> row.length() <= 80), text(rows));
         assertEquals(80, rows.stream().filter(row -> row.contains(" 0.000 ")).count());
         assertTrue(IntStream.range(1, 79).allMatch(line -> text(rows).contains("v" + line + " = ")), text(rows));
@@ -113,7 +113,7 @@ class TraceTableTest {
         List<String> rows = failure(Coverage.EXECUTED);
         assertTrue(rows.getFirst().startsWith("✗"), text(rows));
         assertEquals("  (80 steps of a run with 9 messages; the report has the rest)", rows.getLast());
-        assertEquals(101, ExplanationLayout.withAllSteps(explanation(Coverage.EXECUTED)).table(80).size());
+        assertEquals(101, ExplanationLayout.withAllSteps(explanation(Coverage.EXECUTED)).table(80).rows().size());
     }
 
     @Test
@@ -174,7 +174,7 @@ class TraceTableTest {
                         ExplanationLayout.withAllSteps(failure),
                         ExplanationLayout.ofPass(failure))) {
             assertEquals(isLeftOut, layout.isAbridged());
-            assertEquals(isLeftOut ? 1 : 102, layout.table(80).size());
+            assertEquals(isLeftOut ? 1 : 102, layout.table(80).rows().size());
             assertEquals(isLeftOut, layout.detailLines().contains("    > 22 | v22 = f(v1)"));
         }
     }

@@ -95,7 +95,7 @@ class TraceTest {
 
     private static void assertFits(Explanation explanation) {
         for (int columns : List.of(80, COLUMNS)) {
-            List<String> table = ExplanationLayout.ofFailure(explanation).table(columns);
+            List<String> table = ExplanationLayout.ofFailure(explanation).table(columns).rows();
             assertTrue(table.stream().allMatch(row -> row.length() <= columns), table::toString);
         }
     }
@@ -117,7 +117,7 @@ class TraceTest {
                     txn_last_to_arrive              | T1: writes
                     """)
     void theScreenHasTheDecisiveStep(String script, String step) {
-        String screen = String.join("\n", ExplanationLayout.ofFailure(explain(script)).table(200));
+        String screen = String.join("\n", ExplanationLayout.ofFailure(explain(script)).table(200).rows());
         assertTrue(screen.contains(step), screen);
     }
 

@@ -1,6 +1,7 @@
 package bench.report.explain.trace.choose;
 
 import module java.base;
+import bench.engine.replay.FieldPath;
 import bench.engine.replay.Snapshot;
 import bench.engine.replay.Turn.Effect;
 import bench.history.FaultType.Property;
@@ -80,7 +81,7 @@ final class WriteTracker {
         boolean addsWrite = !added.isEmpty() && removed.isEmpty();
         boolean removesWrite = !removed.isEmpty() && added.isEmpty();
 
-        Optional<Move> earlierGain = held.stream().filter(move -> change.overlaps(move.field())).findFirst();
+        Optional<Move> earlierGain = held.stream().filter(move -> change.subject().overlaps(move.field())).findFirst();
         if (addsWrite && earlierGain.isEmpty() && !mayBeCounter(change)) {
             noteGain(new Move(effect, added.getFirst(), List.of(entry)), change);
         } else if (removesWrite && earlierGain.isPresent()) {
@@ -100,7 +101,7 @@ final class WriteTracker {
 
     private void noteGain(Move gain, Snapshot.Change change) {
         held.add(gain);
-        boolean undoesLoss = losses.removeIf(loss -> change.overlaps(loss.field()));
+        boolean undoesLoss = losses.removeIf(loss -> change.subject().overlaps(loss.field()));
         if (!undoesLoss) {
             gains.add(gain);
         }
@@ -116,17 +117,12 @@ final class WriteTracker {
         List<String> matches =
                 elements.stream().filter(element -> write.appearsIn(change.subject() + " " + element)).toList();
 
-        String field = withoutNode(change.subject());
-        Optional<Move> firstGain = gains.stream().filter(gain -> withoutNode(gain.field()).equals(field)).findFirst();
+        List<FieldPath.Part> field = change.subject().parts();
+        Optional<Move> firstGain = gains.stream().filter(gain -> gain.field().parts().equals(field)).findFirst();
         if (!change.isOfItems() || firstGain.isEmpty()) {
             return matches;
         }
         return matches.stream().filter(firstGain.get().element()::contains).toList();
-    }
-
-    /** Turns a path such as {@code n0.log} into {@code log}. */
-    private static String withoutNode(String path) {
-        return path.substring(path.indexOf('.') + 1);
     }
 
     /** Returns the entries that explain a loss. A loss that shows in a node's init is due to the kill before it. */

@@ -2,6 +2,7 @@ package bench.report.explain.trace.choose;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.engine.replay.FieldPath;
 import bench.engine.replay.Snapshot;
 import bench.engine.replay.Turn.Effect;
 import bench.report.explain.trace.timeline.Entry;
@@ -34,7 +35,7 @@ public final class WriteTrail {
     record Move(Effect effect, String element, List<Entry> entries) {
 
         /** Returns the path of the field, such as {@code n0.log}. */
-        String field() {
+        FieldPath field() {
             return effect.subject();
         }
     }

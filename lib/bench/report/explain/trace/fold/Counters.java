@@ -70,7 +70,7 @@ final class Counters {
     }
 
     private Stream<String> fieldsChangedBy(Entry entry) {
-        return turnEntries.effectsAt(entry).stream().map(EffectMerger::fieldOf);
+        return turnEntries.effectsAt(entry).stream().map(effect -> effect.subject().withAnyNumericKey().toString());
     }
 
     private List<Field> fieldsOf(MessageEntry message) {

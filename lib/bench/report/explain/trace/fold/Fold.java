@@ -1,7 +1,11 @@
 package bench.report.explain.trace.fold;
 
 import module java.base;
+import bench.base.text.Nouns;
+import bench.engine.replay.FieldPath;
+import bench.engine.replay.Snapshot;
 import bench.engine.replay.Turn;
+import bench.engine.replay.Turn.Effect;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.timeline.Entry;
@@ -104,23 +108,71 @@ public final class Fold {
         return Stream.concat(turnEntries.turnAt(entry).stream(), turnOfReply.stream());
     }
 
-    /** Returns what this step has changed in the nodes. Repeated changes of one field are merged. */
-    public List<Turn.Effect> effects() {
+    /**
+     * Returns what this step has changed in the nodes. The changes that many events have made to one field are merged:
+     * {@code n0.term: 1 → 2}, {@code 2 → 3} and {@code 3 → 4} become {@code n0.term: 1 → … → 4}.
+     */
+    public List<Effect> effects() {
         return switch (form) {
             case NEW, SERIES -> effectsOfFirstEvents();
-            case REPETITION -> effectsOfAllEvents().extendToLastValues(effectsOfFirstEvents());
-            case PERIODIC -> effectsOfAllEvents().onePerField();
+            case REPETITION -> {
+                Map<FieldPath, List<Effect>> byField = allEffectsByField();
+                yield effectsOfFirstEvents().stream()
+                        .map(effect -> asRange(byField.get(fieldOf(effect))).orElse(effect))
+                        .toList();
+            }
+            case PERIODIC -> allEffectsByField().values().stream().map(Fold::merge).toList();
         };
     }
 
-    private List<Turn.Effect> effectsOfFirstEvents() {
+    private List<Effect> effectsOfFirstEvents() {
         if (first().isInit()) {
             return List.of(); // the first init only sets the fields up
         }
         return turns().stream().flatMap(turn -> turn.effects().stream()).toList();
     }
 
-    private EffectMerger effectsOfAllEvents() {
-        return new EffectMerger(entries.stream().flatMap(this::turnsAt).flatMap(turn -> turn.effects().stream()));
+    /** Returns the effects on each field in the order of the run. The fields are sorted by name. */
+    private Map<FieldPath, List<Effect>> allEffectsByField() {
+        Map<FieldPath, List<Effect>> byField = new TreeMap<>(Comparator.comparing(FieldPath::toString));
+        entries.stream()
+                .flatMap(this::turnsAt)
+                .flatMap(turn -> turn.effects().stream())
+                .forEach(effect -> byField.computeIfAbsent(fieldOf(effect), _ -> new ArrayList<>()).add(effect));
+        return byField;
+    }
+
+    /** The entries of a map count as one field if their keys are numbers, such as the ids of requests. */
+    private static FieldPath fieldOf(Effect effect) {
+        return effect.subject().withAnyNumericKey();
+    }
+
+    /** Returns a field's only change, or else the range of its values, or else the count of its changes. */
+    private static Effect merge(List<Effect> ofOneField) {
+        if (ofOneField.size() == 1) {
+            return ofOneField.getFirst();
+        }
+        return asRange(ofOneField).orElseGet(() -> summary(ofOneField, Nouns.count(ofOneField.size(), "change")));
+    }
+
+    /** Names the first and the last value of a field. Empty unless several effects each replace its whole value. */
+    private static Optional<Effect> asRange(List<Effect> ofOneField) {
+        FieldPath field = fieldOf(ofOneField.getFirst());
+        List<Snapshot.Change> replacements =
+                ofOneField.stream()
+                        .flatMap(effect -> effect.change().stream())
+                        .filter(change -> change.isReplacement() && change.subject().equals(field))
+                        .toList();
+        if (ofOneField.size() == 1 || replacements.size() < ofOneField.size()) {
+            return Optional.empty();
+        }
+        String range = replacements.getFirst().oldValue() + " → … → " + replacements.getLast().newValue();
+        return Optional.of(summary(ofOneField, range));
+    }
+
+    /** Returns an effect that stands for all of these, and has the source line of the first. */
+    private static Effect summary(List<Effect> ofOneField, String text) {
+        Effect first = ofOneField.getFirst();
+        return new Effect(fieldOf(first), fieldOf(first) + ": " + text, first.line(), Optional.empty());
     }
 }

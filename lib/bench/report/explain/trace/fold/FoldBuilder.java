@@ -1,6 +1,7 @@
 package bench.report.explain.trace.fold;
 
 import module java.base;
+import bench.engine.replay.FieldPath;
 import bench.engine.replay.Turn;
 import bench.history.Op;
 import bench.report.explain.trace.Trace.Role;
@@ -65,7 +66,7 @@ final class FoldBuilder {
             String request,
             String storeRemark,
             Optional<Op> operation,
-            List<String> changedFields) {}
+            List<FieldPath> changedFields) {}
 
     private FoldBuilder(Timeline timeline, List<Entry> entries, Map<Entry, Role> roles, TurnEntries turnEntries) {
         this.roles = roles;
@@ -189,7 +190,7 @@ final class FoldBuilder {
     private Key keyOf(Entry entry, Optional<MessageEntry> reply) {
         String content = entry.isInit() ? "" : entry.repetitionKey(); // each init has another node_id
         String replyContent = reply.map(Entry::repetitionKey).orElse("");
-        List<String> changedFields = entry.isSetup() ? List.of() : fieldsChangedBy(entry, reply);
+        List<FieldPath> changedFields = entry.isSetup() ? List.of() : fieldsChangedBy(entry, reply);
 
         String requestContent = "";
         String storeRemark = "";
@@ -207,7 +208,7 @@ final class FoldBuilder {
         return new Key(entry.src, entry.dest, gist);
     }
 
-    private List<String> fieldsChangedBy(Entry entry, Optional<MessageEntry> reply) {
+    private List<FieldPath> fieldsChangedBy(Entry entry, Optional<MessageEntry> reply) {
         return Stream.concat(Stream.of(entry), reply.stream())
                 .flatMap(event -> turnEntries.effectsAt(event).stream())
                 .map(Turn.Effect::subject)

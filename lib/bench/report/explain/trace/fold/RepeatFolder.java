@@ -1,6 +1,7 @@
 package bench.report.explain.trace.fold;
 
 import module java.base;
+import bench.engine.replay.FieldPath;
 import bench.finding.Frame;
 import bench.history.Op;
 import bench.report.explain.trace.Trace;
@@ -19,9 +20,6 @@ final class RepeatFolder {
     /** A shorter series is shown in full, because the values or the order of its operations may matter. */
     private static final int MIN_SERIES = 4;
 
-    /** Matches the node and the map keys in the path of a field: {@code n0} and {@code [7]} in {@code n0.logs[7]}. */
-    private static final Pattern NODE_AND_KEYS = Pattern.compile("^[^.]*|\\[.*]");
-
     private final TurnEntries turnEntries;
     private final Map<Op, List<Fold>> stepsByOperation = new LinkedHashMap<>();
 
@@ -32,7 +30,7 @@ final class RepeatFolder {
     private final List<Op> currentSeries = new ArrayList<>();
 
     /** What the nodes did for an operation, without the values. Equal for operations that are similar. */
-    private record Behaviour(Set<Shape> shapes, Set<Frame> lines, Set<String> changedFields) {}
+    private record Behaviour(Set<Shape> shapes, Set<Frame> lines, Set<List<FieldPath.Part>> changedFields) {}
 
     private RepeatFolder(List<Fold> steps, TurnEntries turnEntries) {
         this.turnEntries = turnEntries;
@@ -99,12 +97,12 @@ final class RepeatFolder {
     private Behaviour behaviourOf(Op operation) {
         Set<Shape> shapes = new HashSet<>();
         Set<Frame> lines = new HashSet<>();
-        Set<String> changedFields = new HashSet<>();
+        Set<List<FieldPath.Part>> changedFields = new HashSet<>();
         for (Fold step : stepsByOperation.get(operation)) {
             shapes.add(step.first().shape());
             step.reply().map(Entry::shape).ifPresent(shapes::add);
             step.turns().forEach(turn -> lines.addAll(turn.lines()));
-            step.effects().forEach(effect -> changedFields.add(NODE_AND_KEYS.matcher(effect.subject()).replaceAll("")));
+            step.effects().forEach(effect -> changedFields.add(effect.subject().fields()));
         }
         return new Behaviour(shapes, lines, changedFields);
     }

@@ -20,15 +20,15 @@ public final class ExplanationLayout {
     private static final int UNLIMITED = Integer.MAX_VALUE;
 
     private final Explanation explanation;
-    private final TraceTable table;
+    private final TableBuilder table;
     private final boolean hasListing;
 
     /** @param maxListingLines a longer listing is left out as a whole */
     private ExplanationLayout(Explanation explanation, StepSelection selection, int maxListingLines) {
         this.explanation = explanation;
-        this.table = new TraceTable(explanation.trace(), explanation.sourceBesideTrace(), selection);
+        this.table = new TableBuilder(explanation.trace(), explanation.sourceBesideTrace(), selection);
         this.hasListing =
-                !selection.steps().isEmpty() && table.listing(TraceTable.REFERENCE_COLUMNS).size() <= maxListingLines;
+                !selection.steps().isEmpty() && table.listing(TableBuilder.REFERENCE_COLUMNS).size() <= maxListingLines;
     }
 
     /** Lays out a failure with its most important steps. If that is too long, keeps only the steps around the proof. */
@@ -79,7 +79,7 @@ public final class ExplanationLayout {
 
     private int lineCount() {
         int titleAndEmptyLine = 2;
-        return titleAndEmptyLine + detailLines().size() + table(TraceTable.REFERENCE_COLUMNS).size();
+        return titleAndEmptyLine + detailLines().size() + table(TableBuilder.REFERENCE_COLUMNS).rows().size();
     }
 
     /** Returns the lines below the title: the sentences, the source lines they point to, and the node's log. */
@@ -116,8 +116,8 @@ public final class ExplanationLayout {
         return lines.stream().flatMap(String::lines).map(line -> "  " + Printable.text(line)).toList();
     }
 
-    /** Returns the rows of the steps, an empty row, and the rows of the listing. Without a trace, there are no rows. */
-    public List<String> table(int columns) {
+    /** Lays out the steps and the listing. Without a trace, the table is empty. */
+    public TraceTable table(int columns) {
         return table.render(columns, hasListing);
     }
 }

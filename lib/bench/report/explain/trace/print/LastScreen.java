@@ -1,6 +1,7 @@
 package bench.report.explain.trace.print;
 
 import module java.base;
+import bench.report.explain.trace.print.TraceTable.Block;
 
 /**
  * Orders the rows of a failure so that its cause is on the screen when the output ends. The cause is the headline, and
@@ -12,19 +13,16 @@ import module java.base;
  *
  * @param headline the rows that say what is wrong
  * @param head     the rows above the trace, which usually begin with the headline
- * @param table    the rows of {@link ExplanationLayout#table}: the steps, an empty row, and the listing
+ * @param table    the steps and the listing
  * @param foot     the rows below the trace
  */
-public record LastScreen(List<String> headline, List<String> head, List<String> table, List<String> foot) {
+public record LastScreen(List<String> headline, List<String> head, TraceTable table, List<String> foot) {
 
     /** How many rows a failure may fill. Of a screen's 40, eight are left for the commands below, which may wrap. */
     public static final int ROWS = 32;
 
     /** The steps that are shown with the failing one. Usually they are its request, and what came before that. */
     private static final int STEPS_BEFORE_FAILURE = 2;
-
-    /** Matches the first row of a step, with its number and time, as in {@code ✗ 12  1.250  n0 → A  read_ok}. */
-    private static final Pattern STEP = Pattern.compile("[✗ ] +\\d+ +\\d+\\.\\d+  .*");
 
     private static final String EXCERPT_CAPTION = "  The last steps up to the failure:";
     private static final String TRACE_CAPTION = "  The trace from its start:";
@@ -36,7 +34,7 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
 
     /** Returns the rows for somebody who reads from the top, as in a pager. */
     public List<String> rowsInNaturalOrder() {
-        return Stream.of(head, table, foot).flatMap(List::stream).toList();
+        return Stream.of(head, table.rows(), foot).flatMap(List::stream).toList();
     }
 
     /** Returns the rows for somebody who sees the end first, as in a console. */
@@ -45,19 +43,19 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
             return rowsInNaturalOrder();
         }
 
-        List<String> rows = new ArrayList<>();
-        List<String> listing = emptyRowAndListing();
-        if (!listing.isEmpty()) { // the empty row moves to the other side of the listing
-            rows.addAll(listing.subList(1, listing.size()));
+        List<String> rows = new ArrayList<>(table.appendix());
+        if (!rows.isEmpty()) {
             rows.add("");
         }
+        List<String> stepRows = TraceTable.rowsOf(table.blocks());
         rows.addAll(head);
-        rows.addAll(stepRows());
+        rows.addAll(stepRows);
         rows.addAll(foot);
 
-        boolean isHeadOnScreen = head.size() + stepRows().size() + foot.size() <= ROWS;
+        boolean isHeadOnScreen = head.size() + stepRows.size() + foot.size() <= ROWS;
         if (!isHeadOnScreen || !head.containsAll(headline)) {
-            repeatHeadline(rows);
+            rows.add("");
+            rows.addAll(headline);
             int rowsBelowSteps = foot.size() + 1 + headline.size(); // with the empty row above the headline
             rows.addAll(failureIfScrolledAway(ROWS - rowsBelowSteps));
         }
@@ -71,20 +69,16 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
      * @param visibleRows how many of the last rows of the steps are on the screen
      */
     private List<String> failureIfScrolledAway(int visibleRows) {
-        List<String> rows = stepRows();
-        List<Integer> firstRowsOfSteps = firstRowsOfSteps();
-        int failingStep = firstRowsOfSteps.indexOf(lastFailingRow(rows));
-        boolean hasStepsAfterFailure = failingStep >= 0 && failingStep < firstRowsOfSteps.size() - 1;
-        if (!hasStepsAfterFailure) {
+        List<Block> steps = stepsUpToFailure();
+        if (steps.isEmpty() || steps.getLast() == steps().getLast()) {
             return List.of();
         }
-
-        int from = firstRowsOfSteps.get(Math.max(0, failingStep - STEPS_BEFORE_FAILURE));
-        int to = firstRowsOfSteps.get(failingStep + 1);
-        if (rows.size() - from <= visibleRows) {
+        List<Block> excerpt = steps.subList(Math.max(0, steps.size() - 1 - STEPS_BEFORE_FAILURE), steps.size());
+        int rowsToEnd = TraceTable.rowsOf(table.blocks()).size() - rowsAbove(excerpt.getFirst());
+        if (rowsToEnd <= visibleRows) {
             return List.of();
         }
-        return Stream.concat(Stream.of(""), rows.subList(from, to).stream()).toList();
+        return Stream.concat(Stream.of(""), TraceTable.rowsOf(excerpt).stream()).toList();
     }
 
     /**
@@ -101,7 +95,7 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
         rows.addAll(excerpt);
         rows.add("");
         rows.add(TRACE_CAPTION);
-        rows.addAll(table);
+        rows.addAll(table.rows());
         rows.addAll(foot);
         return rows;
     }
@@ -113,56 +107,32 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
      * @param room how many rows of the window are left below the head
      */
     private List<String> excerptIfFailureIsBelow(int room) {
-        List<String> rows = stepRows();
-        List<Integer> firstRows = firstRowsOfSteps();
-        int failingStep = firstRows.indexOf(lastFailingRow(rows));
+        List<Block> steps = stepsUpToFailure();
         int roomBelowCaption = room - 1;
-        if (failingStep <= 0 || roomBelowCaption <= 0) {
+        if (steps.size() <= 1 || roomBelowCaption <= 0 || isInSight(steps.getLast(), room)) {
             return List.of();
         }
-        int end = failingStep + 1 < firstRows.size() ? firstRows.get(failingStep + 1) : rows.size();
-        if (end <= room) {
-            return List.of();
+        int first = steps.size() - 1;
+        while (first > 0 && TraceTable.rowsOf(steps.subList(first - 1, steps.size())).size() <= room / 2) {
+            first--;
         }
-
-        int firstStep = failingStep;
-        while (firstStep > 0 && end - firstRows.get(firstStep - 1) <= room / 2) {
-            firstStep--;
-        }
-        return rows.subList(firstRows.get(firstStep), end).stream().limit(roomBelowCaption).toList();
+        return TraceTable.rowsOf(steps.subList(first, steps.size())).stream().limit(roomBelowCaption).toList();
     }
 
-    /** Returns the index of each step's first row among the {@link #stepRows}. */
-    private List<Integer> firstRowsOfSteps() {
-        List<String> rows = stepRows();
-        return IntStream.range(0, rows.size()).filter(row -> beginsStep(rows.get(row))).boxed().toList();
+    private boolean isInSight(Block block, int room) {
+        return rowsAbove(block) + block.rows().size() <= room;
     }
 
-    /** Returns the index of the first row of the last failing step, or -1 if no step fails. */
-    private static int lastFailingRow(List<String> rows) {
-        for (int i = rows.size() - 1; i >= 0; i--) {
-            if (rows.get(i).startsWith("✗") && beginsStep(rows.get(i))) {
-                return i;
-            }
-        }
-        return -1;
+    private int rowsAbove(Block block) {
+        return TraceTable.rowsOf(table.blocks().subList(0, table.blocks().indexOf(block))).size();
     }
 
-    private static boolean beginsStep(String row) {
-        return STEP.matcher(row).matches();
+    private List<Block> steps() {
+        return table.blocks().stream().filter(block -> block.step().isPresent()).toList();
     }
 
-    private void repeatHeadline(List<String> rows) {
-        rows.add("");
-        rows.addAll(headline);
-    }
-
-    private List<String> stepRows() {
-        return table.stream().takeWhile(row -> !row.isBlank()).toList();
-    }
-
-    /** Returns the rest of the table after the steps. That is no rows at all if there is no listing. */
-    private List<String> emptyRowAndListing() {
-        return table.subList(stepRows().size(), table.size());
+    /** Returns the steps up to and including the last failing one, or none if no step fails. */
+    private List<Block> stepsUpToFailure() {
+        return steps().reversed().stream().dropWhile(block -> !block.isFailure()).toList().reversed();
     }
 }

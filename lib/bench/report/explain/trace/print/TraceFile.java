@@ -35,7 +35,7 @@ public record TraceFile(Path file) {
         lines.add(Printable.lines(explanation.title()));
         lines.addAll(layout.detailLines());
         lines.add("");
-        lines.addAll(layout.table(COLUMNS));
+        lines.addAll(layout.table(COLUMNS).rows());
 
         Files.write(file, lines);
         OwnedRun.writeManifest(file.getParent());
