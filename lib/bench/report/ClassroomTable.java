@@ -7,6 +7,8 @@ import bench.base.io.LenientText;
 import bench.base.os.Platform;
 import bench.base.text.Csv;
 import bench.base.text.Printable;
+import bench.base.text.Table;
+import bench.base.text.Table.Column;
 import bench.check.Status;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
@@ -28,7 +30,12 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     /** The file in {@code store/} that the web page reads. */
     private static final String FILE = "class.json";
 
-    static final String COST_TITLE =
+    /** The width of the terminal that the lines must fit, and of a name in it, in characters. */
+    private static final int TERMINAL_WIDTH = 100;
+
+    private static final int NAME_WIDTH = 24;
+
+    private static final String COST_TITLE =
             "Cost of passed levels: server messages and bytes per operation, and stable latency";
 
     /** What was measured in the official run of a level. */
@@ -66,7 +73,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         }
 
         /** Returns a sentence that names the files that do not count. */
-        String noteOnCopies() {
+        private String noteOnCopies() {
             return "Not counted, because shipped with the project: "
                     + Printable.text(String.join(", ", copiedSolutions));
         }
@@ -86,39 +93,74 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
      * @param good styles the line of a person who has no failure or warning
      */
     public String forTerminal(UnaryOperator<String> dim, UnaryOperator<String> good) {
-        return new ClassroomTerminalRenderer(this, dim, good).render();
-    }
+        List<Column> columns = Stream.of("name", "passed", "fails", "why").map(Column::text).toList();
+        Table progress = new Table(columns, people.stream().map(this::terminalCells).toList());
 
-    /** Returns a text such as {@code 3 of 14}. */
-    String score(Person person) {
-        return person.passedLevelCount() + " of " + levels.size();
-    }
-
-    /** Returns a row for each person who has passed a level that is about cost. */
-    List<List<String>> costRows() {
-        List<List<String>> rows = new ArrayList<>();
+        List<String> lines = new ArrayList<>(progress.headingLines().stream().map(dim).toList());
         for (Person person : people) {
-            boolean hasCosts = CostColumn.ALL.stream().anyMatch(column -> column.valueFor(person) != null);
-            if (hasCosts) {
-                rows.add(costRow(person.name, column -> column.textFor(person)));
+            String line = Printable.fitted(progress.line(terminalCells(person)), TERMINAL_WIDTH);
+            lines.add(person.explanation().isEmpty() ? good.apply(line) : line);
+            if (!person.copiedSolutions().isEmpty()) {
+                lines.add(dim.apply(Printable.fitted("  " + person.noteOnCopies(), TERMINAL_WIDTH)));
             }
         }
-        return rows;
+
+        // A heading takes three lines, so that all columns fit the terminal.
+        Table costs = costs(CostColumn::narrowHeading, ClassroomTable::shortName);
+        if (!costs.rows().isEmpty()) {
+            lines.add("\n" + COST_TITLE);
+            costs.headingLines().forEach(line -> lines.add(dim.apply(line)));
+            costs.rows().forEach(row -> lines.add(costs.line(row)));
+        }
+        return String.join("\n", lines);
     }
 
-    /** Returns the headings for {@link #costRows}, each with its level and its metric. */
-    static List<String> costHeadings() {
-        return costRow("name", column -> column.level() + " " + column.metric().heading());
+    private List<String> terminalCells(Person person) {
+        return List.of(shortName(person), score(person), person.firstFailedLevel(), person.explanation());
     }
 
-    /** Returns the first cell, followed by one cell for each column of costs. */
-    static List<String> costRow(String firstCell, Function<CostColumn, String> cellOfColumn) {
-        return Stream.concat(Stream.of(firstCell), CostColumn.ALL.stream().map(cellOfColumn)).toList();
+    private static String shortName(Person person) {
+        return Printable.fitted(Printable.text(person.name()), NAME_WIDTH);
     }
 
     /** Returns a Markdown table of the progress, and another of the costs if there are any. */
     public String markdown() {
-        return new ClassroomMarkdownRenderer(this).render();
+        List<Column> columns = Stream.of("name", "passed", "levels", "fails", "why").map(Column::text).toList();
+        String progress = new Table(columns, people.stream().map(this::markdownCells).toList()).markdown();
+        Table costs = costs(CostColumn::heading, Person::name);
+        return costs.rows().isEmpty() ? progress : String.join("\n\n", progress, COST_TITLE, costs.markdown());
+    }
+
+    private List<String> markdownCells(Person person) {
+        List<String> passed =
+                levels.stream().filter(level -> person.verdictsByLevel.get(level) == Status.VALID).toList();
+        return List.of(
+                person.name(),
+                score(person),
+                String.join(" ", passed),
+                person.firstFailedLevel(),
+                person.explanationWithCopies());
+    }
+
+    /** Returns a text such as {@code 3 of 14}. */
+    private String score(Person person) {
+        return person.passedLevelCount() + " of " + levels.size();
+    }
+
+    /** Returns the table of costs, with a row for each person who has passed a level that is about cost. */
+    private Table costs(Function<CostColumn, String> heading, Function<Person, String> name) {
+        List<Column> columns = new ArrayList<>(List.of(Column.text("name")));
+        CostColumn.ALL.forEach(column -> columns.add(Column.number(heading.apply(column))));
+
+        List<List<String>> rows = new ArrayList<>();
+        for (Person person : people) {
+            if (CostColumn.ALL.stream().anyMatch(column -> column.valueFor(person) != null)) {
+                List<String> row = new ArrayList<>(List.of(name.apply(person)));
+                CostColumn.ALL.forEach(column -> row.add(column.textFor(person)));
+                rows.add(row);
+            }
+        }
+        return new Table(columns, rows);
     }
 
     /** Returns the table for a spreadsheet. Add new columns at the end, because formulas and scripts count columns. */
@@ -179,7 +221,9 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     public void write(Path parent) throws IOException {
         Path store = Store.root(parent);
         List<Map<Keyword, Object>> rows = people.stream().map(person -> fieldsForPage(person, store)).toList();
-        Map<Keyword, Object> costs = Keyword.map("title", COST_TITLE, "headings", costHeadings(), "rows", costRows());
+        Table costTable = costs(CostColumn::heading, Person::name);
+        List<String> headings = costTable.columns().stream().map(Column::heading).toList();
+        Map<Keyword, Object> costs = Keyword.map("title", COST_TITLE, "headings", headings, "rows", costTable.rows());
         Map<Keyword, Object> table =
                 Keyword.map(Version.FIELD, Version.FILES, "levels", levels, "people", rows, "costs", costs);
         AtomicFile.write(store.resolve(FILE), Json.write(table) + "\n");

@@ -41,11 +41,16 @@ record CostColumn(String level, Metric metric) {
         static final Metric BYTES = new Metric("bytes-per-op", "bytes", "/op", Metrics::bytesPerOperation);
         static final Metric MEDIAN = new Metric("median-ms", "median", " ms", run -> run.figures().medianMillis());
         static final Metric MAX = new Metric("max-ms", "max", " ms", run -> run.figures().maxMillis());
+    }
 
-        /** Returns a text such as {@code msg/op} or {@code median ms}. */
-        String heading() {
-            return quantity + unit;
-        }
+    /** Returns a text such as {@code 3d msg/op} or {@code 3e median ms}. */
+    String heading() {
+        return level + " " + metric.quantity() + metric.unit();
+    }
+
+    /** Returns the heading in three lines. */
+    String narrowHeading() {
+        return String.join("\n", level, metric.quantity(), metric.unit().strip());
     }
 
     /**

@@ -104,11 +104,11 @@ class ClassroomTableTest {
         assertEquals(
                 """
                 Cost of passed levels: server messages and bytes per operation, and stable latency
-                                            3d     3d      3d   3d    3e     3e      3e    3e    5c     5c
-                                           msg  bytes  median  max   msg  bytes  median   max   msg  bytes
-                name                       /op    /op      ms   ms   /op    /op      ms    ms   /op    /op
-                =b|b                      23.5  53795      82   99     -      -       -     -     -      -
-                ada                       23.5  53795      82   99  0.75    961     950  1790  1.25   80.5\
+                        3d     3d      3d   3d    3e     3e      3e    3e    5c     5c
+                       msg  bytes  median  max   msg  bytes  median   max   msg  bytes
+                name   /op    /op      ms   ms   /op    /op      ms    ms   /op    /op
+                =b|b  23.5  53795      82   99     -      -       -     -     -      -
+                ada   23.5  53795      82   99  0.75    961     950  1790  1.25   80.5\
                 """,
                 designs().forTerminal(dim -> dim, good -> good).split("\n\n")[1]);
         assertEquals(

@@ -75,7 +75,7 @@ public final class Printable {
         IntPredicate isLetter = character -> Character.isLetterOrDigit(character)
                 || "_-".indexOf(character) >= 0;
         return IntStream.iterate(from, index -> index + direction).limit(LONGEST_WORD)
-                .filter(index -> !isInside(text, index, isLetter)).findFirst()
+                .filter(index -> index > 0 && !isInside(text, index, isLetter)).findFirst()
                 .orElseGet(() -> IntStream.iterate(from, index -> index + direction)
                         .filter(index -> !isInside(text, index, Character::isDigit)).findFirst().orElseThrow());
     }

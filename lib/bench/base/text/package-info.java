@@ -1,2 +1,2 @@
-/** Wording that many outputs share: counts, lists, times, spelling suggestions and CSV. */
+/** Wording that many outputs share: counts, lists, times, spelling suggestions, tables and CSV. */
 package bench.base.text;

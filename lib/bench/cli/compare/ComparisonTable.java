@@ -1,6 +1,10 @@
 package bench.cli.compare;
 
 import module java.base;
+import bench.base.text.Nouns;
+import bench.base.text.Table;
+import bench.base.text.Table.Column;
+import bench.run.result.Figures;
 
 /**
  * Collects the results of {@code maelstrom compare}, and prints them as a Markdown table. Each row is a {@link
@@ -10,6 +14,20 @@ import module java.base;
  * interrupted, and resumed later.
  */
 public final class ComparisonTable {
+
+    private static final List<Column> COLUMNS =
+            List.of(
+                    Column.text("node"),
+                    Column.code("test"),
+                    Column.text("Maelstrom"),
+                    Column.text("bench, same history"),
+                    Column.text("engine"),
+                    Column.text("bench, own runs"),
+                    Column.text("bench, replays"),
+                    Column.text("only the bench looks for"),
+                    Column.text("msgs-per-op"),
+                    Column.text("median ms"),
+                    Column.text("max ms"));
 
     private final Optional<ComparisonFile> file;
     private final List<Comparison> comparisons = new ArrayList<>();
@@ -54,6 +72,78 @@ public final class ComparisonTable {
 
     /** Prints a list of the disagreements, the table, and a summary. */
     public void print(PrintStream out) {
-        new ComparisonPrinter(comparisons).print(out);
+        List<Comparison> disputed = comparisons.stream().filter(comparison -> !comparison.isAgreed()).toList();
+        for (Comparison comparison : disputed) {
+            for (String disagreement : comparison.disagreements()) {
+                out.println("- " + comparison.node() + ": " + disagreement);
+            }
+        }
+        if (!disputed.isEmpty()) {
+            out.println();
+        }
+
+        List<List<String>> rows = inTableOrder().stream().map(ComparisonTable::cells).toList();
+        out.println(new Table(COLUMNS, rows).markdown());
+
+        out.println("\n" + summary(disputed.size()));
+    }
+
+    /** Returns the disagreements first, then the agreements, and last the tests that Maelstrom could not run. */
+    private List<Comparison> inTableOrder() {
+        // false sorts before true
+        Comparator<Comparison> agreedLast = Comparator.comparing(Comparison::isAgreed);
+        Comparator<Comparison> refusedLast = Comparator.comparing(comparison -> !comparison.hasRun());
+        return comparisons.stream().sorted(agreedLast.thenComparing(refusedLast)).toList();
+    }
+
+    /** Returns one cell for each of the {@link #COLUMNS}. */
+    private static List<String> cells(Comparison comparison) {
+        return List.of(
+                comparison.node(),
+                comparison.options(),
+                comparison.judge().toString(),
+                Objects.toString(comparison.sameHistory(), ""),
+                comparison.engine(),
+                Comparison.verdicts(comparison.runs()),
+                Comparison.verdicts(comparison.replays()),
+                comparison.beyond(),
+                upstreamAndBenchValues(comparison, Figures::msgsPerOp),
+                upstreamAndBenchValues(comparison, Figures::medianMillis),
+                upstreamAndBenchValues(comparison, Figures::maxMillis));
+    }
+
+    /** Returns Maelstrom's value of a metric and the median of the bench's values, or "" if either is missing. */
+    private static String upstreamAndBenchValues(Comparison comparison, Function<Figures, Double> metric) {
+        Double upstream = metric.apply(comparison.judge().figures());
+        Double bench = comparison.median(metric);
+        if (upstream == null || bench == null) {
+            return "";
+        }
+        return Figures.digits(upstream) + ", " + Figures.digits(bench);
+    }
+
+    private String summary(int disputed) {
+        long compared = comparisons.stream().filter(Comparison::hasRun).count();
+        long refused = comparisons.size() - compared;
+        String counts = Nouns.count(compared, "node") + " compared, " + Nouns.count(disputed, "disagreement");
+        if (refused > 0) {
+            counts += "; Maelstrom cannot run " + refused + " more";
+        }
+
+        Stream<String> dates = comparisons.stream().map(Comparison::date).sorted();
+        // The operating system reports a negative load average if it has none.
+        Stream<Double> knownLoads = comparisons.stream().map(Comparison::load).filter(load -> load >= 0).sorted();
+        return "%s. Dates: %s. Load average during Maelstrom's runs: %s."
+                .formatted(counts, range(dates), range(knownLoads.map(Figures::digits)));
+    }
+
+    /** Returns "first to last" for sorted values, the value itself if all are equal, and "unknown" for no values. */
+    private static String range(Stream<String> sorted) {
+        List<String> values = sorted.distinct().toList();
+        return switch (values.size()) {
+            case 0 -> "unknown";
+            case 1 -> values.getFirst();
+            default -> values.getFirst() + " to " + values.getLast();
+        };
     }
 }

@@ -2,10 +2,9 @@ package bench.cli.print;
 
 import module java.base;
 import bench.base.term.TerminalStream;
-import bench.base.text.Printable;
+import bench.base.text.Table;
 import bench.cli.print.table.MessageTable;
 import bench.cli.print.table.RouteTable;
-import bench.cli.print.table.TablePrinter;
 import bench.finding.Frame;
 import bench.report.cost.Cost;
 import bench.report.cost.Profile;
@@ -47,19 +46,20 @@ public record ProfilePrinter(TerminalStream out, Profile profile) {
                 error.lines().forEach(line -> out.println("\n" + out.fitted("  " + line, INDENT)));
             }
             RouteTable hops = new RouteTable(route.get());
-            hops.print(out);
+            print(hops.toTable());
+            hops.remark().ifPresent(remark -> out.println("  " + remark));
             namedLines.addAll(hops.sourceLines());
         }
 
         MessageTable messages = new MessageTable(profile, MAX_ROWS_AFTER_FAILURE);
-        messages.print(out);
+        print(messages.toTable());
         messages.largestRows().forEach(row -> namedLines.addAll(row.sentAt()));
         printCode(namedLines);
     }
 
     /** Prints a short table of messages, for a run that has passed. */
     void printLargestRows() {
-        new MessageTable(profile, MAX_ROWS_AFTER_PASS).print(out);
+        print(new MessageTable(profile, MAX_ROWS_AFTER_PASS).toTable());
     }
 
     /**
@@ -68,23 +68,27 @@ public record ProfilePrinter(TerminalStream out, Profile profile) {
      * @param costs the cost of each run, by the heading of its column
      */
     void printComparison(SequencedMap<String, Cost> costs) {
-        List<String> headings = new ArrayList<>(costs.keySet());
-        headings.addFirst("");
-        List<List<String>> table = new ArrayList<>();
-        table.add(headings);
+        List<Table.Column> columns = new ArrayList<>(List.of(Table.Column.text("")));
+        costs.keySet().forEach(run -> columns.add(Table.Column.number(run)));
 
+        List<List<String>> table = new ArrayList<>();
         List<SequencedMap<String, Double>> metricsOfRuns = costs.values().stream().map(Cost::metrics).toList();
         for (String name : metricsOfRuns.getFirst().keySet()) {
             List<String> row = new ArrayList<>();
-            row.add(Printable.text(name));
+            row.add(name);
             for (Map<String, Double> metrics : metricsOfRuns) {
                 row.add(metrics.containsKey(name) ? Figures.digits(metrics.get(name)) : "");
             }
             table.add(row);
         }
+        print(new Table(columns, table).withoutEmptyColumns());
+    }
 
-        IntPredicate isNumberColumn = column -> column > 0; // the first column has the names of the metrics
-        new TablePrinter(out).print(table, isNumberColumn);
+    private void print(Table table) {
+        if (!table.rows().isEmpty()) {
+            out.println();
+            table.fitted(out.columns()).forEach(out::println);
+        }
     }
 
     /** Returns the route of a value. The profile has routes only for the median value and for the slowest values. */

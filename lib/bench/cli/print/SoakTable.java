@@ -2,6 +2,7 @@ package bench.cli.print;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.base.text.Table;
 import bench.course.LevelSoak;
 import bench.report.explain.FindingText;
 import bench.run.SimVersion;
@@ -43,17 +44,12 @@ public final class SoakTable {
     public void print(PrintStream out) {
         List<Column> columns = COLUMNS.stream().filter(column -> column.isAlwaysShown
                 || totals.values().stream().mapToLong(column.count).sum() > 0).toList();
-        List<List<String>> rows = new ArrayList<>(List.of(row("challenge", columns.stream().map(Column::name))));
+        List<Table.Column> headings = new ArrayList<>(List.of(Table.Column.text("challenge")));
+        columns.forEach(column -> headings.add(Table.Column.number(column.name)));
+        List<List<String>> rows = new ArrayList<>();
         totals.forEach((title, total) ->
                 rows.add(row(title, columns.stream().map(column -> "%,d".formatted(column.count.applyAsLong(total))))));
-        List<Integer> widths = IntStream.rangeClosed(0, columns.size()).mapToObj(column ->
-                rows.stream().map(row -> row.get(column).length()).max(Integer::compare).orElseThrow()).toList();
-        List<String> rule = new ArrayList<>(widths.stream().map(width -> "-".repeat(width - 1) + ":").toList());
-        rule.set(0, "-".repeat(widths.getFirst()));
-        rows.add(1, rule);
-        String format = "| %-" + widths.getFirst() + "s |"
-                + widths.stream().skip(1).map(width -> " %" + width + "s |").collect(Collectors.joining());
-        rows.forEach(row -> out.println(format.formatted(row.toArray())));
+        out.println(new Table(headings, rows).alignedMarkdown());
         totals.forEach((title, total) -> {
             printFailures(out, "✗ " + title, total, failures(total, false));
             total.stricterChecks().forEach(note ->

@@ -4,7 +4,8 @@ import static bench.base.UsageException.require;
 
 import module java.base;
 import bench.base.text.Csv;
-import bench.base.text.Printable;
+import bench.base.text.Table;
+import bench.base.text.Table.Column;
 import bench.cli.Subcommand;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
@@ -37,8 +38,10 @@ public final class RunsCommand extends Subcommand {
                     "story",
                     "folder");
 
-    /** The format of a row of the table. It leaves out the last two columns, which only CSV and JSON have. */
-    private static final String TABLE_ROW = "%-19s %-7s %-15s %-20s %-6s %-10s %8s %6s %6s";
+    /** The columns that only CSV and JSON have, because they are too wide for a terminal. */
+    private static final Set<String> WIDE_COLUMNS = Set.of("story", "folder");
+
+    private static final Set<String> NUMBER_COLUMNS = Set.of("messages", "median", "max");
 
     @Option(names = "--csv", description = "Prints them as CSV.")
     private boolean csv;
@@ -60,7 +63,7 @@ public final class RunsCommand extends Subcommand {
         } else if (csv) {
             context().out().print(Csv.format(toRows(runs)));
         } else {
-            toRows(runs).forEach(this::printTableRow);
+            toTable(runs).lines().forEach(context().out()::println);
         }
         return ExitCode.OK;
     }
@@ -75,9 +78,17 @@ public final class RunsCommand extends Subcommand {
         return rows;
     }
 
-    private void printTableRow(List<Object> row) {
-        Object[] cells = row.stream().map(RunsCommand::formatCell).toArray();
-        context().out().println(Printable.text(TABLE_ROW.formatted(cells)).stripTrailing());
+    private static Table toTable(List<Map<Keyword, Object>> runs) {
+        List<String> names = COLUMNS.stream().filter(name -> !WIDE_COLUMNS.contains(name)).toList();
+        List<List<String>> rows = new ArrayList<>();
+        for (Map<Keyword, Object> run : runs) {
+            rows.add(names.stream().map(name -> formatCell(run.get(Keyword.of(name)))).toList());
+        }
+        return new Table(names.stream().map(RunsCommand::toColumn).toList(), rows);
+    }
+
+    private static Column toColumn(String name) {
+        return NUMBER_COLUMNS.contains(name) ? Column.number(name) : Column.text(name);
     }
 
     private static String formatCell(Object value) {

@@ -11,8 +11,7 @@ import bench.course.grade.Scorecard;
 import bench.verify.TestResult;
 
 /**
- * Prints the grades of one repository as they arrive, with a row for each program and level, and then a summary. A
- * terminal gets a compact table. A pipe gets a Markdown table, which has more columns.
+ * Prints the grades of one repository as they arrive, with a row for each program and level, and then a summary.
  */
 final class ScorecardPrinter extends NotePrinter {
 
@@ -32,8 +31,7 @@ final class ScorecardPrinter extends NotePrinter {
     ScorecardPrinter(Context context, Path repository, List<String> engineOption) {
         super(context);
         this.out = context.out();
-        GradeCommands commands = new GradeCommands(context, repository, engineOption);
-        this.table = out.isTerminal() ? new TerminalGradeTable(out, commands) : new MarkdownGradeTable(commands);
+        this.table = new GradeTable(context, repository, engineOption);
     }
 
     /** Prints the headings of the table. */
@@ -47,7 +45,7 @@ final class ScorecardPrinter extends NotePrinter {
     public void graded(Grade grade) throws IOException {
         super.graded(grade);
         if (!grade.result().hasBegun()) {
-            Refusal refusal = new Refusal(GradeText.mark(grade), grade.result().explanationLines());
+            Refusal refusal = new Refusal(GradeTable.mark(grade), grade.result().explanationLines());
             refusedPrograms.computeIfAbsent(refusal, _ -> new LinkedHashSet<>()).add(grade.submission().shown());
         } else {
             out.println(table.row(grade));
@@ -66,7 +64,7 @@ final class ScorecardPrinter extends NotePrinter {
     private void printSourcesOfPublished(Scorecard card) {
         SortedSet<String> sources = new TreeSet<>();
         for (Grade grade : card.grades()) {
-            Optional<Catalogue.Published> best = MarkdownGradeTable.bestPublished(grade.level());
+            Optional<Catalogue.Published> best = GradeTable.bestPublished(grade.level());
             if (grade.result().hasBegun() && best.isPresent()) {
                 sources.add(grade.level().level() + " by " + best.get().owner() + "/" + best.get().repository());
             }
@@ -89,7 +87,7 @@ final class ScorecardPrinter extends NotePrinter {
     private void printScore(Scorecard card) {
         List<String> levels = new ArrayList<>();
         for (Challenge level : Catalogue.challenges()) {
-            String mark = card.bestGrade(level).map(GradeText::mark).orElse("·");
+            String mark = card.bestGrade(level).map(GradeTable::mark).orElse("·");
             levels.add(mark + level.level());
         }
         String engines =

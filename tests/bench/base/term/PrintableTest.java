@@ -18,6 +18,12 @@ class PrintableTest {
     }
 
     @Test
+    void aSingleLongWordIsCutInside() {
+        assertEquals("abc…", Printable.truncated("abcdefgh", 4));
+        assertEquals("ab …", Printable.truncated("ab cdefgh", 6));
+    }
+
+    @Test
     void ofALongLineTheBeginningIsEnough() {
         assertEquals("got " + "7".repeat(236) + "…", Printable.brief("got " + "7".repeat(50_000)));
         assertEquals("got \\u0007", Printable.brief("got \7"));

@@ -87,8 +87,8 @@ class ScorecardTest {
             terminal.type("clear; ./maelstrom scorecard . --engine sim");
             String screen = terminal.await("1 of 14 levels");
             assertTrue(screen.lines().anyMatch(line -> line.matches("✓ 1 +echo +my_echo.java .* sim")), screen);
-            assertTrue(screen.lines().anyMatch(line -> line.matches("✗ 1 +echo +silent_echo.java .* sim +invalid")),
-                    screen);
+            assertTrue(screen.lines().anyMatch(line -> line.matches("✗ 1 +echo +silent_echo.java .* sim")), screen);
+            assertTrue(screen.contains("      invalid: "), screen);
             assertTrue(screen.contains("      Repeat: maelstrom challenge 1 silent_echo.java --engine sim"), screen);
             assertTrue(screen.lines().allMatch(line -> line.length() <= COLUMNS), screen);
         }

@@ -1,9 +1,10 @@
 package bench.cli.print.table;
 
 import module java.base;
-import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
+import bench.base.text.Table;
+import bench.base.text.Table.Column;
 import bench.report.cost.Profile;
 import bench.report.cost.Profile.Row;
 import bench.report.cost.Profile.Share;
@@ -18,8 +19,14 @@ import bench.run.result.Figures;
  */
 public record MessageTable(Profile profile, int maxRows) {
 
-    /** The table begins with this many columns of numbers. */
-    private static final int NUMBER_COLUMNS = 3;
+    private static final List<Column> COLUMNS =
+            List.of(
+                    Column.number("messages"),
+                    Column.number("per op"),
+                    Column.number("bytes/op"),
+                    Column.text("type"),
+                    Column.text("sent at"),
+                    Column.text("what became of them"));
 
     /** The smallest sample of messages for which a percentage is printed. A smaller sample says too little. */
     private static final int MIN_SAMPLE_SIZE = 10;
@@ -29,14 +36,13 @@ public record MessageTable(Profile profile, int maxRows) {
         return rowsOfNodes().stream().limit(maxRows).toList();
     }
 
-    /** Prints the table, unless the run had no messages. */
-    public void print(TerminalStream out) {
+    /** Returns the table. It has no rows if the run had no messages. */
+    public Table toTable() {
         List<Row> largest = largestRows();
         List<Row> smaller = rowsOfNodes().stream().filter(row -> !largest.contains(row)).toList();
         List<Row> serviceReplies = profile.messages().stream().filter(MessageTable::isServiceReply).toList();
 
         List<List<String>> table = new ArrayList<>();
-        table.add(List.of("messages", "per op", "bytes/op", "type", "sent at", "what became of them"));
         for (Row row : largest) {
             String type = ProfileCells.shortType(row.type()) + (row.service().isEmpty() ? "" : " to " + row.service());
             String places = ProfileCells.formatSourceLines(row.sentAt());
@@ -48,11 +54,7 @@ public record MessageTable(Profile profile, int maxRows) {
         if (!serviceReplies.isEmpty()) {
             table.add(totalCells(serviceReplies, "their replies"));
         }
-
-        boolean hasMessages = table.size() > 1;
-        if (hasMessages) {
-            new TablePrinter(out).print(table, column -> column < NUMBER_COLUMNS);
-        }
+        return new Table(COLUMNS, table).withoutEmptyColumns();
     }
 
     /** Returns the rows of the messages that nodes have sent, which leaves out the replies of services. */
@@ -77,7 +79,7 @@ public record MessageTable(Profile profile, int maxRows) {
         return List.of(withCommas(count), perOperation, bytesPerOperation, type, places, outcomes);
     }
 
-    /** Returns what became of the messages of a row, such as {@code 12 % were lost; 4 per broadcast}. */
+    /** Returns what became of the messages of a row, with a line for each fact, such as {@code 12 % were lost}. */
     private String describeOutcomes(Row row) {
         List<String> facts = new ArrayList<>();
         for (Map.Entry<String, Long> error : row.refused().entrySet()) {
@@ -95,7 +97,7 @@ public record MessageTable(Profile profile, int maxRows) {
         describeLateReplies(row).ifPresent(facts::add);
 
         row.perRequest().forEach((request, count) -> facts.add(Figures.digits(count) + " per " + request));
-        return String.join("; ", facts);
+        return String.join("\n", facts);
     }
 
     /** Whether any message of this type was lost, wherever it was sent. Sending it again may then be necessary. */

@@ -1,8 +1,9 @@
 package bench.cli.print.table;
 
 import module java.base;
-import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
+import bench.base.text.Table;
+import bench.base.text.Table.Column;
 import bench.base.text.Times;
 import bench.report.cost.Profile.SourceLine;
 import bench.report.cost.Route;
@@ -10,30 +11,34 @@ import bench.report.cost.Route;
 /** The table of a run's profile that says where the time went: the hops on which a value reached the last node. */
 public record RouteTable(Route route) {
 
-    /** The table begins with this many columns of numbers. */
-    private static final int NUMBER_COLUMNS = 3;
+    private static final List<Column> COLUMNS =
+            List.of(
+                    Column.number("sent (s)"),
+                    Column.number("waited (ms)"),
+                    Column.number("travelled (ms)"),
+                    Column.text("hop"),
+                    Column.text("type"),
+                    Column.text("sent at"),
+                    Column.text("waited for"));
 
     /** The most hops to print. If a route has more, the table shows only the slowest ones. */
     private static final int MAX_HOPS = 12;
 
-    /** Prints the hops in their order. If the route is long, this prints only its slowest hops. */
-    public void print(TerminalStream out) {
+    /** Returns the hops in their order. If the route is long, the table has only its slowest hops. */
+    public Table toTable() {
         Comparator<Route.Hop> slowestFirst =
                 Comparator.comparingLong(hop -> -(hop.waitedNanos() + hop.travelledNanos()));
         List<Route.Hop> slowest = route.hops().stream().sorted(slowestFirst).limit(MAX_HOPS).toList();
+        List<List<String>> rows = route.hops().stream().filter(slowest::contains).map(RouteTable::hopCells).toList();
+        return new Table(COLUMNS, rows).withoutEmptyColumns();
+    }
 
-        List<List<String>> table = new ArrayList<>();
-        table.add(List.of("sent (s)", "waited (ms)", "travelled (ms)", "hop", "type", "sent at", "waited for"));
-        for (Route.Hop hop : route.hops()) {
-            if (slowest.contains(hop)) {
-                table.add(hopCells(hop));
-            }
-        }
-        new TablePrinter(out).print(table, column -> column < NUMBER_COLUMNS);
-
-        if (route.hops().size() > MAX_HOPS) {
-            out.println("  (the " + MAX_HOPS + " longest of " + route.hops().size() + " hops)");
-        }
+    /** Returns a remark for below the table, if it leaves out some hops. */
+    public Optional<String> remark() {
+        boolean isLong = route.hops().size() > MAX_HOPS;
+        return isLong
+                ? Optional.of("(the " + MAX_HOPS + " longest of " + route.hops().size() + " hops)")
+                : Optional.empty();
     }
 
     /** Returns the lines that have sent the messages of the route, and the lines that have begun its waits. */

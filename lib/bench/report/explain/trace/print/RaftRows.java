@@ -1,7 +1,7 @@
 package bench.report.explain.trace.print;
 
 import module java.base;
-import bench.base.text.Printable;
+import bench.base.text.Table;
 import bench.check.raft.RaftTable;
 import bench.report.explain.trace.Trace;
 
@@ -28,54 +28,30 @@ final class RaftRows {
             return List.of();
         }
         RaftTable table = trace.raft().getLast();
-
-        List<List<String>> columns = stateColumns(table);
-        int oldestEntryColumn = columns.size();
-        for (int i = 0; i < table.indexes().size(); i++) {
-            columns.add(entryColumn(table, i));
+        int newestEntry = table.indexes().size() - 1; // it always stays
+        int oldestEntry = 0;
+        while (oldestEntry < newestEntry && lines(table, oldestEntry).getFirst().length() > width) {
+            oldestEntry++;
         }
-        // The newest entry always stays.
-        while (columns.size() > oldestEntryColumn + 1 && joinCells(columns, 0).length() > width) {
-            columns.remove(oldestEntryColumn);
+        return Stream.concat(Stream.of(CAPTION), lines(table, oldestEntry).stream()).toList();
+    }
+
+    private static List<String> lines(RaftTable table, int oldestEntry) {
+        List<String> headings = new ArrayList<>(List.of("node", "role", "term", "vote", "commit", "log"));
+        headings.addAll(table.indexes().subList(oldestEntry, table.indexes().size()));
+
+        List<List<String>> rows = new ArrayList<>();
+        for (RaftTable.Row node : table.rows()) {
+            List<String> cells = new ArrayList<>(List.of(node.node(), node.role(), Long.toString(node.term())));
+            cells.add(node.vote().isEmpty() ? "-" : node.vote());
+            cells.add(Long.toString(node.commit()));
+            cells.add(node.terms().isEmpty() ? "-" : "");
+            for (int entry = oldestEntry; entry < table.indexes().size(); entry++) {
+                cells.add(entry < node.terms().size() ? node.terms().get(entry) : "");
+            }
+            rows.add(cells);
         }
-
-        List<String> rows = new ArrayList<>(List.of(CAPTION));
-        int rowsWithHeading = table.rows().size() + 1;
-        for (int row = 0; row < rowsWithHeading; row++) {
-            rows.add(joinCells(columns, row).stripTrailing());
-        }
-        return rows;
-    }
-
-    /** Returns a mutable list of the columns that precede the entries of the log. */
-    private static List<List<String>> stateColumns(RaftTable table) {
-        List<List<String>> columns = new ArrayList<>();
-        columns.add(column(table, "node", RaftTable.Row::node));
-        columns.add(column(table, "role", RaftTable.Row::role));
-        columns.add(column(table, "term", RaftTable.Row::term));
-        columns.add(column(table, "vote", row -> row.vote().isEmpty() ? "-" : row.vote()));
-        columns.add(column(table, "commit", RaftTable.Row::commit));
-        columns.add(column(table, "log", row -> row.terms().isEmpty() ? "-" : ""));
-        return columns;
-    }
-
-    private static List<String> entryColumn(RaftTable table, int entry) {
-        String heading = table.indexes().get(entry);
-        return column(table, heading, row -> entry < row.terms().size() ? row.terms().get(entry) : "");
-    }
-
-    /** Returns the heading and a cell for each node, all padded to the same width. */
-    private static List<String> column(RaftTable table, String heading, Function<RaftTable.Row, Object> valueOf) {
-        List<String> cells =
-                Stream.concat(Stream.of(heading), table.rows().stream().map(valueOf))
-                        .map(value -> Printable.text(value.toString()))
-                        .toList();
-        int width = cells.stream().mapToInt(String::length).max().orElseThrow();
-        return cells.stream().map(cell -> cell + " ".repeat(width - cell.length())).toList();
-    }
-
-    /** Returns one row of the table. Row 0 has the headings. */
-    private static String joinCells(List<List<String>> columns, int row) {
-        return columns.stream().map(column -> "  " + column.get(row)).collect(Collectors.joining());
+        Table aligned = new Table(headings.stream().map(Table.Column::text).toList(), rows);
+        return aligned.lines().stream().map(line -> "  " + line).toList();
     }
 }
