@@ -103,6 +103,12 @@ class HostTest {
     }
 
     @Test
+    void anExceptionOfTheScriptHasNoErrorCode() {
+        start(node -> node.after(10, () -> List.of().getFirst())).pass(100);
+        assertEquals(List.of("runs @10", "fails with null after 0 ms"), calls);
+    }
+
+    @Test
     void anErrorOfRpcKeepsItsCodeInsideAnotherException() {
         HandHeldNode node =
                 start(n ->
