@@ -88,11 +88,8 @@ final class Replication {
         if (needed.isEmpty() || breaches.suspensionReason(RaftRule.COMMITMENT).isPresent()) {
             return Map.of();
         }
-        boolean mayBeInherited =
-                index <= committedFromStart()
-                        || terms.values().stream()
-                                .anyMatch(
-                                        other -> other != term && index <= other.highestCommittableIndex(clusterSize));
+        Predicate<Term> couldCommit = other -> other != term && index <= other.highestCommittableIndex(clusterSize);
+        boolean mayBeInherited = index <= committedFromStart() || terms.values().stream().anyMatch(couldCommit);
         return mayBeInherited ? Map.of() : needed;
     }
 

@@ -105,7 +105,7 @@ final class Term {
 
     /** Returns the highest index that the leader knows to be on a majority, or 0 if there is none. */
     long highestIndexOnMajority(int clusterSize) {
-        return highestIndexOn(clusterSize / 2 + 1, matchIndexes());
+        return highestIndexOn(majorityOf(clusterSize), matchIndexes());
     }
 
     /** Returns the highest index that the leader may commit. */
@@ -132,6 +132,10 @@ final class Term {
         return needed;
     }
 
+    private static int majorityOf(int clusterSize) {
+        return clusterSize / 2 + 1;
+    }
+
     private Map<String, Long> matchIndexes() {
         Map<String, Long> indexes = new HashMap<>();
         acks.forEach((follower, ack) -> indexes.put(follower, ack.index()));
@@ -151,7 +155,7 @@ final class Term {
      * a majority, or, as section 5.4.2 allows, any entry that is on all nodes.
      */
     private long highestCommittableIndex(int clusterSize, Map<String, Long> matchIndexes) {
-        long onMajority = highestIndexOn(clusterSize / 2 + 1, matchIndexes);
+        long onMajority = highestIndexOn(majorityOf(clusterSize), matchIndexes);
         boolean isOfThisTerm = termByIndex.getOrDefault(onMajority, 0L) == number;
         return isOfThisTerm ? onMajority : highestIndexOn(clusterSize, matchIndexes);
     }
