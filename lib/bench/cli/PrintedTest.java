@@ -51,13 +51,13 @@ public record PrintedTest(
     }
 
     /** Shrinks the failing run, and prints the errors of the shrunk run, or else those of the whole run. */
-    private void shrinkAndPrint(TestResult result, TestPrinter printer) throws IOException {
+    private void shrinkAndPrint(TestResult result, TestPrinter printer) throws IOException, InterruptedException {
         if (Judge.exceedsOnlyLimits(result.results())) {
             printer.printPendingErrors(); // only the whole run has a profile that explains its cost
         }
 
         TestPlan failingPlan = printer.plan().withOptions(result.run().orElseThrow().test());
-        boolean shrunkRunFails = new FailingRun(service, failingPlan).shrinkAndPrint(result.store().orElseThrow());
+        boolean shrunkRunFails = new PrintedInvestigation(service, failingPlan).saveScenario(result.store());
         if (!shrunkRunFails) {
             printer.printPendingErrors();
         }

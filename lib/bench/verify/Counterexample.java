@@ -1,39 +1,30 @@
 package bench.verify;
 
 import module java.base;
+import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.ShrinkResult;
+import bench.search.why.RaceDiagnosis.Race;
 import bench.verify.TestSpec.Policy;
 
 /**
- * A failing run, and the smallest scenario that was found to fail in the same way. Shrinking gets a fixed amount of
- * work, and stops earlier if the user has set a time limit.
+ * A failing run, and the explained replay of the smallest scenario that was found to fail in the same way.
  *
  * @param original     the run that failed first
  * @param shrunk       the smaller scenario; empty if the run was not shrunk, or if no scenario repeats its failure
- * @param mayBeSmaller whether more time would probably give a smaller scenario
+ * @param mayBeSmaller whether a larger budget would probably give a smaller scenario
  * @param isOutOfTime  whether shrinking has used up the {@link TestSpec#shrinkTime}
+ * @param replay       the run of the smaller scenario without needless stalls, or else of the original options
+ * @param race         present if the replay fails only when threads stall
  */
 public record Counterexample(
-        RunResult original, Optional<ShrinkResult> shrunk, boolean mayBeSmaller, boolean isOutOfTime) {
-
-    /** A counterexample with more operations than this is worth more time with {@code --shrink}. */
-    private static final int FEW_OPERATIONS = 5;
-
-    /** Shrinks a failing run with the given search, and then tries to give it small keys and values. */
-    public static Counterexample of(TestSpec spec, RunResult run, CounterexampleSearch search) {
-        Optional<ShrinkResult> shrunk = search.shrink();
-        boolean isSmallEnough = shrunk.isPresent() && shrunk.get().operationsAfter() <= FEW_OPERATIONS;
-        boolean mayBeSmaller = search.isBudgetUsedUp() && !isSmallEnough;
-
-        boolean isOutOfTime = search.isOutOfTime();
-        if (!isOutOfTime) {
-            shrunk = shrunk.map(search::withSmallNumbers);
-        }
-        return new Counterexample(run, shrunk, mayBeSmaller, isOutOfTime);
-    }
+        RunResult original,
+        Optional<ShrinkResult> shrunk,
+        boolean mayBeSmaller,
+        boolean isOutOfTime,
+        RunReport replay,
+        Optional<Race> race) {
 
     /** Whether a test automatically shrinks this simulated run. This is the only place that decides it. */
     public static boolean shouldShrink(TestSpec spec, RunResult run) {
@@ -75,8 +66,8 @@ public record Counterexample(
         return shrunk.map(ShrinkResult::after).orElse(original.test());
     }
 
-    /** Whether a replay fails in the same way as the original run. */
-    public boolean isReproducedBy(RunResult replay) {
-        return original.failsLike(replay);
+    /** Whether the replay has failed in the same way as the original run. */
+    public boolean isReproduced() {
+        return original.failsLike(replay.run());
     }
 }

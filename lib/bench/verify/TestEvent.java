@@ -8,7 +8,6 @@ import bench.report.RunReport;
 import bench.report.explain.Explanations;
 import bench.run.result.RunResult;
 import bench.search.shrink.ShrinkResult;
-import bench.search.why.RaceDiagnosis.Race;
 import bench.verify.plan.TestPlan;
 
 /**
@@ -51,12 +50,8 @@ public sealed interface TestEvent {
     /** Shrinking has found a failing run that is smaller than all before it. */
     record FoundSmaller(ShrinkResult soFar, RunResult run) implements TestEvent {}
 
-    /**
-     * Shrinking has ended, and the counterexample has been replayed and explained.
-     *
-     * @param race present if the counterexample fails only when threads stall
-     */
-    record Shrunk(Counterexample counterexample, RunReport replay, Optional<Race> race) implements TestEvent {}
+    /** Shrinking has ended, and the counterexample has been replayed and explained. */
+    record Shrunk(Counterexample counterexample) implements TestEvent {}
 
     /** There is a finding that belongs to no single run, such as a fallback to a slower engine. */
     record Noticed(Finding finding) implements TestEvent {}

@@ -16,7 +16,6 @@ import bench.verify.TestListener;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.plan.TestPlan;
-import bench.verify.steps.Investigation;
 
 /** Simulates the seeds that a worker process receives, and keeps their program loaded from one job to the next. */
 final class SeedRunner {
@@ -48,8 +47,7 @@ final class SeedRunner {
         TestPlan plan = service.planOfRun(program.plan, options);
 
         if (job.isToBeStored()) {
-            Investigation investigation = service.investigate(plan, TestListener.NONE);
-            RunReport report = investigation.store(investigation.replay(options));
+            RunReport report = service.investigate(plan, TestListener.NONE).storeRun();
             return new SeedPool.Stored(report.folder(), report.run().reason()).toLine();
         }
 

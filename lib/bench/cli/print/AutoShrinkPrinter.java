@@ -25,15 +25,15 @@ record AutoShrinkPrinter(Context context, TestSpec spec) {
 
         Summary summary = new Summary(context);
         if (isVerdictPrinted) {
-            summary.printCounterexample(event.replay());
+            summary.printCounterexample(counterexample.replay());
         } else {
             boolean getsShrunk = false; // this run is already the shrunk one
-            summary.print(event.replay(), commandBegan, getsShrunk);
+            summary.print(counterexample.replay(), commandBegan, getsShrunk);
         }
         printCaveats(event);
 
         context.out().println(repeatLine(counterexample));
-        if (isReproducible(event) && counterexample.mayBeSmaller()) {
+        if (counterexample.isReproduced() && counterexample.mayBeSmaller()) {
             context.out().println("With --shrink, that command spends more time on shrinking the run.");
         }
     }
@@ -49,7 +49,7 @@ record AutoShrinkPrinter(Context context, TestSpec spec) {
     void printCaveats(TestEvent.Shrunk event) {
         CounterexamplePrinter printer = new CounterexamplePrinter(context);
         RunResult original = event.counterexample().original();
-        if (!isReproducible(event)) {
+        if (!event.counterexample().isReproduced()) {
             printer.printNotReproducible(original.cause(), "different");
         }
         if (event.counterexample().isOutOfTime()) {
@@ -61,11 +61,6 @@ record AutoShrinkPrinter(Context context, TestSpec spec) {
         if (original.cause().isOnlyLimits() && hasOtherLimits) {
             printer.printLimitComparison(original, spec.options().limits());
         }
-        event.race().ifPresent(printer::printRace);
-    }
-
-    /** Whether the replay of the counterexample has failed like the original run. */
-    private static boolean isReproducible(TestEvent.Shrunk event) {
-        return event.counterexample().isReproducedBy(event.replay().run());
+        event.counterexample().race().ifPresent(printer::printRace);
     }
 }

@@ -218,7 +218,7 @@ final class RunPrinter {
         pendingErrors.setRepeatLine(printer.repeatLine(shrunk.counterexample()));
         hasVerdictBeforeShrinking = false;
         isLastRunShrunk = true;
-        pendingErrors.setReport(shrunk.replay());
+        pendingErrors.setReport(shrunk.counterexample().replay());
     }
 
     private void onRestart(TestEvent.Restart restart) {

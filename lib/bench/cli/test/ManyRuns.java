@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.shell.Arguments;
 import bench.base.term.TerminalStream;
 import bench.check.Status;
-import bench.cli.FailingRun;
+import bench.cli.PrintedInvestigation;
 import bench.cli.RootCommand;
 import bench.cli.options.HuntOptions;
 import bench.cli.print.FindingPrinter;
@@ -67,9 +67,8 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Argum
         printer.print(result);
 
         if (result.counterexample().isPresent()) {
-            ExhaustiveResult.Counterexample found = result.counterexample().get();
-            TestOptions failingScenario = plan.spec().options().withPlan(found.plan());
-            new FailingRun(service(), plan.withOptions(failingScenario)).replayAndStore(found.reason());
+            TestOptions failing = plan.spec().options().withPlan(result.counterexample().get().plan());
+            new PrintedInvestigation(service(), plan.withOptions(failing)).saveScenario(Optional.empty());
         }
         printer.printClosingLine(result);
         return result.status();

@@ -6,7 +6,7 @@ import bench.base.shell.Arguments;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.base.term.TerminalStream;
 import bench.check.Status;
-import bench.cli.FailingRun;
+import bench.cli.PrintedInvestigation;
 import bench.cli.RootCommand;
 import bench.cli.options.HuntOptions;
 import bench.cli.print.FindingPrinter;
@@ -57,13 +57,12 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Argu
         new FindingPrinter(notesOut).printAlone(service().series(sample).measureRaftCoverage().notes());
     }
 
-    private void investigateFirstFailure(SweepResult result) throws IOException {
-        Path folder = result.storedRunsBySeed.firstEntry().getValue();
-        if (plan.spec().asksForShrink()) {
-            new FailingRun(service(), result.firstFailurePlan.orElseThrow()).shrinkAndPrint(folder);
+    private void investigateFirstFailure(SweepResult result) throws IOException, InterruptedException {
+        if (plan.spec().asksForShrink() || (isScenario() && !searchOptions.isShard())) {
+            Path folder = result.storedRunsBySeed.firstEntry().getValue();
+            TestPlan failing = result.firstFailurePlan.orElseThrow();
+            new PrintedInvestigation(service(), failing).saveScenario(Optional.of(folder));
             reprintRepeatCommand(result);
-        } else if (isScenario() && !searchOptions.isShard()) {
-            new FailingRun(service(), result.firstFailurePlan.orElseThrow()).printAndSaveScenario(folder);
         }
     }
 

@@ -5,7 +5,7 @@ import static bench.base.UsageException.require;
 import module java.base;
 import bench.base.Context;
 import bench.check.Status;
-import bench.cli.WhyInvestigation;
+import bench.cli.PrintedInvestigation;
 import bench.cli.options.HuntOptions;
 import bench.report.StoredRun;
 import bench.verify.TestResult;
@@ -58,9 +58,7 @@ final class WhyRunner {
         if (hasSeeds) {
             return explainFirstFailingSeed(plan);
         }
-        WhyInvestigation investigation = new WhyInvestigation(service, plan);
-        TestResult result = stored.isPresent() ? investigation.explainStored(stored.get()) : investigation.explain();
-        return publishExplanation(result);
+        return publishExplanation(new PrintedInvestigation(service, plan).explainWhy(stored));
     }
 
     /** Runs the seeds of {@code --seeds}, explains the first that fails, if any, and returns the exit status. */
@@ -70,7 +68,8 @@ final class WhyRunner {
         if (sweep.firstFailurePlan().isEmpty()) {
             return Status.VALID.status();
         }
-        TestResult result = new WhyInvestigation(service, sweep.firstFailurePlan().get()).explain();
+        TestPlan failing = sweep.firstFailurePlan().get();
+        TestResult result = new PrintedInvestigation(service, failing).explainWhy(Optional.empty());
         runs.reprintRepeatCommand(sweep);
         return publishExplanation(result);
     }

@@ -6,10 +6,14 @@ import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.Engine;
 import bench.engine.sim.Player;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.report.RunReport;
 import bench.report.explain.Explanation;
+import bench.report.explain.trace.print.TraceFile;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import bench.run.storage.OwnedRun;
 import bench.scenario.Scenario;
 import bench.scenario.Steps;
 import bench.search.Deadline;
@@ -19,116 +23,231 @@ import bench.search.exhaustive.ExhaustiveResult;
 import bench.search.pool.SimulationPool;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.ShrinkResult;
+import bench.search.shrink.StallRemover;
 import bench.search.why.NoReturn;
-import bench.search.why.RaceDiagnosis.Race;
+import bench.verify.Counterexample;
+import bench.verify.DecisiveStep;
+import bench.verify.SavedScenario;
 import bench.verify.SearchResult;
 import bench.verify.TestEvent;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
 
 /**
- * The tools with which a command such as {@code why} or {@code test --shrink} looks into one simulated run: it can
- * replay the run, shrink it, explain it, and find the step that makes it fail. The command chooses what to call.
+ * Turns a failing simulated run into a {@link Counterexample}: shrinks the run, replays the result, and explains that
+ * replay. Every command does this through {@link #explain}. The commands differ only in their budget for shrinking, and
+ * in what they keep:
+ *
+ * <pre>
+ * command              budget               the replay        scenario file
+ * a test               a fixed work         is stored
+ * --shrink             a time               is deleted        shrunk.scenario, in the folder of the whole run
+ * --seeds, a scenario  none                 is deleted        failing.scenario, in the folder of the whole run
+ * --exhaustive         none                 is stored         failing.scenario
+ * why                  a time, or none      is stored         shrunk.scenario
+ * </pre>
  */
 public final class Investigation {
 
-    /**
-     * The step of a run after which the run is bound to fail.
-     *
-     * @param answer when that step happens, and how many continuations fail before and after it
-     * @param steps  the events of the run, in which that moment can be looked up
-     */
-    public record DecisiveStep(NoReturn.Answer answer, Steps steps) {}
+    /** A counterexample with more operations than this is worth a larger budget. */
+    private static final int FEW_OPERATIONS = 5;
+
+    /** The answer of {@code maelstrom why}: a small failing run, and the step that decides it. */
+    public record Why(SavedScenario saved, DecisiveStep step) {}
+
+    /** Makes the replay of a counterexample, in the store or in a temporary folder. */
+    private interface Replayer {
+        RunResult replay(TestOptions options) throws IOException, InterruptedException;
+    }
+
+    /** The result of shrinking. The components are those of a {@link Counterexample}. */
+    private record Smallest(Optional<ShrinkResult> shrunk, boolean mayBeSmaller, boolean isOutOfTime) {
+        static final Smallest NOT_SHRUNK = new Smallest(Optional.empty(), false, false);
+    }
 
     private final TestRuns runs;
+    private final TestSpec spec;
 
     public Investigation(TestRuns runs) {
         this.runs = runs;
+        this.spec = runs.plan.spec();
     }
 
-    private Player player() {
-        return runs.player(runs.plan.request().options());
-    }
+    // ---- what the commands ask for ----
 
-    /** Simulates the run, and records its schedule for shrinking. */
+    /** Simulates the run that the plan's options describe, and records its schedule for shrinking. */
     public RecordedRun recordRun() {
         return RecordedRun.of(runs.plan.request().options(), player());
     }
 
+    /** Simulates, explains and stores the run that the plan's options describe. */
+    public RunReport storeRun() throws IOException, InterruptedException {
+        RunReport report = runs.reporter.explain(runs.simulate(spec.options())).storeResults();
+        runs.reporter.writeHtmlReport(report);
+        return report;
+    }
+
+    /** Returns the counterexample of a test, with a stored replay. The caller writes the HTML report. */
+    Counterexample explainInStore(RecordedRun failed) throws IOException, InterruptedException {
+        return explain(failed, Counterexample.shouldShrink(spec, failed.result()), runs::simulate);
+    }
+
+    /** Explains a failing run as it is, and leaves no files. */
+    public Counterexample explainWithoutStoring(RecordedRun failed) throws IOException, InterruptedException {
+        return explainInScratchFolder(failed, /* shrinks= */ false);
+    }
+
     /**
-     * Returns the smallest scenario that fails like this run, as far as the time limit for shrinking allows. If no
-     * scenario is seen to fail, returns the run's own scenario.
+     * Adds a scenario to the folder in which a failing run is stored. The scenario is shrunk if the user has asked for
+     * that.
      */
-    public ShrinkResult shrink(RecordedRun large) {
-        Duration time = runs.plan.spec().shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
-        CounterexampleSearch search =
-                CounterexampleSearch.withDeadline(
-                        large, player(), runs.shrinkListener(large.result()), Deadline.in(time));
-
-        Optional<ShrinkResult> shrunk = search.shrink().map(search::withSmallNumbers);
-        runs.listener.on(new TestEvent.Idle());
-        return shrunk.orElseGet(
-                () -> new ShrinkResult(large.scenario(), large.scenario(), /* retries= */ 0, /* runs= */ 0));
+    public SavedScenario addScenario(RecordedRun failed, Path folder) throws IOException, InterruptedException {
+        Counterexample counterexample = explainInScratchFolder(failed, spec.asksForShrink());
+        TraceFile traceFile = spec.asksForShrink() ? TraceFile.ofShrunkRunIn(folder) : TraceFile.in(folder);
+        Scenario scenario = scenarioOf(counterexample, failed);
+        return new SavedScenario(counterexample, scenario, save(scenario, folder), traceFile, Optional.empty());
     }
 
-    /** Simulates and explains a run in a temporary folder, so that it leaves no files. */
-    public RunReport explain(TestOptions options) throws IOException {
-        try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
-            RunResult run = runs.engines.sim().run(runs.requestWith(options), scratch.path(), Engine.Observer.NONE);
-            RunReport report = runs.reporter.explain(run);
-            if (report.failsByCost()) {
-                report.profile().get(); // compute the lazy profile now, while the journal's file still exists
-            }
-            return report;
-        }
+    /** Stores a failing run as it is, together with its scenario. */
+    public SavedScenario storeWithScenario(RecordedRun failed) throws IOException, InterruptedException {
+        return storeWithScenario(explain(failed, /* shrinks= */ false, runs::simulate), failed);
     }
 
-    /** Simulates and explains a run in a new folder of the store. */
-    public RunReport replay(TestOptions options) throws IOException, InterruptedException {
-        return runs.reporter.explain(runs.simulate(options));
-    }
-
-    /** Writes the results and the HTML report of a run from {@link #replay} into its folder. */
-    public RunReport store(RunReport replayed) throws IOException {
-        return runs.reporter.store(replayed);
-    }
-
-    /** Returns the race behind a failure, if the run fails only when its threads stall. */
-    public Optional<Race> findRace(RunReport report) {
-        return runs.reporter.findRace(report);
-    }
-
-    /** Returns the result of the whole command, with this status and with the run that the user was shown, if any. */
-    public TestResult finalResult(Status ending, Optional<RunReport> shown) {
-        TestResult result = shown.map(runs::resultOf).orElseGet(runs::resultWithoutRun);
-        SearchResult noSearch = SearchResult.empty(runs.plan.spec().options().seed());
-        return runs.finish(result.withEnding(ending), noSearch);
+    /**
+     * Shrinks a failing run, finds the step after which it is bound to fail, and stores both. A run that is a scenario
+     * already is not shrunk, because the user asks about exactly that run.
+     */
+    public Why explainWhy(RecordedRun failed) throws IOException, InterruptedException {
+        Counterexample counterexample = explain(failed, !failed.test().hasPlan(), runs::simulate);
+        DecisiveStep step = findDecisiveStep(replayedScenario(counterexample, failed), failed.result());
+        step.write(counterexample.replay().folder()); // the HTML report reads this file
+        return new Why(storeWithScenario(counterexample, failed), step);
     }
 
     /** Tries all runs of the scenario in which at most this many messages are lost or late, within the given time. */
     public ExhaustiveResult searchExhaustively(int messages, Duration time, Consumer<ExhaustiveResult.Level> progress)
             throws InterruptedException {
         try (SimulationPool pool = new SimulationPool(runs.context.processors(), this::player)) {
-            Exhaustive search =
-                    new Exhaustive(pool, runs.plan.spec().options(), Deadline.in(time)::hasPassed, progress);
-            return search.explore(messages);
+            return new Exhaustive(pool, spec.options(), Deadline.in(time)::hasPassed, progress).explore(messages);
         }
     }
 
-    /** Returns a run as a scenario, whose title is the run's first error, and which expects the run's verdict. */
-    public Scenario toScenario(RunReport report) {
-        List<Explanation> errors = report.findings().errors();
-        String title = errors.isEmpty() ? "" : String.join("\n", errors.getFirst().text());
-        return new Scenario(title, report.run().test(), runs.plan.spec().args(), report.run().reason().toString());
+    /** Returns the result of the whole command, with this status and with the run that the user was shown, if any. */
+    public TestResult finalResult(Status ending, Optional<RunReport> shown) {
+        TestResult result = shown.map(runs::resultOf).orElseGet(runs::resultWithoutRun);
+        return runs.finish(result.withEnding(ending), SearchResult.empty(spec.options().seed()));
+    }
+
+    // ---- shrink, replay, explain ----
+
+    private Counterexample explain(RecordedRun failed, boolean shrinks, Replayer replayer)
+            throws IOException, InterruptedException {
+        RunResult original = failed.result();
+        Optional<Deadline> usersLimit = spec.shrinkTime().map(Deadline::in);
+        BooleanSupplier isOutOfTime = () -> usersLimit.isPresent() && usersLimit.get().hasPassed();
+        Smallest smallest = shrinks ? shrink(failed, isOutOfTime) : Smallest.NOT_SHRUNK;
+
+        RunResult replay;
+        if (smallest.shrunk.isPresent()) {
+            Engine.Request small = runs.requestWith(smallest.shrunk.get().after());
+            replay = replayer.replay(StallRemover.withFewStalls(runs.engines.sim(), small, isOutOfTime));
+        } else if (original.store().isPresent()) {
+            runs.reporter.awaitHtmlReports(); // the original's report is about to be replaced
+            replay = original;
+        } else {
+            replay = replayer.replay(original.test());
+        }
+        if (original.failsLike(replay)) {
+            replay = withNoteOnSizes(replay, smallest);
+        }
+
+        RunReport report = runs.reporter.explainShrunk(original, replay).storeResults();
+        return new Counterexample(
+                original,
+                smallest.shrunk,
+                smallest.mayBeSmaller,
+                smallest.isOutOfTime,
+                report,
+                runs.reporter.findRace(report));
+    }
+
+    private Counterexample explainInScratchFolder(RecordedRun failed, boolean shrinks)
+            throws IOException, InterruptedException {
+        try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
+            Replayer inScratchFolder =
+                    options -> runs.engines.sim().run(runs.requestWith(options), scratch.path(), Engine.Observer.NONE);
+            Counterexample counterexample = explain(failed, shrinks, inScratchFolder);
+            if (counterexample.replay().failsByCost()) {
+                counterexample.replay().profile().get(); // compute the lazy profile while the journal still exists
+            }
+            return counterexample;
+        }
+    }
+
+    /** Shrinks a run within the command's budget, and then tries to give it small keys and values. */
+    private Smallest shrink(RecordedRun failed, BooleanSupplier isOutOfTime) {
+        runs.listener.on(new TestEvent.ShrinkingBegan(failed.result()));
+        CounterexampleSearch search = searchWithBudget(failed, isOutOfTime);
+        Optional<ShrinkResult> shrunk = search.shrink();
+
+        boolean isSmallEnough = shrunk.isPresent() && shrunk.get().operationsAfter() <= FEW_OPERATIONS;
+        boolean mayBeSmaller = search.isBudgetUsedUp() && !isSmallEnough;
+        boolean wasOutOfTime = isOutOfTime.getAsBoolean();
+        if (!wasOutOfTime) {
+            shrunk = shrunk.map(search::withSmallNumbers);
+        }
+        runs.listener.on(new TestEvent.Idle());
+        return new Smallest(shrunk, mayBeSmaller, wasOutOfTime);
     }
 
     /**
-     * Finds the step after which a scenario is bound to fail. It continues the scenario from each moment in many ways,
-     * and counts the continuations that fail like the original run.
+     * Returns a search that is limited by a time if the user has asked for shrinking. A test that shrinks by itself
+     * gets an amount of work instead, so that it shows the same run on every machine.
      */
-    public DecisiveStep findDecisiveStep(TestOptions scenario, RunResult original) throws InterruptedException {
+    private CounterexampleSearch searchWithBudget(RecordedRun failed, BooleanSupplier isOutOfTime) {
+        Player player = runs.player(failed.test());
+        if (spec.asksForShrink()) {
+            Duration time = spec.shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
+            return CounterexampleSearch.withDeadline(failed, player, progressOf(failed), Deadline.in(time));
+        }
+        CostModel costs = CostModel.of(runs.engines.sim(), runs.requestWith(failed.test()));
+        return CounterexampleSearch.withWork(failed, player, progressOf(failed), costs, isOutOfTime);
+    }
+
+    /** Returns a listener that passes the progress of shrinking on to the test's listener. */
+    private CounterexampleSearch.Listener progressOf(RecordedRun failed) {
+        return new CounterexampleSearch.Listener() {
+            @Override
+            public void trying(long fewestOperations, int run) {
+                runs.listener.on(new TestEvent.Shrinking(failed.result(), fewestOperations, run));
+            }
+
+            @Override
+            public void foundSmaller(ShrinkResult soFar, RunResult run) {
+                runs.listener.on(new TestEvent.FoundSmaller(soFar, run));
+            }
+        };
+    }
+
+    /**
+     * Adds a note on the sizes that a failure needs, such as the number of overlapping requests. There is none for a
+     * run whose shrinking does not reduce these sizes.
+     */
+    private static RunResult withNoteOnSizes(RunResult replay, Smallest smallest) {
+        Optional<String> sizes = replay.test().rules().shrinksSizes() ? replay.describeSizes() : Optional.empty();
+        if (sizes.isEmpty()) {
+            return replay;
+        }
+        boolean isMinimal = smallest.shrunk.isPresent() && !smallest.mayBeSmaller;
+        String placeholder = isMinimal ? "needed" : "so-far"; // selects the note's sentence in findings.txt
+        return replay.with(Finding.of(Code.NEEDED_SIZES).with(placeholder, sizes.get()));
+    }
+
+    /** Continues a scenario from each moment in many ways, and counts how often it fails like the original run. */
+    private DecisiveStep findDecisiveStep(TestOptions scenario, RunResult original) throws InterruptedException {
+        Supplier<Player> players = () -> runs.player(scenario);
         Steps steps = new Steps();
-        player().play(scenario, steps);
+        players.get().play(scenario, steps);
 
         // A run of a script on the helper's scheduler is so short that a second core does not pay off.
         boolean isHelperScript = CostModel.of(runs.engines.sim(), runs.plan.request()) == CostModel.IN_JVM;
@@ -136,9 +255,46 @@ public final class Investigation {
         // A probe fails only after two simulated minutes, so each continuation of such a failure is a long run.
         boolean areRunsCheap = isHelperScript && !original.hasFailedProbe();
         NoReturn.Effort effort = areRunsCheap ? NoReturn.Effort.IN_JVM : NoReturn.Effort.FOR_PROCESSES;
-        try (SimulationPool pool = new SimulationPool(threads, this::player)) {
-            NoReturn.Answer answer = new NoReturn(scenario, steps, pool, original::failsLike, effort).find();
-            return new DecisiveStep(answer, steps);
+        try (SimulationPool pool = new SimulationPool(threads, players)) {
+            return new DecisiveStep(new NoReturn(scenario, steps, pool, original::failsLike, effort).find(), steps);
         }
+    }
+
+    private Player player() {
+        return runs.player(runs.plan.request().options());
+    }
+
+    // ---- scenario files ----
+
+    /** Writes the scenario and the HTML report into the folder of a stored replay. */
+    private SavedScenario storeWithScenario(Counterexample counterexample, RecordedRun failed) throws IOException {
+        Path folder = counterexample.replay().folder();
+        Scenario scenario = scenarioOf(counterexample, failed);
+        Path file = save(scenario, folder);
+        runs.reporter.writeHtmlReport(counterexample.replay());
+        Optional<Path> report = Optional.of(folder.resolve("report.html")).filter(Files::exists);
+        return new SavedScenario(counterexample, scenario, file, TraceFile.in(folder), report);
+    }
+
+    /** Returns the replay as a scenario, whose title is its first error, and which expects its verdict. */
+    private Scenario scenarioOf(Counterexample counterexample, RecordedRun failed) {
+        RunReport replay = counterexample.replay();
+        List<Explanation> errors = replay.findings().errors();
+        String title = errors.isEmpty() ? "" : String.join("\n", errors.getFirst().text());
+        String verdict = replay.run().reason().toString();
+        return new Scenario(title, replayedScenario(counterexample, failed), spec.args(), verdict);
+    }
+
+    /** Returns the options of the replay with a plan, which a run that was not shrunk may lack. */
+    private static TestOptions replayedScenario(Counterexample counterexample, RecordedRun failed) {
+        return counterexample.shrunk().isPresent() ? counterexample.replay().run().test() : failed.scenario();
+    }
+
+    /** Writes a scenario into the folder of a run, and returns its file. */
+    private Path save(Scenario scenario, Path folder) throws IOException {
+        Path file = folder.resolve(spec.asksForShrink() ? "shrunk.scenario" : "failing.scenario");
+        Files.writeString(file, scenario.write());
+        OwnedRun.writeManifest(folder);
+        return file;
     }
 }

@@ -18,8 +18,6 @@ import bench.report.RunReport;
 import bench.report.explain.Explanations;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.search.shrink.CounterexampleSearch;
-import bench.search.shrink.ShrinkResult;
 import bench.verify.Counterexample;
 import bench.verify.SearchResult;
 import bench.verify.TestEvent;
@@ -260,21 +258,6 @@ public final class TestRuns {
         while (waitingForStart.poll() instanceof Runnable action) {
             action.run();
         }
-    }
-
-    /** Returns a listener that passes the progress of shrinking this run on to the test's listener. */
-    CounterexampleSearch.Listener shrinkListener(RunResult original) {
-        return new CounterexampleSearch.Listener() {
-            @Override
-            public void trying(long fewestOperations, int run) {
-                listener.on(new TestEvent.Shrinking(original, fewestOperations, run));
-            }
-
-            @Override
-            public void foundSmaller(ShrinkResult soFar, RunResult run) {
-                listener.on(new TestEvent.FoundSmaller(soFar, run));
-            }
-        };
     }
 
     // ---- results ----

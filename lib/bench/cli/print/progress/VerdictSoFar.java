@@ -32,7 +32,7 @@ public enum VerdictSoFar {
             case TestEvent.Explaining(RunResult run) -> afterRun(run);
             case TestEvent.RunEnded ended -> afterRun(ended.report().run());
             case TestEvent.ShrinkingBegan(RunResult original) -> afterRun(original);
-            case TestEvent.Shrunk shrunk -> afterRun(shrunk.replay().run());
+            case TestEvent.Shrunk shrunk -> afterRun(shrunk.counterexample().replay().run());
             default -> this;
         };
     }

@@ -11,10 +11,8 @@ import bench.run.SimVersion;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.scenario.SeedText;
-import bench.scenario.Steps;
-import bench.search.why.NoReturn;
 import bench.search.why.NoReturn.Chance;
-import bench.verify.WhyText;
+import bench.verify.DecisiveStep;
 
 /**
  * Prints the output of {@code maelstrom why}. That command continues a failing run from each moment in many random
@@ -80,13 +78,13 @@ public final class WhyPrinter {
                         + ShellWords.join(challengeArguments));
     }
 
-    /** Prints the chart, unless the run is bound to fail from its start, and a sentence on the decisive step. */
-    public static void printAnswer(PrintStream out, NoReturn.Answer answer, Steps steps) {
-        if (!answer.isCertainFromTheStart()) {
-            printChart(out, answer.chances());
+    /** Prints a sentence on the decisive step, below a chart if there is such a step. */
+    public static void printAnswer(PrintStream out, DecisiveStep step) {
+        if (step.isFound()) {
+            printChart(out, step.answer().chances());
             out.println();
         }
-        out.println(WhyText.sentence(answer, steps) + "\n");
+        out.println(step.sentence() + "\n");
     }
 
     /** Prints one column for each moment, however close the moments are in time, so that a quick jump is visible. */

@@ -15,40 +15,50 @@ import bench.search.why.NoReturn.Chance;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Names the step after which a run is bound to fail, in a sentence and in a file for the report. */
-public final class WhyText {
+/**
+ * The step after which a run is bound to fail, if there is one. This is the answer of {@code maelstrom why}, as a
+ * sentence and as a file for the report.
+ *
+ * @param answer when that step happens, and how many continuations of the run fail before and after it
+ * @param steps  the events of the run, in which that moment can be looked up
+ */
+public record DecisiveStep(NoReturn.Answer answer, Steps steps) {
 
-    private static final int LONGEST_BODY = 100;
+    /** The most characters of a message's body in the sentence. */
+    private static final int MAX_BODY_LENGTH = 100;
 
-    private WhyText() {
+    /** Whether some step makes the failure more likely than it was before. */
+    public boolean isFound() {
+        return !answer.isCertainFromTheStart() && answer.after().failures() > answer.before().failures();
     }
 
-    /** The answer in a sentence, which may have two lines. */
-    public static String sentence(NoReturn.Answer answer, Steps steps) {
-        Chance after = answer.after();
+    /** Returns the answer in a sentence, which has two lines if it names a step. */
+    public String sentence() {
         if (answer.isCertainFromTheStart()) {
-            return "Every continuation fails: no fault is needed, and no message has to be late.";
-        } else if (after.failures() == answer.before().failures()) {
+            return "No single step decides it. Every continuation fails: no fault or late message is needed.";
+        }
+        if (!isFound()) {
             return "No single step decides it: there is no moment after which the run fails more often.";
         }
-        String step = steps.at(after.nanos()).isEmpty() ? "the run began"
-                : describe(telling(steps.at(after.nanos())), steps);
+        Chance after = answer.after();
+        Optional<Event> event = steps.at(after.nanos()).stream().min(Comparator.comparingInt(DecisiveStep::rank));
+        String step = event.map(this::describe).orElse("the run began");
         return "At %s s, when %s,\n%d of %d continuations fail; a moment before, %d.".formatted(
                 Times.exact(after.nanos()), step, after.failures(), after.futures(), answer.before().failures());
     }
 
     /**
      * Writes {@code why.json} for the report: the sentence that the console shows, and the chance of failure over time.
-     * A chance is a moment in nanoseconds, like in the history, and how many of the futures from there fail.
+     * A chance is a moment in nanoseconds, like in the history, and how many of the continuations from there fail.
      */
-    public static void write(Path folder, NoReturn.Answer answer, Steps steps) throws IOException {
+    public void write(Path folder) throws IOException {
         ObjectNode json = JsonMapper.shared().createObjectNode().put(Version.FIELD, Version.FILES);
         json.put("futures", answer.after().futures());
         var chances = json.putArray("chances");
         answer.chances().forEach(chance -> put(chances.addObject(), chance));
         put(json.putObject("before"), answer.before());
         put(json.putObject("after"), answer.after());
-        json.put("sentence", sentence(answer, steps).replace('\n', ' '));
+        json.put("sentence", sentence().replace('\n', ' '));
         Files.writeString(folder.resolve("why.json"), json.toPrettyString() + "\n");
     }
 
@@ -56,14 +66,7 @@ public final class WhyText {
         json.put("nanos", chance.nanos()).put("failures", chance.failures());
     }
 
-    // ---- a step in words ----
-
-    /** The most telling of the events of one moment. */
-    static Event telling(List<Event> events) {
-        return events.stream().min(Comparator.comparingInt(WhyText::rank)).orElseThrow();
-    }
-
-    /** Faults come before what nodes and clients do. */
+    /** Ranks the events of one moment. The lowest is named: a fault comes before what nodes and clients do. */
     private static int rank(Event event) {
         return switch (event) {
             case Event.Lost _, Event.Late _ -> 0;
@@ -76,13 +79,13 @@ public final class WhyText {
         };
     }
 
-    /** The event as a clause to follow "when". */
-    static String describe(Event event, Steps steps) {
+    /** Returns the event as a clause that follows "when". */
+    private String describe(Event event) {
         return switch (event) {
             case Event.Lost(long id, String src, String dest, Event.Loss why) ->
-                    "the message from %s to %s was lost%s: %s".formatted(src, dest, cause(why, dest), body(id, steps));
+                    "the message from %s to %s was lost%s: %s".formatted(src, dest, cause(why, dest), body(id));
             case Event.Late(long id, String src, String dest, _) ->
-                    "the message from %s to %s was late: %s".formatted(src, dest, body(id, steps));
+                    "the message from %s to %s was late: %s".formatted(src, dest, body(id));
             case Event.NodeChange(String node, Event.State state, _) -> switch (state) {
                 case STARTED -> node + " started";
                 case KILLED -> node + " was killed";
@@ -95,9 +98,9 @@ public final class WhyText {
             case Event.Fault(_, String fault, boolean begins, _) ->
                     "the fault \"" + fault + "\" " + (begins ? "began" : "ended");
             case Event.Recv(long id, String src, String dest) -> "%s received from %s: %s".formatted(dest, src,
-                    body(id, steps));
+                    body(id));
             case Event.Send(long id, String src, String dest, _, _, _, _) -> "%s sent %s: %s".formatted(src, dest,
-                    body(id, steps));
+                    body(id));
             case Event.Operation(Op op, String node, _) -> "a client of %s %s %s %s".formatted(node,
                     op.isInvoke() ? "asked for" : "learned the outcome of", op.f(), Json.write(op.value()));
             case Event.Log(String node, String line, _, _) -> node + " logged " + line;
@@ -112,12 +115,12 @@ public final class WhyText {
         };
     }
 
-    private static String body(long id, Steps steps) {
+    private String body(long id) {
         String body = steps.body(id);
-        if (body.length() <= LONGEST_BODY) {
+        if (body.length() <= MAX_BODY_LENGTH) {
             return body;
         }
         List<Object> mustStayVisible = List.of(Header.of(body).type());
-        return new ValueText(mustStayVisible).shorten(Json.tree(body), LONGEST_BODY);
+        return new ValueText(mustStayVisible).shorten(Json.tree(body), MAX_BODY_LENGTH);
     }
 }
