@@ -11,6 +11,9 @@ public sealed interface OpError {
     /** Stands for an error code that upstream Maelstrom does not know, and therefore does not record. */
     int UNKNOWN_CODE = -1;
 
+    /** The error code with which a node itself reports a timeout, as the helper does. */
+    int TIMED_OUT = 0;
+
     /** The error code for a request for which the node has no handler, or none yet. */
     int NOT_SUPPORTED = 10;
 

@@ -7,11 +7,9 @@ import bench.finding.Finding;
 import bench.finding.Finding.Kind;
 import bench.finding.Finding.Severity;
 import bench.finding.NodeError;
-import bench.history.Event;
 import bench.history.Op;
-import bench.net.Header;
-import bench.net.Message;
 import bench.report.explain.Run;
+import bench.report.index.LinkedMessage;
 import bench.run.log.Occurrence;
 import bench.run.result.RunResult;
 import bench.workload.Workload;
@@ -123,16 +121,11 @@ record IncidentFinder(RunResult result, Run run) {
 
     /** Returns when the node was first sent a client's request of this type, or 0 if it never was. */
     private long firstRequestNanos(String node, String type) {
-        List<Long> found = new ArrayList<>();
-        run.replay((nanos, event) -> {
-            if (found.isEmpty() && event instanceof Event.Send send && isClientRequest(send, node, type)) {
-                found.add(nanos);
-            }
-        });
-        return found.isEmpty() ? 0 : found.getFirst();
-    }
-
-    private static boolean isClientRequest(Event.Send send, String node, String type) {
-        return Message.isClient(send.src()) && send.dest().equals(node) && Header.of(send.body()).type().equals(type);
+        return run.index.messages().stream()
+                .filter(message -> message.isClientRequest() && message.dest().equals(node))
+                .filter(request -> request.type().equals(type))
+                .mapToLong(LinkedMessage::nanos)
+                .findFirst()
+                .orElse(0);
     }
 }

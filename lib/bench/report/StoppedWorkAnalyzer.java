@@ -11,7 +11,7 @@ import bench.report.explain.Explanation;
 import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.ViolationDetail;
-import bench.report.graph.LinkedMessage;
+import bench.report.index.LinkedMessage;
 import bench.run.log.Occurrence;
 import bench.run.log.Occurrence.Effect;
 
@@ -141,7 +141,7 @@ final class StoppedWorkAnalyzer {
         if (holders.mayHaveKnownAt(exception.node(), exception.nanos())) {
             return false;
         }
-        Optional<LinkedMessage> handled = run.graph.messageBehind(exception.attribution().cause());
+        Optional<LinkedMessage> handled = run.index.messageBehind(exception.attribution().cause());
         return handled.isPresent() && holders.mayHaveKnownAt(handled.get().src(), handled.get().nanos());
     }
 
@@ -160,7 +160,7 @@ final class StoppedWorkAnalyzer {
             return false;
         }
 
-        Optional<LinkedMessage> cause = run.graph.messageBehind(exception.attribution().cause());
+        Optional<LinkedMessage> cause = run.index.messageBehind(exception.attribution().cause());
         boolean wasWokenByReply = cause.isPresent() && cause.get().request().isPresent();
         if (wasWokenByReply) {
             return true;
@@ -169,7 +169,14 @@ final class StoppedWorkAnalyzer {
         // A message that the node sent in the same instant may have come from another timer. So such a message counts
         // only if the bench follows values, as for broadcast, and therefore knows that no message carried the write.
         boolean areValuesFollowed = !explanation.get().value().isEmpty();
-        return areValuesFollowed && run.graph.hasSentToServer(exception.node(), exception.nanos());
+        return areValuesFollowed
+                && run.index.messages().stream().anyMatch(message -> isSentToServerAt(message, exception));
+    }
+
+    private static boolean isSentToServerAt(LinkedMessage message, Occurrence exception) {
+        return message.isBetweenServers()
+                && message.src().equals(exception.node())
+                && message.nanos() == exception.nanos();
     }
 
     /** Returns the ids of the messages that should have prevented the violation; empty if none are known. */

@@ -3,6 +3,8 @@ package bench.report.cost;
 import module java.base;
 import bench.history.format.Json;
 import bench.report.cost.Profile.Latency;
+import bench.report.index.LinkedMessage;
+import bench.report.index.RunIndex;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -14,43 +16,57 @@ import tools.jackson.databind.JsonNode;
  */
 final class PollLag {
 
-    /** The bodies of the sends and polls that have no reply yet. */
-    private final Map<ProfiledMessage, String> openRequests = new HashMap<>();
+    /** The offsets for which the polls without a reply so far have asked. */
+    private final Map<LinkedMessage, JsonNode> requestedOffsets = new HashMap<>();
 
     /** By key and offset, when the message was first acknowledged. */
     private final Map<String, NavigableMap<Long, Long>> ackNanosByKey = new HashMap<>();
 
     private final LongStream.Builder lagsNanos = LongStream.builder();
 
-    /** Notes a client's request of any type. */
-    void noteRequest(ProfiledMessage request, String body) {
-        if (request.header.type().equals("send") || request.header.type().equals("poll")) {
-            openRequests.put(request, body);
+    private PollLag() {}
+
+    /** Returns the median and the worst lag among these requests, or empty if no poll was answered. */
+    static Optional<Latency> measure(RunIndex index, List<LinkedMessage> requests) {
+        Set<LinkedMessage> wanted = new HashSet<>();
+        for (LinkedMessage request : requests) {
+            String replyType = request.reply().map(LinkedMessage::type).orElse("");
+            if (replyType.equals("send_ok") || replyType.equals("poll_ok")) {
+                wanted.add(request);
+                wanted.add(request.reply().orElseThrow());
+            }
         }
+        PollLag meter = new PollLag();
+        index.forEachBody(wanted::contains, meter::read);
+
+        int failed = 0; // a failed poll has no lag, and is not counted
+        Latency lag = Latency.of("poll", meter.lagsNanos.build().toArray(), failed);
+        return lag.count() > 0 ? Optional.of(lag) : Optional.empty();
     }
 
-    /** Notes the first reply to a request of any type. */
-    void noteReply(ProfiledMessage reply, String body) {
-        ProfiledMessage request = reply.request;
-        String requestBody = openRequests.remove(request);
-        if (requestBody == null) {
-            return;
-        }
-        if (reply.header.type().equals("send_ok")) {
-            // A reply without an offset gets -1, which is below all real offsets.
-            long offset = Json.tree(body).path("offset").asLong(-1);
-            ackNanosByOffset(request.header.key()).putIfAbsent(offset, reply.sentNanos);
-        } else if (reply.header.type().equals("poll_ok")) {
-            JsonNode requestedOffsets = Json.tree(requestBody).path("offsets");
-            JsonNode returnedMessages = Json.tree(body).path("msgs");
-            lagsNanos.add(lagNanos(request.sentNanos, requestedOffsets, returnedMessages));
+    private void read(LinkedMessage message, String body) {
+        switch (message.type()) {
+            case "poll" -> requestedOffsets.put(message, Json.tree(body).path("offsets"));
+            case "send_ok" -> {
+                // A reply without an offset gets -1, which is below all real offsets.
+                long offset = Json.tree(body).path("offset").asLong(-1);
+                String key = message.request().orElseThrow().header().key();
+                ackNanosByOffset(key).putIfAbsent(offset, message.nanos());
+            }
+            case "poll_ok" -> {
+                LinkedMessage poll = message.request().orElseThrow();
+                if (requestedOffsets.remove(poll) instanceof JsonNode offsets) {
+                    lagsNanos.add(lagNanos(poll.nanos(), offsets, Json.tree(body).path("msgs")));
+                }
+            }
+            default -> {}
         }
     }
 
     /** Returns the lag of one poll. Both JSON objects have an entry for each key. */
-    private long lagNanos(long pollNanos, JsonNode requestedOffsets, JsonNode returnedMessages) {
+    private long lagNanos(long pollNanos, JsonNode offsets, JsonNode returnedMessages) {
         long lagNanos = 0;
-        for (Map.Entry<String, JsonNode> requested : requestedOffsets.properties()) {
+        for (Map.Entry<String, JsonNode> requested : offsets.properties()) {
             String key = requested.getKey();
             long nextOffset = nextOffset(requested.getValue(), returnedMessages.path(key));
             Map.Entry<Long, Long> firstMissing = ackNanosByOffset(key).ceilingEntry(nextOffset);
@@ -72,12 +88,5 @@ final class PollLag {
 
     private NavigableMap<Long, Long> ackNanosByOffset(String key) {
         return ackNanosByKey.computeIfAbsent(key, _ -> new TreeMap<>());
-    }
-
-    /** Returns the median and the worst lag, or empty if no poll was answered. It can be called only once. */
-    Optional<Latency> buildLatency() {
-        int failed = 0; // a failed poll has no lag, and is not counted
-        Latency lag = Latency.of("poll", lagsNanos.build().toArray(), failed);
-        return lag.count() > 0 ? Optional.of(lag) : Optional.empty();
     }
 }

@@ -1,19 +1,22 @@
 package bench.report.cost;
 
 import module java.base;
-import bench.history.Journal;
+import bench.history.Op;
+import bench.net.Header;
+import bench.report.cost.Flows.Flow;
 import bench.report.cost.Profile.Latency;
 import bench.report.cost.Profile.Row;
 import bench.report.cost.Profile.SourceLine;
-import bench.report.cost.ProfiledMessage.Flow;
-import bench.report.graph.MessageGraph;
+import bench.report.index.LinkedMessage;
+import bench.report.index.Moment;
+import bench.report.index.RunIndex;
 
 /**
  * Makes the {@link Profile} of a run, which says where its messages and its time went.
  *
  * <p>All counts come from the journal, and are exact. Finding the source lines needs a replay that records stacks,
- * which would be too slow for a whole run. So the messages are sorted into <em>flows</em>, groups that are sent for the
- * same reason, and {@link #exampleMessageIds} chooses a message of each flow. The caller replays the run up to those
+ * which would be too slow for a whole run. So the messages are sorted into {@link Flows},
+ * and {@link #exampleMessageIds} chooses a message of each flow. The caller replays the run up to those
  * messages, and passes what it has recorded to {@link #profile} as a {@link Sample}. The line of a sampled message
  * then stands for its whole flow.
  */
@@ -22,21 +25,101 @@ public final class Profiler {
     private static final Comparator<Row> LARGEST_FIRST =
             Comparator.comparingLong(Row::count).reversed().thenComparing(Row::isReply).thenComparing(Row::type);
 
-    private final MessageGraph graph;
-    private final FlowClassifier classifier;
-    private final Optional<Latency> pollLag;
+    private final RunIndex index;
+    private final long endPosition;
     private final ValuePropagation propagation;
+    private final Flows flows;
+    private final long operationCount;
+
+    /** The clients' requests, in all phases. */
+    private final List<LinkedMessage> clientRequests;
+
+    /** The clients' requests whose latency counts. */
+    private final List<LinkedMessage> measuredRequests;
+
+    private final Optional<Latency> pollLag;
+
+    /** The positions of the messages that repeat an earlier one from the same sender to the same receiver. */
+    private final BitSet repetitions = new BitSet();
+
+    /** The positions of the replies that arrived only after a timer had sent their request again. */
+    private final BitSet repliesAfterRetry = new BitSet();
 
     /** What the flows that share a row of the profile have in common. */
     private record RowKey(String type, String service, boolean isReply, List<SourceLine> sentAt) {}
 
-    /** @param events replays the journal from its beginning, as far as its messages count */
-    public Profiler(Consumer<Journal> events, MessageGraph graph, ValuePropagation propagation) {
-        this.graph = graph;
+    /** What a message has in common with its repetitions. */
+    private record RepetitionKey(String src, String dest, long contentHash) {}
+
+    /** @param endPosition only the events before this position count */
+    public Profiler(RunIndex index, long endPosition, ValuePropagation propagation) {
+        this.index = index;
+        this.endPosition = endPosition;
         this.propagation = propagation;
-        this.classifier = new FlowClassifier(graph);
-        events.accept(graph.fates.filter(classifier));
-        this.pollLag = classifier.pollLag.buildLatency();
+        this.operationCount = index.operations().stream().filter(timed -> timed.event().op().isInvoke()).count();
+
+        List<LinkedMessage> messages = index.messages().stream().filter(message -> counts(message.sent())).toList();
+        this.flows = new Flows(messages);
+        this.clientRequests = messages.stream().filter(LinkedMessage::isClientRequest).toList();
+        this.measuredRequests = requestsBeforeFinalReads();
+        this.pollLag = PollLag.measure(index, measuredRequests);
+        markRepetitions(messages);
+    }
+
+    private boolean counts(Moment moment) {
+        return moment.position() < endPosition;
+    }
+
+    private Optional<LinkedMessage> countedReplyTo(LinkedMessage request) {
+        return request.reply().filter(reply -> counts(reply.sent()));
+    }
+
+    private static int positionOf(LinkedMessage message) {
+        return Math.toIntExact(message.sent().position());
+    }
+
+    /** Leaves out the bench's own requests, final reads, and Kafka's final polls, which read whole logs. */
+    private List<LinkedMessage> requestsBeforeFinalReads() {
+        int firstFinalPoll =
+                index.operations().stream()
+                        .map(timed -> timed.event().op())
+                        .filter(Op::seeksToBeginning)
+                        .mapToInt(Op::index)
+                        .findFirst()
+                        .orElse(Integer.MAX_VALUE);
+        Predicate<Op> isMeasured = invocation -> !invocation.isFinal() && invocation.index() < firstFinalPoll;
+        return clientRequests.stream().filter(request -> request.operation().filter(isMeasured).isPresent()).toList();
+    }
+
+    private void markRepetitions(List<LinkedMessage> messages) {
+        Map<RepetitionKey, List<LinkedMessage>> copiesByKey = new HashMap<>();
+        for (LinkedMessage message : messages) {
+            if (message.isBetweenServers() && !message.header().isReply()) {
+                RepetitionKey key = new RepetitionKey(message.src(), message.dest(), message.contentHash());
+                List<LinkedMessage> copies = copiesByKey.computeIfAbsent(key, _ -> new ArrayList<>(1));
+                repetitions.set(positionOf(message), !copies.isEmpty());
+                copies.add(message);
+            }
+        }
+        copiesByKey.values().forEach(this::markRepliesAfterRetry);
+    }
+
+    /** Compares the reply to each copy of a request with its retry: the first later copy that a timer has sent. */
+    private void markRepliesAfterRetry(List<LinkedMessage> copies) {
+        int retry = 0;
+        for (LinkedMessage request : copies) {
+            while (retry < copies.size() && !mayBeRetryOf(request, copies.get(retry))) {
+                retry++;
+            }
+            Optional<Moment> answered = request.reply().flatMap(LinkedMessage::arrival).filter(this::counts);
+            if (retry < copies.size() && answered.isPresent() && copies.get(retry).sent().isBefore(answered.get())) {
+                repliesAfterRetry.set(positionOf(request.reply().orElseThrow()));
+            }
+        }
+    }
+
+    private static boolean mayBeRetryOf(LinkedMessage request, LinkedMessage copy) {
+        return copy.cause().isEmpty() && copy.nanos() > request.nanos();
     }
 
     /**
@@ -44,7 +127,7 @@ public final class Profiler {
      * The example of the largest flow comes first.
      */
     public List<Long> exampleMessageIds() {
-        return ExampleSelector.select(classifier);
+        return flows.exampleIds();
     }
 
     /**
@@ -74,22 +157,21 @@ public final class Profiler {
     }
 
     private boolean isFullySampled(Flow flow, Sample sample) {
-        return messagesOf(flow).stream().allMatch(message -> sample.sentAt().containsKey(message.id));
+        return flows.messagesOf(flow).stream().allMatch(message -> sample.sentAt().containsKey(message.id()));
     }
 
     private Profile profile(Sample sample, Predicate<Flow> getsLines) {
-        SampleExtrapolator sampled = new SampleExtrapolator(sample, classifier, graph, getsLines);
+        SampleExtrapolator sampled = new SampleExtrapolator(sample, flows, index, getsLines);
         List<Row> rows = rows(sampled);
         Optional<Route> medianValue = propagation.medianRoute().map(sampled::withSourceLines);
         List<Route> slowestValues = propagation.slowestRoutes().stream().map(sampled::withSourceLines).toList();
-        return new Profile(
-                classifier.operationCount, rows, latencies(), pollLag, medianValue, slowestValues, sampled.listing());
+        return new Profile(operationCount, rows, latencies(), pollLag, medianValue, slowestValues, sampled.listing());
     }
 
     /** Merges the flows that look the same to the reader into rows. */
     private List<Row> rows(SampleExtrapolator sampled) {
         Map<RowKey, List<Flow>> flowsByRow = new LinkedHashMap<>();
-        for (Flow flow : classifier.flows.keySet()) {
+        for (Flow flow : flows.all()) {
             RowKey key = new RowKey(flow.type(), flow.service(), flow.isReply(), sampled.linesOf(flow));
             flowsByRow.computeIfAbsent(key, _ -> new ArrayList<>()).add(flow);
         }
@@ -99,27 +181,28 @@ public final class Profiler {
                 .toList();
     }
 
-    private Row row(RowKey key, List<Flow> flows, SampleExtrapolator sampled) {
+    private Row row(RowKey key, List<Flow> ofRow, SampleExtrapolator sampled) {
         long count = 0;
         long bytes = 0;
         long lost = 0;
         long repeated = 0;
         long afterRetry = 0;
         Map<String, Long> refusedByCode = new TreeMap<>();
-        for (Flow flow : flows) {
-            for (ProfiledMessage message : messagesOf(flow)) {
+        for (Flow flow : ofRow) {
+            for (LinkedMessage message : flows.messagesOf(flow)) {
                 count++;
-                bytes += message.bytes;
-                lost += message.isLost ? 1 : 0;
-                repeated += message.isRepetition ? 1 : 0;
-                afterRetry += message.isAfterRetry ? 1 : 0;
-                if (message.reply != null && message.reply.header.isError()) {
-                    refusedByCode.merge(message.reply.header.code(), 1L, Long::sum);
+                bytes += message.bytes();
+                lost += message.loss().filter(this::counts).isPresent() ? 1 : 0;
+                repeated += repetitions.get(positionOf(message)) ? 1 : 0;
+                afterRetry += repliesAfterRetry.get(positionOf(message)) ? 1 : 0;
+                Optional<Header> reply = countedReplyTo(message).map(LinkedMessage::header);
+                if (reply.isPresent() && reply.get().isError()) {
+                    refusedByCode.merge(reply.get().code(), 1L, Long::sum);
                 }
             }
         }
 
-        double operations = Math.max(1, classifier.operationCount);
+        double operations = Math.max(1, operationCount);
         return new Row(
                 key.type(),
                 key.service(),
@@ -132,41 +215,39 @@ public final class Profiler {
                 repeated,
                 refusedByCode,
                 afterRetry,
-                messagesPerRequest(flows, count),
-                sampled.uselessShare(flows),
-                sampled.timedOutShare(flows));
+                messagesPerRequest(ofRow, count),
+                sampled.uselessShare(ofRow),
+                sampled.timedOutShare(ofRow));
     }
 
     /** If one type of client request set off all these flows, returns that type with the messages per request. */
-    private Map<String, Double> messagesPerRequest(List<Flow> flows, long messageCount) {
-        String requestType = flows.getFirst().originType();
-        boolean hasOneOrigin = flows.stream().allMatch(flow -> flow.originType().equals(requestType));
+    private Map<String, Double> messagesPerRequest(List<Flow> ofRow, long messageCount) {
+        String requestType = ofRow.getFirst().originType();
+        boolean hasOneOrigin = ofRow.stream().allMatch(flow -> flow.originType().equals(requestType));
         if (requestType.isEmpty() || !hasOneOrigin) {
             return Map.of();
         }
-        return Map.of(requestType, (double) messageCount / classifier.requestCounts.get(requestType));
-    }
-
-    private List<ProfiledMessage> messagesOf(Flow flow) {
-        return classifier.flows.get(flow);
+        long requestCount = clientRequests.stream().filter(request -> request.type().equals(requestType)).count();
+        return Map.of(requestType, (double) messageCount / requestCount);
     }
 
     /** Returns the latency of each type of client request, in alphabetical order. */
     private List<Latency> latencies() {
-        Map<String, List<ProfiledMessage>> requestsByType = new TreeMap<>();
-        for (ProfiledMessage request : classifier.measuredRequests) {
-            requestsByType.computeIfAbsent(request.header.type(), _ -> new ArrayList<>()).add(request);
+        Map<String, List<LinkedMessage>> requestsByType = new TreeMap<>();
+        for (LinkedMessage request : measuredRequests) {
+            requestsByType.computeIfAbsent(request.type(), _ -> new ArrayList<>()).add(request);
         }
         List<Latency> latencies = new ArrayList<>();
         requestsByType.forEach((type, requests) -> latencies.add(latencyOf(type, requests)));
         return latencies;
     }
 
-    private static Latency latencyOf(String type, List<ProfiledMessage> requests) {
+    private Latency latencyOf(String type, List<LinkedMessage> requests) {
         long[] successNanos =
                 requests.stream()
-                        .filter(request -> request.reply != null && !request.reply.header.isError())
-                        .mapToLong(request -> request.reply.sentNanos - request.sentNanos)
+                        .flatMap(request -> countedReplyTo(request).stream())
+                        .filter(reply -> !reply.header().isError())
+                        .mapToLong(reply -> reply.nanos() - reply.request().orElseThrow().nanos())
                         .toArray();
         int failed = requests.size() - successNanos.length;
         return Latency.of(type, successNanos, failed);

@@ -3,13 +3,13 @@ package bench.report.cost;
 import module java.base;
 import bench.history.Cause;
 import bench.net.Message;
+import bench.report.cost.Flows.Flow;
 import bench.report.cost.Profile.Share;
 import bench.report.cost.Profile.SourceLine;
-import bench.report.cost.ProfiledMessage.Flow;
 import bench.report.cost.Route.Hop;
 import bench.report.cost.Route.Waker;
-import bench.report.graph.LinkedMessage;
-import bench.report.graph.MessageGraph;
+import bench.report.index.LinkedMessage;
+import bench.report.index.RunIndex;
 
 /**
  * Extends what a replay has recorded about a few messages, such as their source lines, to all messages of a run.
@@ -23,24 +23,28 @@ final class SampleExtrapolator {
             Comparator.comparing(SourceLine::file).thenComparingInt(SourceLine::line);
 
     private final Sample sample;
-    private final FlowClassifier classifier;
-    private final MessageGraph graph;
+    private final Flows allFlows;
+    private final RunIndex index;
     private final Predicate<Flow> mayExtrapolate;
 
     /** The lines that have sent the sampled messages of each flow, and of each {@link Flow#withAnyCause}. */
     private final Map<Flow, SortedSet<SourceLine>> linesByFlow = new HashMap<>();
 
     /** @param getsLines whether the lines of a flow's sampled messages may stand for the whole flow */
-    SampleExtrapolator(Sample sample, FlowClassifier classifier, MessageGraph graph, Predicate<Flow> getsLines) {
+    SampleExtrapolator(Sample sample, Flows allFlows, RunIndex index, Predicate<Flow> getsLines) {
         this.sample = sample;
-        this.classifier = classifier;
-        this.graph = graph;
+        this.allFlows = allFlows;
+        this.index = index;
         this.mayExtrapolate = getsLines;
         sample.sentAt().forEach(this::noteLine);
     }
 
+    private Optional<Flow> flowOf(long messageId) {
+        return allFlows.flowOf(index.message(messageId));
+    }
+
     private void noteLine(long messageId, SourceLine line) {
-        Optional<Flow> flow = classifier.flowOf(messageId);
+        Optional<Flow> flow = flowOf(messageId);
         if (flow.isPresent()) {
             linesByFlow.computeIfAbsent(flow.get(), _ -> new TreeSet<>(SOURCE_ORDER)).add(line);
             linesByFlow.computeIfAbsent(flow.get().withAnyCause(), _ -> new TreeSet<>(SOURCE_ORDER)).add(line);
@@ -74,7 +78,7 @@ final class SampleExtrapolator {
         if (recorded != null) {
             return List.of(recorded);
         }
-        Optional<Flow> flow = classifier.flowOf(hop.message());
+        Optional<Flow> flow = flowOf(hop.message());
         return flow.isPresent() ? linesOf(flow.get()) : List.of();
     }
 
@@ -89,17 +93,17 @@ final class SampleExtrapolator {
         if (sample.wakers().containsKey(hop.message())) {
             return Optional.of(sample.wakers().get(hop.message()));
         }
-        Optional<Flow> flow = classifier.flowOf(hop.message());
+        Optional<Flow> flow = flowOf(hop.message());
         List<Waker> wakersOfFlow =
                 sample.wakers().keySet().stream()
-                        .filter(id -> classifier.flowOf(id).equals(flow))
+                        .filter(id -> flowOf(id).equals(flow))
                         .map(sample.wakers()::get)
                         .distinct()
                         .toList();
         if (wakersOfFlow.size() == 1) {
             return Optional.of(wakersOfFlow.getFirst());
         }
-        return wakerInJournal(graph.get(hop.message()));
+        return wakerInJournal(index.message(hop.message()));
     }
 
     /** Returns the timer or the message that woke a sender. The journal has no source line for it. */
@@ -107,7 +111,7 @@ final class SampleExtrapolator {
         if (message.attribution().cause() == Cause.TIMER) {
             return Optional.of(new Waker(Waker.TIMER, Optional.empty()));
         }
-        return graph.causeOf(message).map(cause -> new Waker(describe(cause), Optional.empty()));
+        return message.cause().map(cause -> new Waker(describe(cause), Optional.empty()));
     }
 
     private static String describe(LinkedMessage message) {
@@ -128,7 +132,7 @@ final class SampleExtrapolator {
     private Share share(Map<Long, Boolean> propertyById, List<Flow> flows) {
         List<Boolean> observations =
                 propertyById.keySet().stream()
-                        .filter(id -> classifier.flowOf(id).filter(flows::contains).isPresent())
+                        .filter(id -> flowOf(id).filter(flows::contains).isPresent())
                         .map(propertyById::get)
                         .toList();
         return new Share(Collections.frequency(observations, true), observations.size());

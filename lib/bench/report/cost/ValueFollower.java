@@ -11,6 +11,7 @@ import bench.report.cost.Incarnation.Arrival;
 import bench.report.cost.TrackedValue.Carrier;
 import bench.report.cost.ValueRecognizer.Mention;
 import bench.report.cost.ValueRecognizer.ParsedBody;
+import bench.report.index.RunIndex;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -40,6 +41,7 @@ final class ValueFollower implements Journal {
     /** The nodes that were down when the last operation ended. */
     Set<String> downAtEnd = Set.of();
 
+    private final RunIndex index;
     private final ValueRecognizer recognizer;
     private final VectorClocks clocks = new VectorClocks();
     private final Set<String> downNodes = new HashSet<>();
@@ -54,7 +56,8 @@ final class ValueFollower implements Journal {
     private final Map<Long, InFlight> inFlight = new HashMap<>();
 
     /** @param rootField what earlier passes have found out about the fields; a new one for the first pass */
-    ValueFollower(BodyField rootField) {
+    ValueFollower(RunIndex index, BodyField rootField) {
+        this.index = index;
         this.recognizer = new ValueRecognizer(rootField, values::get);
     }
 
@@ -71,7 +74,7 @@ final class ValueFollower implements Journal {
         switch (event) {
             case Event.Send send -> noteSend(nanos, send);
             case Event.Recv recv -> noteArrival(nanos, recv);
-            case Event.Lost lost -> noteLoss(lost);
+            case Event.Lost lost when index.message(lost.id()).loss().isPresent() -> noteLoss(lost);
             case Event.Operation operation -> noteOperation(nanos, operation);
             case Event.NodeChange change -> noteNodeChange(nanos, change);
             default -> {}
@@ -139,8 +142,8 @@ final class ValueFollower implements Journal {
     private void addValue(Object json, String node, long nanos) {
         VectorClocks.Stamp stamp = clocks.advance(node);
         if (!values.containsKey(json)) {
-            int index = values.size();
-            values.put(json, new TrackedValue(json, index, node, nanos, stamp));
+            int position = values.size();
+            values.put(json, new TrackedValue(json, position, node, nanos, stamp));
         }
         currentIncarnation(node).recordArrival(values.get(json), Arrival.withoutMessage(nanos));
     }

@@ -1,12 +1,12 @@
 package bench.report.cost;
 
 import module java.base;
-import bench.history.Journal;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
 import bench.report.cost.Incarnation.Arrival;
 import bench.report.cost.Route.Hop;
 import bench.report.cost.TrackedValue.Carrier;
+import bench.report.index.RunIndex;
 
 /**
  * Says how the values of a set workload, such as broadcast, have spread: when each node first had each value, and which
@@ -40,12 +40,11 @@ public final class ValuePropagation {
     /**
      * Follows all values of a run.
      *
-     * @param events replays a run any number of times, with at most one arrival or loss for each message
      * @param isStopped whether the run was stopped early. A value that some node lacks is then still in flight, and is
      *     neither lost nor slow
      */
-    public ValuePropagation(Consumer<Journal> events, boolean isStopped) {
-        this.follower = followValues(events);
+    public ValuePropagation(RunIndex index, boolean isStopped) {
+        this.follower = followValues(index);
         this.ranking =
                 follower.values.values().stream()
                         .map(value -> new RankedValue(value, routeToLastNode(value)))
@@ -59,12 +58,12 @@ public final class ValuePropagation {
      * Repeats the pass over the journal until a pass mistakes no other data for a value. The loop ends, because each
      * pass that makes such a mistake rules out a field of the messages for all later passes.
      */
-    private static ValueFollower followValues(Consumer<Journal> events) {
+    private static ValueFollower followValues(RunIndex index) {
         BodyField fields = new BodyField();
         ValueFollower pass;
         do {
-            pass = new ValueFollower(fields);
-            events.accept(pass);
+            pass = new ValueFollower(index, fields);
+            index.replay(pass);
         } while (pass.hasReliedOnRefutedField());
         return pass;
     }

@@ -5,14 +5,12 @@ import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.check.Violation;
 import bench.check.liveness.Recovery;
-import bench.history.Event;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.history.format.Json;
 import bench.report.cost.Profile;
 import bench.report.cost.Sample;
+import bench.report.index.LinkedMessage;
 import bench.run.result.Judge;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Adds to the explanation of a violation what only the run's journal shows.
@@ -132,14 +130,14 @@ record JournalFacts(Run run) {
 
     /** Says if the node has sent its client a message that did not refer to the request. */
     private Optional<String> describeStrayReply(Op failed) {
-        List<Event.Send> exchange = run.exchange(failed); // the request, and then what the node has sent the client
+        List<LinkedMessage> exchange = run.exchange(failed); // the request, and then what the node has sent the client
         if (exchange.size() < 2) {
             return Optional.empty();
         }
-        JsonNode requestId = Json.tree(exchange.getFirst().body()).path("msg_id");
-        Event.Send reply = exchange.get(1);
+        String requestId = exchange.getFirst().header().msgId();
+        LinkedMessage reply = exchange.get(1);
         String format = "%s sent its client %s, but in_reply_to must be %s.";
-        return Optional.of(format.formatted(reply.src(), Phrases.plain(reply.body()), requestId));
+        return Optional.of(format.formatted(reply.src(), Phrases.plain(run.index.body(reply)), requestId));
     }
 
     /** Says when the operation's node last replied, if it has hung since then. */

@@ -89,7 +89,7 @@ final class KafkaCommits implements Journal {
     }
 
     /** Returns the commit that a request has made, if the request is a commit and the node has refused it. */
-    Optional<Commit> refusalOf(Event.Send request) {
-        return Optional.ofNullable(answered.get(request.id())).filter(Commit::isRefused);
+    Optional<Commit> refusalOf(long requestId) {
+        return Optional.ofNullable(answered.get(requestId)).filter(Commit::isRefused);
     }
 }

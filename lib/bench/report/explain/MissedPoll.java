@@ -2,11 +2,8 @@ package bench.report.explain;
 
 import module java.base;
 import bench.check.kafka.OpRecords;
-import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Json;
-import bench.net.Message;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the poll that should have returned a Kafka message, which was acknowledged but never seen.
@@ -34,26 +31,16 @@ final class MissedPoll {
 
     /** Returns the completions of the polls that asked for this key, from this offset or a lower one. */
     private static List<Op> pollsThatCover(String key, long offset, Run run) {
-        Set<String> pollingClients = new HashSet<>();
         List<Op> polls = new ArrayList<>();
-        run.replay((_, event) -> {
-            if (event instanceof Event.Send request && isCoveringPoll(request, key, offset)) {
-                pollingClients.add(request.src());
-            } else if (event instanceof Event.Operation end && pollingClients.contains(end.client())) {
-                pollingClients.remove(end.client());
-                polls.add(end.op());
-            }
-        });
+        run.index.forEachBody(
+                message -> message.isClientRequest() && message.type().equals("poll"),
+                (request, body) -> {
+                    if (Json.tree(body).path("offsets").path(key).asLong(Long.MAX_VALUE) <= offset) {
+                        request.operation().map(run.history::completionOf).ifPresent(polls::add);
+                    }
+                });
+        polls.sort(Comparator.comparingInt(Op::index));
         return polls;
-    }
-
-    private static boolean isCoveringPoll(Event.Send request, String key, long offset) {
-        if (!Message.isClient(request.src())) {
-            return false;
-        }
-        JsonNode body = Json.tree(request.body());
-        boolean isPoll = body.path("type").asString("").equals("poll");
-        return isPoll && body.path("offsets").path(key).asLong(Long.MAX_VALUE) <= offset;
     }
 
     /** Returns the last of these operations that completes a poll which began after the send. */

@@ -8,6 +8,7 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.report.explain.KafkaCommits.Commit;
+import bench.report.index.LinkedMessage;
 
 /**
  * Explains a failure that comes from a Kafka node's refusal to commit an offset that is not above the committed one.
@@ -35,8 +36,10 @@ public final class OldCommitNote {
 
         // The recovery phase comes last in a run, and ends with the request that is never served.
         boolean failsInRecovery = Recovery.isRecoveryViolation(detail.violation());
-        Optional<Event.Send> failedRequest =
-                failsInRecovery ? commits.lastRequest() : run.exchange(poll.get()).stream().findFirst();
+        Optional<Long> failedRequest =
+                failsInRecovery
+                        ? commits.lastRequest().map(Event.Send::id)
+                        : run.exchange(poll.get()).stream().findFirst().map(LinkedMessage::id);
         Optional<Commit> refused = failedRequest.flatMap(commits::refusalOf);
         if (refused.isEmpty()) {
             return explained;

@@ -4,14 +4,10 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Phrases;
-import bench.history.Event;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.history.format.Json;
 import bench.net.Header;
-import bench.net.Message;
-import bench.report.graph.LinkedMessage;
-import tools.jackson.databind.node.ObjectNode;
+import bench.report.index.LinkedMessage;
 
 /**
  * A request that a node has sent again and again without success, until the client's operation timed out.
@@ -30,20 +26,17 @@ public record Retries(LinkedMessage first, LinkedMessage last, int count, String
     /** Fewer attempts need no sentence, because the reader sees them in the trace. */
     private static final int MIN_ATTEMPTS = 5;
 
-    /** The error code with which a node itself reports a timeout, as the helper does. */
-    private static final int TIMEOUT_CODE = 0;
-
     /**
      * What all failed attempts of one request have in common.
      *
      * @param operation the index of the invocation that the request serves
-     * @param subject   the body without its id, or only the key of a compare-and-set
+     * @param subject   the hash of the body, or only the key of a compare-and-set, whose attempts may have other values
      */
-    private record FailedRequest(int operation, String src, String dest, String type, String subject, String error) {}
+    private record FailedRequest(int operation, String src, String dest, String type, Object subject, String error) {}
 
     /** Returns the request that was retried most often for an operation, if that operation has timed out. */
     static Optional<Retries> findForTimedOut(Op end, Run run) {
-        boolean hasNodeGivenUp = end.error() instanceof OpError.Reply(int code, _) && code == TIMEOUT_CODE;
+        boolean hasNodeGivenUp = end.error() instanceof OpError.Reply(int code, _) && code == OpError.TIMED_OUT;
         if (!Run.timedOut(end) && !hasNodeGivenUp) {
             return Optional.empty();
         }
@@ -64,42 +57,32 @@ public record Retries(LinkedMessage first, LinkedMessage last, int count, String
     private static Map<FailedRequest, List<LinkedMessage>> failedAttemptsBetween(
             long beginNanos, long endNanos, Run run) {
         Map<FailedRequest, List<LinkedMessage>> attempts = new LinkedHashMap<>();
-        run.replay((nanos, event) -> {
-            if (beginNanos <= nanos && nanos <= endNanos && event instanceof Event.Send send) {
-                Optional<FailedRequest> request = asFailedRequest(send, run);
+        for (LinkedMessage message : run.index.messages()) {
+            if (beginNanos <= message.nanos() && message.nanos() <= endNanos) {
+                Optional<FailedRequest> request = asFailedRequest(message);
                 if (request.isPresent()) {
-                    attempts.computeIfAbsent(request.get(), _ -> new ArrayList<>()).add(run.graph.get(send.id()));
+                    attempts.computeIfAbsent(request.get(), _ -> new ArrayList<>()).add(message);
                 }
             }
-        });
+        }
         return attempts;
     }
 
     /** Returns empty unless a message is a request between servers that serves an operation, and has failed. */
-    private static Optional<FailedRequest> asFailedRequest(Event.Send send, Run run) {
-        LinkedMessage message = run.graph.get(send.id());
+    private static Optional<FailedRequest> asFailedRequest(LinkedMessage message) {
         Header header = message.header();
-        boolean expectsReply = !header.isReply() && !header.msgId().isEmpty();
-        boolean isServerRequest = expectsReply && Message.isBetweenServers(send.src(), send.dest());
+        boolean isServerRequest = !header.isReply() && !header.msgId().isEmpty() && message.isBetweenServers();
 
-        Optional<Header> reply = run.graph.replyTo(send.id()).map(LinkedMessage::header);
+        Optional<Header> reply = message.reply().map(LinkedMessage::header);
         boolean hasSucceeded = reply.isPresent() && !reply.get().isError();
         if (!isServerRequest || message.operation().isEmpty() || hasSucceeded) {
             return Optional.empty();
         }
 
         int operation = message.operation().get().index();
-        String subject = subjectOf(send, header);
+        Object subject = header.type().equals("cas") ? header.key() : message.contentHash();
         String error = reply.map(Header::code).orElse("");
-        return Optional.of(new FailedRequest(operation, send.src(), send.dest(), header.type(), subject, error));
-    }
-
-    private static String subjectOf(Event.Send request, Header header) {
-        if (header.type().equals("cas")) {
-            return header.key(); // each attempt of a compare-and-set may have other values
-        }
-        ObjectNode body = (ObjectNode) Json.tree(request.body());
-        return body.without("msg_id").toString();
+        return Optional.of(new FailedRequest(operation, message.src(), message.dest(), header.type(), subject, error));
     }
 
     private static Retries of(FailedRequest request, Map<FailedRequest, List<LinkedMessage>> attempts) {

@@ -7,7 +7,6 @@ import bench.check.DurabilityChecker;
 import bench.check.KeyAccess;
 import bench.check.Violation;
 import bench.check.Violation.Clients;
-import bench.history.BodyMemo;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.history.History;
@@ -15,11 +14,12 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Json;
-import bench.net.Header;
 import bench.net.Message;
 import bench.report.cost.Profiler;
 import bench.report.cost.ValuePropagation;
-import bench.report.graph.MessageGraph;
+import bench.report.index.LinkedMessage;
+import bench.report.index.Moment;
+import bench.report.index.RunIndex;
 import bench.run.log.LoggedNodeErrors;
 import bench.run.log.LostReplies;
 
@@ -28,39 +28,16 @@ public final class Run {
 
     public final History history;
     public final KeyAccess.Reader accesses;
-    public final MessageGraph graph;
+    public final RunIndex index;
     /** Whether a user or the shrinker has chosen each of its faults. */
     public final boolean isScenario;
-    private final Consumer<Journal> events;
-    private final Set<String> nodes = new LinkedHashSet<>();
-    private final Map<Integer, Event.Operation> lastOfProcess = new HashMap<>();
-    public final FaultHistory faults = new FaultHistory();
-    final Map<String, Deafness> deafness = new LinkedHashMap<>();
     public final LoggedNodeErrors log = new LoggedNodeErrors();
-    private final Map<String, Long> lastReplies = new HashMap<>();
-    /** When the last reply was sent: by client while its operation is open, and then by the index of its end. */
-    private final Map<String, Long> openReplyNanos = new HashMap<>();
-    private final Map<Integer, Long> replyNanos = new HashMap<>();
     private final Supplier<LostReplies> replies = new Lazy<>(() -> replay(new LostReplies()));
     private final Supplier<ValuePropagation> spread;
     private final Supplier<Profiler> profiler;
-    private final BodyMemo<Integer> bodyBytes = new BodyMemo<>(Event.Send::bodyBytes);
     private Optional<Violation> leftOver;
-    /** Whether there is a journal; otherwise all that is known of the run is its history. */
-    boolean isKnown;
-    private boolean nodesTalked;
-    private long lastServerMessageNanos;
-    private long endNanos;
-    private long eventCount;
-    /** Of the bodies of messages between nodes and services, so far, and among the counted events. */
-    private long bytes;
-    private long countedBytes;
-    /** Messages count until the last operation ends or the run breaks, and not during the closing audit. */
-    private long countedEvents;
-
-    /** A node's output is not read from this time on. */
-    record Deafness(long nanos, String why) {
-    }
+    /** Messages count up to this position: until the last operation ends or the run breaks, and not in the audit. */
+    private final long countedEnd;
 
     /** For a run whose operations belong to no workload, as in a user's JUnit test. */
     public Run(History history, Consumer<Journal> events) {
@@ -82,60 +59,15 @@ public final class Run {
         this.isScenario = isScenario;
         this.history = history;
         this.accesses = accesses;
-        this.events = events;
-        this.graph = new MessageGraph(reader -> events.accept(Journal.all(List.of(this::note, reader))));
-        this.spread = new Lazy<>(() ->
-                new ValuePropagation(listener -> replay(graph.fates.filter(listener)), isStopped));
-        this.profiler = new Lazy<>(() -> new Profiler(this::replayCounted, graph, spread()));
-        faults.close(endNanos);
-        if (isStopped) {
-            countUntilHere();
-        }
+        this.index = new RunIndex(events, log);
+        this.countedEnd = isStopped ? Long.MAX_VALUE : positionOfLastOperationOrCrash();
+        this.spread = new Lazy<>(() -> new ValuePropagation(index, isStopped));
+        this.profiler = new Lazy<>(() -> new Profiler(index, countedEnd, spread()));
     }
 
-    private void note(long nanos, Event event) {
-        isKnown = true;
-        eventCount++;
-        endNanos = Math.max(endNanos, nanos);
-        switch (event) {
-            case Event.Send send -> noteSend(nanos, send);
-            case Event.Operation operation -> {
-                lastOfProcess.put(operation.op().process(), operation);
-                if (openReplyNanos.remove(operation.client()) instanceof Long sent && !operation.op().isInvoke()) {
-                    replyNanos.put(operation.op().index(), sent);
-                }
-                countUntilHere();
-            }
-            case Event.NodeChange change -> {
-                nodes.add(change.node());
-                faults.note(nanos, change);
-                if (change.state() == Event.State.CRASHED) {
-                    countUntilHere();
-                } else if (change.state() == Event.State.DEAF) {
-                    deafness.putIfAbsent(change.node(), new Deafness(nanos, change.why()));
-                }
-            }
-            case Event.Fault fault -> faults.note(nanos, fault);
-            case Event.Log _ -> log.record(nanos, event);
-            default -> { }
-        }
-    }
-
-    private void countUntilHere() {
-        countedEvents = eventCount;
-        countedBytes = bytes;
-    }
-
-    private void noteSend(long nanos, Event.Send send) {
-        if (Message.isBetweenServers(send.src(), send.dest())) {
-            nodesTalked |= !send.src().equals(send.dest());
-            lastServerMessageNanos = nanos;
-            bytes += bodyBytes.get(send);
-        }
-        if (Message.isClient(send.dest())) {
-            lastReplies.put(send.src(), nanos);
-            openReplyNanos.put(send.dest(), nanos);
-        }
+    private long positionOfLastOperationOrCrash() {
+        return Stream.concat(index.operations().stream(), index.nodeChanges(Event.State.CRASHED).stream())
+                .mapToLong(event -> event.moment().position()).max().orElse(0);
     }
 
     /** Values that were there before anybody had written them. */
@@ -145,8 +77,7 @@ public final class Run {
     }
 
     public <T extends Journal> T replay(T listener) {
-        events.accept(listener);
-        return listener;
+        return index.replay(listener);
     }
 
     public LostReplies replies() {
@@ -160,36 +91,31 @@ public final class Run {
      */
     public Map<String, Long> reach(Op begin, long untilNanos, Set<Cause> ignored) {
         Map<String, Long> since = new HashMap<>(Collections.singletonMap(nodeOf(begin), begin.time()));
-        Map<Long, Event.Send> carriers = new HashMap<>();
-        replay(graph.fates.filter((nanos, event) -> {
-            long id = event instanceof Event.Recv recv ? recv.id() : event instanceof Event.Lost lost ? lost.id() : -1;
-            if (event instanceof Event.Send send && since.getOrDefault(send.src(), Long.MAX_VALUE) <= nanos
-                    && !Message.isClient(send.dest()) && !ignored.contains(new Cause.Arrival(send.id()))) {
-                carriers.put(send.id(), send);
-            } else if (carriers.remove(id) instanceof Event.Send it && nanos <= untilNanos) {
-                since.computeIfAbsent(it.dest(), _ ->
-                        Header.NAMES.containsAll(Json.tree(it.body()).propertyNames()) ? null : nanos);
+        Map<Moment, LinkedMessage> byEnd = new TreeMap<>(Comparator.comparingLong(Moment::position));
+        for (LinkedMessage message : index.messages()) {
+            if (message.header().hasPayload() && !Message.isClient(message.dest())
+                    && !ignored.contains(new Cause.Arrival(message.id()))) {
+                message.arrival().or(message::loss).ifPresent(end -> byEnd.put(end, message));
             }
-        }));
+        }
+        byEnd.forEach((end, message) -> {
+            if (since.getOrDefault(message.src(), Long.MAX_VALUE) <= message.nanos() && end.nanos() <= untilNanos) {
+                since.putIfAbsent(message.dest(), end.nanos());
+            }
+        });
         return since;
     }
 
     public List<String> nodes() {
-        return List.copyOf(nodes);
-    }
-
-    private void replayCounted(Journal listener) {
-        AtomicLong count = new AtomicLong();
-        events.accept((nanos, event) -> {
-            if (count.getAndIncrement() < countedEvents) {
-                listener.record(nanos, event);
-            }
-        });
+        return index.nodes();
     }
 
     /** The profile has this, too, but a verdict does not wait for that. */
     public double bytesPerOperation() {
-        return (double) countedBytes / Math.max(1, history.invocations().count());
+        long bytes = index.messages().stream()
+                .filter(message -> message.isBetweenServers() && message.sent().position() < countedEnd)
+                .mapToLong(LinkedMessage::bytes).sum();
+        return (double) bytes / Math.max(1, history.invocations().count());
     }
 
     public ValuePropagation spread() {
@@ -202,42 +128,54 @@ public final class Run {
 
     /** The node that received an operation; null if the journal does not say. */
     public String nodeOf(Op op) {
-        Event.Operation last = lastOfProcess.get(op.process());
-        return last == null ? null : last.node();
+        return index.nodeOf(op).orElse(null);
+    }
+
+    /** Returns the messages from and to the client of an operation, while that operation was open. */
+    private List<LinkedMessage> clientMessagesDuring(Op end) {
+        Optional<String> client = index.clientOf(end);
+        if (client.isEmpty()) {
+            return List.of();
+        }
+        long beginNanos = history.invocationOf(end).time();
+        return index.messages().stream()
+                .filter(message -> beginNanos <= message.nanos() && message.nanos() <= end.time())
+                .filter(message -> client.get().equals(message.src()) || client.get().equals(message.dest()))
+                .toList();
     }
 
     /** What the client of an operation asked last before it ended, and what the node sent it since; or nothing. */
-    List<Event.Send> exchange(Op end) {
-        List<Event.Send> sent = new ArrayList<>();
-        Event.Operation last = lastOfProcess.get(end.process());
-        replay((nanos, event) -> {
-            if (last != null && nanos <= end.time() && event instanceof Event.Send send) {
-                if (send.src().equals(last.client())) {
-                    sent.clear();
-                    sent.add(send);
-                } else if (!sent.isEmpty() && send.src().equals(last.node()) && send.dest().equals(last.client())) {
-                    sent.add(send);
-                }
+    List<LinkedMessage> exchange(Op end) {
+        List<LinkedMessage> exchange = new ArrayList<>();
+        for (LinkedMessage message : clientMessagesDuring(end)) {
+            if (Message.isClient(message.src())) {
+                exchange.clear();
+                exchange.add(message);
+            } else if (!exchange.isEmpty() && message.src().equals(nodeOf(end))) {
+                exchange.add(message);
             }
-        });
-        return sent;
+        }
+        return exchange;
+    }
+
+    /** Returns when the last reply of a completed operation was sent, or else the time of the op itself. */
+    private long replyNanos(Op op) {
+        if (op.isInvoke()) {
+            return op.time();
+        }
+        List<LinkedMessage> replies =
+                clientMessagesDuring(op).stream().filter(message -> Message.isClient(message.dest())).toList();
+        return replies.isEmpty() ? op.time() : replies.getLast().nanos();
     }
 
     /** The error reply that has ended an operation, as it was sent, without its ids. Empty without a journal. */
     Optional<Map<?, ?>> errorReply(Op end) {
-        List<String> bodies = new ArrayList<>();
-        Event.Operation last = lastOfProcess.get(end.process());
-        long beginNanos = history.invocationOf(end).time();
-        replay((nanos, event) -> {
-            if (last != null && beginNanos <= nanos && nanos <= end.time() && event instanceof Event.Send send
-                    && send.dest().equals(last.client()) && send.request().isPresent() && Header.isError(send.body())) {
-                bodies.add(send.body());
-            }
-        });
-        if (bodies.isEmpty()) {
+        List<LinkedMessage> errors = clientMessagesDuring(end).stream()
+                .filter(message -> message.request().isPresent() && message.header().isError()).toList();
+        if (errors.isEmpty()) {
             return Optional.empty();
         }
-        Map<?, ?> body = new LinkedHashMap<>((Map<?, ?>) Json.read(Json.tree(bodies.getLast())));
+        Map<?, ?> body = new LinkedHashMap<>((Map<?, ?>) Json.read(Json.tree(index.body(errors.getLast()))));
         body.keySet().removeAll(List.of("msg_id", "in_reply_to"));
         return Optional.of(body);
     }
@@ -248,7 +186,9 @@ public final class Run {
      */
     OptionalLong hungSince(Op end) {
         String node = nodeOf(end);
-        long nanos = lastReplies.getOrDefault(node, Long.MAX_VALUE);
+        long nanos = index.messages().stream()
+                .filter(message -> message.src().equals(node) && Message.isClient(message.dest()))
+                .mapToLong(LinkedMessage::nanos).max().orElse(Long.MAX_VALUE);
         if (!timedOut(end) || end.time() < nanos) {
             return OptionalLong.empty();
         }
@@ -270,8 +210,8 @@ public final class Run {
 
     /** How old the request of an operation was when the helper dropped it; empty if it did not. */
     Optional<Duration> droppedReply(Op end) {
-        return Optional.ofNullable(lastOfProcess.get(end.process()))
-                .flatMap(last -> log.droppedReply(last.client(), history.invocationOf(end).time(), end.time()));
+        return index.clientOf(end)
+                .flatMap(client -> log.droppedReply(client, history.invocationOf(end).time(), end.time()));
     }
 
     /** @param names what a trace calls the client of each invocation, by its index */
@@ -297,31 +237,39 @@ public final class Run {
             /** An end is dated when the node replied. A node does not notice a timeout, so that has its start. */
             @Override
             public String at(Op op) {
-                return of(op) + " at " + Times.seconds(timedOut(op) ? history.invocationOf(op).time()
-                        : replyNanos.getOrDefault(op.index(), op.time()));
+                return of(op) + " at " + Times.seconds(timedOut(op) ? history.invocationOf(op).time() : replyNanos(op));
             }
         };
     }
 
+    /** Whether any server has sent a message to another one. */
+    private boolean nodesTalked() {
+        return index.messages().stream()
+                .anyMatch(message -> message.isBetweenServers() && !message.src().equals(message.dest()));
+    }
+
     /** A sentence if several nodes had no way to learn from each other. */
     Optional<String> silence() {
-        return nodesTalked || nodes.size() == 1 ? Optional.empty()
+        return nodesTalked() || nodes().size() == 1 ? Optional.empty()
                 : Optional.of("The nodes never sent each other a message.");
     }
 
     /** A sentence if the nodes had stopped talking for good by the last operation or fault. */
     Optional<String> finalSilence() {
-        return !nodesTalked || lastServerMessageNanos > history.ops().getLast().time() ? Optional.empty()
-                : Optional.of("No node sent a server message after " + Times.seconds(lastServerMessageNanos) + ".");
+        long lastNanos = index.messages().stream().filter(LinkedMessage::isBetweenServers)
+                .mapToLong(LinkedMessage::nanos).max().orElse(0);
+        return !nodesTalked() || lastNanos > history.ops().getLast().time() ? Optional.empty()
+                : Optional.of("No node sent a server message after " + Times.seconds(lastNanos) + ".");
     }
 
     public boolean wentDeaf(String node) {
-        return deafness.containsKey(node);
+        return index.nodeChanges(Event.State.DEAF).stream().anyMatch(change -> change.event().node().equals(node));
     }
 
     /** Why the node of an operation was deaf before the operation ended; empty if it was not. */
     Optional<String> deafness(Op op) {
-        return Optional.ofNullable(deafness.get(nodeOf(op))).filter(deaf -> deaf.nanos <= op.time())
-                .map(Deafness::why);
+        return index.nodeChanges(Event.State.DEAF).stream()
+                .filter(change -> change.event().node().equals(nodeOf(op)) && change.moment().nanos() <= op.time())
+                .findFirst().map(change -> change.event().why());
     }
 }

@@ -72,7 +72,7 @@ public final class RunExplainer {
         ViolationDetail detail = finding.detail(ViolationDetail.class).orElseThrow();
         Violation violation = detail.violation();
         Anomaly anomaly = Anomaly.named(violation.anomaly());
-        boolean hasJournal = run.isKnown;
+        boolean hasJournal = !run.index.isEmpty();
 
         List<String> proof = violation.proof().lines(run.clients(getsTrace && hasJournal, Map.of()));
         Explanation explained = new Explanation(finding, anomaly.noun(), proof, anomaly.hint());
@@ -155,6 +155,6 @@ public final class RunExplainer {
 
     /** Returns a line for each fault of the run, such as {@code partition: n2 | n0 n1, 0 to 9.94 s}. */
     public List<String> faults() {
-        return run.faults.lines(run.nodes());
+        return FaultSummary.lines(run.index);
     }
 }

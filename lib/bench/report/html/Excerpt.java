@@ -11,7 +11,7 @@ import bench.net.Header;
 import bench.net.Message;
 import bench.report.explain.Explanations;
 import bench.report.explain.Run;
-import bench.report.graph.MessageGraph;
+import bench.report.index.RunIndex;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,8 +33,7 @@ public final class Excerpt {
     private static final int SHARE_OF_LOGS = 10;
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    private final Consumer<Journal> events;
-    private final MessageGraph graph;
+    private final RunIndex index;
     private final long mostLogBytes;
     private final Set<Integer> marks = new HashSet<>();
     private final List<Long> markedNanos = new ArrayList<>();
@@ -72,8 +71,7 @@ public final class Excerpt {
      * @param hops the messages that the profile names
      */
     Excerpt(Run run, Explanations findings, List<Long> hops, long maxBytes) {
-        this.events = run::replay;
-        this.graph = run.graph;
+        this.index = run.index;
         this.mostLogBytes = maxBytes / SHARE_OF_LOGS;
         kept.addAll(hops);
         kept.addAll(run.spread().firstArrivalMessageIds());
@@ -82,7 +80,7 @@ public final class Excerpt {
             kept.addAll(story.finding().messages());
             kept.addAll(story.trace().messages());
         });
-        events.accept(this::measure);
+        index.replay(this::measure);
         long forMessages = maxBytes - operationBytes - Math.min(allLogBytes, mostLogBytes);
         shortensAll = bytesWithShortAnswers > forMessages;
         if (shortensAll && bytesWithShortBodies > forMessages) {
@@ -115,7 +113,7 @@ public final class Excerpt {
     /** Copies to the journal what the page will show, once, and returns what it has left out. */
     Omission copy(Journal page) {
         Set<Long> leftOut = new HashSet<>();
-        events.accept((nanos, event) -> {
+        index.replay((nanos, event) -> {
             switch (event) {
                 case Event.Send send when leavesOut(send, nanos) -> {
                     leftOut.add(send.id());
@@ -194,7 +192,7 @@ public final class Excerpt {
     }
 
     private String type(Event.Send send) {
-        return graph.get(send.id()).type();
+        return index.message(send.id()).type();
     }
 
     /** The operation with the first items of its value, as many as fit. A set stays a list, as the page needs it. */

@@ -20,7 +20,10 @@ import bench.report.cost.ProfileFile;
 import bench.report.cost.Sample;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
+import bench.report.explain.FaultSummary;
 import bench.report.explain.Run;
+import bench.report.index.LinkedMessage;
+import bench.report.index.RunIndex;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
 import bench.run.result.LimitStop;
@@ -180,10 +183,16 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
                 "pass", ExplanationFile.readPass(folder).map(ExplanationFile::toMap).orElse(null),
                 "steps", SuggestedCommands.after(folder, this),
                 "leftOut", omission.words(), "omitted", omitted, "spread", known.spread().toMap(),
-                "profile", profile, "hasRates", hasRates(), "faults", known.faults.shown(known.nodes()),
-                "links", known.graph.serverMessagesByLink(),
+                "profile", profile, "hasRates", hasRates(), "faults", FaultSummary.shown(known.index),
+                "links", serverMessagesByLink(known.index),
                 "isStopped", limitStop().isPresent(), "terms", TermLanes.of(known, findings).orElse(null)))
                 .replace("<", "\\u003c");
+    }
+
+    /** Returns how many messages each server has sent to each other server: by sender, and then by receiver. */
+    private static Map<String, Map<String, Long>> serverMessagesByLink(RunIndex run) {
+        return run.messages().stream().filter(LinkedMessage::isBetweenServers).collect(Collectors.groupingBy(
+                LinkedMessage::src, Collectors.groupingBy(LinkedMessage::dest, Collectors.counting())));
     }
 
     /** The answer of {@code maelstrom why} if the folder has one, otherwise null. */

@@ -276,7 +276,8 @@ counter                  | -w g-counter --node-count 3 --rate 30 --latency 10 --
                             body.path("msg_id").asString(""),
                             body.path("in_reply_to").asString(""),
                             "",
-                            body.path("key").asString("")),
+                            body.path("key").asString(""),
+                            !Header.NAMES.containsAll(body.propertyNames())),
                     Header.of(Json.text(body)));
         }
     }

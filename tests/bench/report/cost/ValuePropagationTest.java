@@ -6,6 +6,7 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.report.cost.Route;
 import bench.report.cost.ValuePropagation;
+import bench.report.index.RunIndex;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +49,7 @@ class ValuePropagationTest {
     private ValuePropagation propagation() {
         events.sort(Comparator.comparingLong(Specimen.Timed::nanos));
         Consumer<Journal> replay = journal -> events.forEach(each -> journal.record(each.nanos(), each.event()));
-        return new ValuePropagation(replay, /* isStopped= */ false);
+        return new ValuePropagation(new RunIndex(replay, Journal.NOBODY), /* isStopped= */ false);
     }
 
     private static List<String> hops(Route route) {

@@ -16,7 +16,7 @@ import bench.report.explain.SourceExcerpt;
 import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
 import bench.report.explain.trace.Trace;
-import bench.report.graph.MessageGraph;
+import bench.report.index.RunIndex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,7 +62,7 @@ class SourceAnnotatorTest {
     private List<SourceExcerpt> excerpts(Explanation story) {
         Consumer<Journal> replay = journal -> events.forEach(event -> journal.record(0, event));
         SourceFiles files = SourceFiles.of(new Program.Executable(file, List.of()), Contexts.in(folder));
-        return new SourceAnnotator(replay, new MessageGraph(replay), stacks, files, _ -> Trace.NONE)
+        return new SourceAnnotator(replay, new RunIndex(replay, Journal.NOBODY), stacks, files, _ -> Trace.NONE)
                 .annotate(story)
                 .source();
     }

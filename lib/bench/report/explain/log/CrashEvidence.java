@@ -3,29 +3,50 @@ package bench.report.explain.log;
 import module java.base;
 import bench.finding.Frame;
 import bench.finding.NodeError;
+import bench.history.Event;
 import bench.history.Thrown;
 import bench.net.Exit;
-import bench.net.Header;
 import bench.node.NodeFailure;
 import bench.report.explain.Run;
 import bench.report.explain.trace.Crash;
+import bench.report.index.LinkedMessage;
+import bench.report.index.Moment;
+import bench.report.index.RunIndex;
 import bench.run.log.LoggedNodeErrors;
 
 /**
  * What a run has recorded about a node that aborted it. Tells when the node failed, and which exception is to blame.
  *
  * @param lastException the last exception that the node has printed. It need not be the cause of the failure
- * @param events        the last message that the node received before it failed, and the crashes of the run
+ * @param lastReceived  the last message that arrived at the node before it failed
+ * @param crashNanos    when the bench noticed that the node had crashed; empty if it has not crashed
  */
-record CrashEvidence(NodeFailure failure, Optional<LoggedNodeErrors.Printed> lastException, LastEvents events) {
+record CrashEvidence(
+        NodeFailure failure,
+        Optional<LoggedNodeErrors.Printed> lastException,
+        Optional<LinkedMessage> lastReceived,
+        Optional<Long> crashNanos) {
 
-    /** Reads the node's log and the run's journal. */
     static CrashEvidence gather(NodeFailure failure, Run run) {
         Optional<LoggedNodeErrors.Printed> lastException = run.log.lastException(failure.node());
+        Optional<Moment> crash =
+                run.index.nodeChanges(Event.State.CRASHED).stream()
+                        .filter(change -> change.event().node().equals(failure.node()))
+                        .map(RunIndex.Timed::moment)
+                        .findFirst();
+
+        // Messages keep arriving until the bench notices the failure, but the node no longer reads them.
         long exitNanos = failure.exit().map(Exit::nanos).orElse(Long.MAX_VALUE);
         long exceptionNanos = lastException.map(LoggedNodeErrors.Printed::nanos).orElse(Long.MAX_VALUE);
-        LastEvents events = run.replay(new LastEvents(failure.node(), Math.min(exitNanos, exceptionNanos)));
-        return new CrashEvidence(failure, lastException, events);
+        long failureNanos = Math.min(exitNanos, exceptionNanos);
+        Predicate<Moment> isInTime =
+                arrival -> arrival.nanos() <= failureNanos && (crash.isEmpty() || arrival.isBefore(crash.get()));
+        Optional<LinkedMessage> lastReceived =
+                run.index.messages().stream()
+                        .filter(message -> message.dest().equals(failure.node()))
+                        .filter(message -> message.arrival().filter(isInTime).isPresent())
+                        .max(Comparator.comparingLong(message -> message.arrival().orElseThrow().position()));
+        return new CrashEvidence(failure, lastException, lastReceived, crash.map(Moment::nanos));
     }
 
     /**
@@ -56,7 +77,7 @@ record CrashEvidence(NodeFailure failure, Optional<LoggedNodeErrors.Printed> las
      * only upper bounds, so the earlier one counts.
      */
     long exitNanos() {
-        return Math.min(failure.exit().orElseThrow().nanos(), events.crashNanos().orElse(Long.MAX_VALUE));
+        return Math.min(failure.exit().orElseThrow().nanos(), crashNanos.orElse(Long.MAX_VALUE));
     }
 
     /** Returns the frames of the exception that has ended the node or kept it from answering, if there is one. */
@@ -79,11 +100,10 @@ record CrashEvidence(NodeFailure failure, Optional<LoggedNodeErrors.Printed> las
         if (!isAnswerMissing || lastException.isEmpty()) {
             return Optional.empty();
         }
-        Optional<LastEvents.Received> last = events.lastReceived();
-        if (last.isEmpty()) {
+        if (lastReceived.isEmpty()) {
             return lastThrown().filter(exception -> exception.fate() == Thrown.Fate.ENDED_THREAD);
         }
-        boolean followsRequest = Header.of(last.get().message().body()).type().equals(unansweredRequestType());
+        boolean followsRequest = lastReceived.get().type().equals(unansweredRequestType());
         return followsRequest ? lastThrown() : Optional.empty();
     }
 

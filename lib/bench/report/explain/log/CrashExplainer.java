@@ -6,6 +6,7 @@ import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.finding.Finding;
 import bench.finding.NodeError;
+import bench.history.Event;
 import bench.history.Thrown;
 import bench.net.Exit;
 import bench.net.Message;
@@ -14,6 +15,8 @@ import bench.report.explain.Explanation;
 import bench.report.explain.Run;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Crash;
+import bench.report.index.LinkedMessage;
+import bench.report.index.RunIndex;
 import bench.run.log.LoggedNodeErrors;
 import bench.run.log.SourceLocation;
 
@@ -30,11 +33,12 @@ public final class CrashExplainer {
     private static final int MAX_NAMED_NODES = 2;
 
     private final NodeFailure failure;
-
+    private final RunIndex index;
     private final CrashEvidence evidence;
 
-    private CrashExplainer(NodeFailure failure, CrashEvidence evidence) {
+    private CrashExplainer(NodeFailure failure, RunIndex index, CrashEvidence evidence) {
         this.failure = failure;
+        this.index = index;
         this.evidence = evidence;
     }
 
@@ -47,7 +51,7 @@ public final class CrashExplainer {
         if (failure.isExcessiveTraffic()) {
             return RunawayExplainer.explain(failure, run);
         }
-        return new CrashExplainer(failure, CrashEvidence.gather(failure, run)).explain(log);
+        return new CrashExplainer(failure, run.index, CrashEvidence.gather(failure, run)).explain(log);
     }
 
     /** Adds the code at which a node has crashed. The code replaces the hint that only names its line. */
@@ -79,18 +83,22 @@ public final class CrashExplainer {
 
     /** Says what has happened, which message came last, and which other nodes have crashed. */
     private Explanation explain(List<String> log) {
-        LastEvents events = evidence.events();
-        boolean hasCrashed = events.crashNanos().isPresent() && hasExited(failure);
-        Optional<LastEvents.Received> last = events.lastReceived();
+        boolean hasCrashed = evidence.crashNanos().isPresent() && hasExited(failure);
+        Optional<LinkedMessage> last = evidence.lastReceived();
+        List<String> otherCrashedNodes =
+                index.nodeChanges(Event.State.CRASHED).stream()
+                        .map(change -> change.event().node())
+                        .filter(node -> !node.equals(failure.node()))
+                        .toList();
 
         List<String> text = new ArrayList<>(describeFailure(log, hasCrashed));
         last.ifPresent(received -> text.add(describeLastMessage(received, hasCrashed)));
-        if (hasCrashed && !events.otherCrashedNodes().isEmpty()) {
-            text.add("%s crashed, too.".formatted(Nouns.list(events.otherCrashedNodes(), MAX_NAMED_NODES)));
+        if (hasCrashed && !otherCrashedNodes.isEmpty()) {
+            text.add("%s crashed, too.".formatted(Nouns.list(otherCrashedNodes, MAX_NAMED_NODES)));
         }
 
         Finding finding = failure.toFinding().withStack(evidence.stack());
-        List<Long> messages = last.isPresent() ? List.of(last.get().message().id()) : List.of();
+        List<Long> messages = last.isPresent() ? List.of(last.get().id()) : List.of();
         return new Explanation(finding, text.getFirst(), text, hints(log)).withLog(log).withMessages(messages);
     }
 
@@ -147,11 +155,12 @@ public final class CrashExplainer {
         return List.of(title);
     }
 
-    private static String describeLastMessage(LastEvents.Received last, boolean hasCrashed) {
+    private String describeLastMessage(LinkedMessage last, boolean hasCrashed) {
         String subject = hasCrashed ? "The last message before the crash" : "The last message that it received";
-        String sender = Message.isClient(last.message().src()) ? "a client" : last.message().src();
-        String body = Phrases.plain(last.message().body());
-        return "%s came from %s at %s: %s".formatted(subject, sender, Times.seconds(last.nanos()), body);
+        String sender = Message.isClient(last.src()) ? "a client" : last.src();
+        String body = Phrases.plain(index.body(last));
+        long nanos = last.arrival().orElseThrow().nanos();
+        return "%s came from %s at %s: %s".formatted(subject, sender, Times.seconds(nanos), body);
     }
 
     /** Returns the known cause of the logged error, and the source line at which the node failed, as far as known. */

@@ -3,13 +3,12 @@ package bench.report.explain.log;
 import module java.base;
 import bench.base.text.Printable;
 import bench.base.text.Times;
-import bench.history.Event;
 import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
-import bench.report.explain.log.ForwardCounter.Forward;
-import bench.report.explain.log.ReplyCounter.RepeatedReply;
+import bench.report.explain.log.TrafficCounter.Series;
+import bench.report.index.LinkedMessage;
 
 /**
  * Explains a run that was stopped because the nodes sent too many messages. It says what the busiest node sent most,
@@ -28,51 +27,50 @@ final class RunawayExplainer {
     }
 
     static Explanation explain(NodeFailure failure, Run run) {
-        TrafficCounter traffic = run.replay(new TrafficCounter(failure, run.graph));
+        TrafficCounter traffic = new TrafficCounter(failure, run.index);
         return new RunawayExplainer(failure, run, traffic).explain();
     }
 
     private Explanation explain() {
         List<String> text = new ArrayList<>();
         text.add(failure.node() + " " + failure.reason());
-        text.add("The run was stopped at %s.".formatted(Times.seconds(traffic.endNanos())));
+        text.add("The run was stopped at %s.".formatted(Times.seconds(run.index.endNanos())));
 
-        Optional<String> type = traffic.mostFrequentType();
-        type.map(this::describeShare).ifPresent(text::add);
-        Optional<Long> exampleId = type.flatMap(traffic::exampleOf).map(Event.Send::id);
+        Optional<Series> mostFrequent = traffic.mostFrequentType();
+        mostFrequent.map(this::describeShare).ifPresent(text::add);
+        Optional<LinkedMessage> example = mostFrequent.map(Series::example);
 
-        Optional<Forward> circulating = traffic.forwards().circulatingBody();
-        Optional<RepeatedReply> usualReply = type.flatMap(traffic::usualReplyTo);
+        Optional<Series> circulating = traffic.circulatingBody();
+        Optional<Series> usualReply = traffic.usualReply();
         if (circulating.isPresent()) {
             text.add(describeCirculation(circulating.get()));
         } else if (traffic.isMostlySelfLoop()) {
             text.add(describeSelfLoop());
         } else if (usualReply.isPresent()) {
-            // The example must be a request that has got this very reply.
-            long requestId = run.graph.get(usualReply.get().example().id()).request().orElseThrow();
-            exampleId = Optional.of(requestId);
-            text.addAll(describeUsualReply(usualReply.get(), requestId));
+            example = usualReply.get().example().request(); // it must be a request that has got this very reply
+            text.addAll(describeUsualReply(usualReply.get()));
         }
 
         return new Explanation(failure.toFinding(), text.getFirst(), text, List.of(hint()))
-                .withMessages(exampleId.stream().toList());
+                .withMessages(example.map(LinkedMessage::id).stream().toList());
     }
 
-    private String describeShare(String type) {
+    private String describeShare(Series ofType) {
         String template = "%,d of the %,d server messages of %s have the type %s.";
-        return format(template, traffic.countOf(type), traffic.sentCount(), failure.node(), type);
+        String type = Printable.brief(ofType.example().type());
+        return format(template, ofType.count(), traffic.sentCount(), failure.node(), type);
     }
 
-    private String describeCirculation(Forward forward) {
+    private String describeCirculation(Series forwards) {
         String node = failure.node();
-        String peer = forward.dest();
-        int count = traffic.forwards().countOf(forward);
-        String body = Printable.brief(forward.body());
+        String peer = forwards.example().dest();
+        int count = forwards.count();
+        String body = quote(run.index.body(forwards.example()));
 
         if (peer.equals(node)) {
             return format("%s forwarded the same request to itself %,d times: %s", node, count, body);
         }
-        if (traffic.forwards().allGoBackToSender()) {
+        if (traffic.allForwardsGoBackToSender()) {
             return format("The same body went back and forth between %s and %s %,d times: %s", node, peer, count, body);
         }
         return format("%s received the same body and passed it on to %s %,d times: %s", node, peer, count, body);
@@ -83,16 +81,14 @@ final class RunawayExplainer {
         return format(template, failure.node(), traffic.selfLoopCount());
     }
 
-    /** Quotes the reply and its request. The request's body is not kept in memory, so it takes another replay. */
-    private List<String> describeUsualReply(RepeatedReply reply, long requestId) {
-        List<String> lines = new ArrayList<>();
-        lines.add(format("%,d of them got the same reply: %s", reply.count(), quote(reply.example())));
-        run.replay((_, event) -> {
-            if (event instanceof Event.Send send && send.id() == requestId) {
-                lines.add("One of those requests: " + quote(send));
-            }
-        });
-        return lines;
+    /** Quotes a reply and its request. */
+    private List<String> describeUsualReply(Series replies) {
+        LinkedMessage reply = replies.example();
+        LinkedMessage request = reply.request().orElseThrow();
+        Map<LinkedMessage, String> bodies = run.index.bodies(List.of(request, reply));
+        return List.of(
+                format("%,d of them got the same reply: %s", replies.count(), quote(bodies.get(reply))),
+                "One of those requests: " + quote(bodies.get(request)));
     }
 
     private String hint() {
@@ -100,7 +96,7 @@ final class RunawayExplainer {
             return "A node receives what it sends to itself. Check how it compares the destination with its own id "
                     + "(in Java, use equals, and not ==).";
         }
-        if (traffic.forwards().circulatingBody().isPresent()) {
+        if (traffic.circulatingBody().isPresent()) {
             return "Forward only new values and requests: if the node has seen one before, do not send it on. "
                     + "If one node is to handle it, all must agree on which.";
         }
@@ -114,8 +110,8 @@ final class RunawayExplainer {
         };
     }
 
-    private static String quote(Event.Send message) {
-        return Printable.brief(Message.withoutIds(message.body()));
+    private static String quote(String body) {
+        return Printable.brief(Message.withoutIds(body));
     }
 
     /** Formats a sentence with the same thousands separator in every locale. */

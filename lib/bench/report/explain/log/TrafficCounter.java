@@ -1,16 +1,11 @@
 package bench.report.explain.log;
 
 import module java.base;
-import bench.base.text.Printable;
 import bench.history.Cause;
-import bench.history.Event;
-import bench.history.Journal;
-import bench.net.Message;
 import bench.net.Service;
 import bench.node.NodeFailure;
-import bench.report.explain.log.ReplyCounter.RepeatedReply;
-import bench.report.graph.LinkedMessage;
-import bench.report.graph.MessageGraph;
+import bench.report.index.LinkedMessage;
+import bench.report.index.RunIndex;
 
 /**
  * Counts the server messages of a node that was stopped for sending too many, to find the pattern behind them.
@@ -18,157 +13,126 @@ import bench.report.graph.MessageGraph;
  * <p>It looks for four patterns: the node passes on the same body again and again, sends to itself in a loop, answers
  * replies, or repeats a request that always gets the same answer. Bodies are compared without their message ids.
  */
-final class TrafficCounter implements Journal {
+final class TrafficCounter {
 
     /**
      * Which message of a series serves as its example. The 20th is late enough to be typical. It is also early enough
      * for the replay that finds its source line, which covers only the beginning of a run.
      */
-    static final int EXAMPLE_NUMBER = 20;
+    private static final int EXAMPLE_NUMBER = 20;
 
     /** A correct node may repeat itself after a retry, but not more often than this. */
-    static final int MAX_HARMLESS_REPEATS = 10;
+    private static final int MAX_HARMLESS_REPEATS = 10;
 
     /**
      * Why messages of a type were sent. Timers and the handlers of different messages often send the same type from
      * different source lines, so the example must come from the most frequent origin.
      */
-    private record Origin(String type, boolean isTimer, Optional<String> causeType) {}
+    private record Origin(boolean isTimer, Optional<String> causeType) {}
 
-    private final NodeFailure failure;
-    private final MessageGraph graph;
+    /** Equal messages that show a pattern: one of them, and how many there were. */
+    record Series(LinkedMessage example, int count) {}
 
-    /** The hash of each body sent to the node, by message id. The bodies themselves may not fit into memory. */
-    private final Map<Long, Integer> incomingHashes = new HashMap<>();
+    private final List<LinkedMessage> sent;
 
-    // The messages that the node has sent, apart from ordinary replies.
-    private final Map<String, Integer> countsByType = new TreeMap<>();
-    private final Map<Origin, Integer> countsByOrigin = new LinkedHashMap<>();
-    private final Map<Origin, Event.Send> examplesByOrigin = new HashMap<>();
+    /** The messages that drive the traffic. An ordinary reply is a consequence of the traffic, and not its cause. */
+    private final List<LinkedMessage> driving;
 
-    private final ForwardCounter forwards = new ForwardCounter();
-    private final ReplyCounter replies = new ReplyCounter();
+    TrafficCounter(NodeFailure failure, RunIndex run) {
+        this.sent =
+                run.messages().stream()
+                        .filter(message -> message.isBetweenServers() && message.src().equals(failure.node()))
+                        .toList();
 
-    private int sentCount;
-    private int selfLoopCount;
-    private int repliesToRepliesCount;
-
-    /** How many messages the node has sent because of anything but a message from itself. */
-    private int otherCauseCount;
-
-    private long endNanos;
-
-    TrafficCounter(NodeFailure failure, MessageGraph graph) {
-        this.failure = failure;
-        this.graph = graph;
+        // In a storm, messages cause further ones without end, and only those between nodes do.
+        boolean isStorm = failure.kind() == NodeFailure.Kind.STORM;
+        this.driving =
+                sent.stream()
+                        .filter(message -> !(isStorm && Service.NAMES.contains(message.dest())))
+                        .filter(message -> !message.header().isReply() || isReplyToReply(message))
+                        .toList();
     }
 
-    @Override
-    public void record(long nanos, Event event) {
-        endNanos = nanos;
-        if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
-            if (send.dest().equals(failure.node())) {
-                countIncoming(send);
-            }
-            if (send.src().equals(failure.node())) {
-                countOutgoing(send);
-            }
-        }
+    /** Returns the server message whose arrival made the node send this one. */
+    private static Optional<LinkedMessage> causeOf(LinkedMessage message) {
+        return message.cause().filter(LinkedMessage::isBetweenServers);
     }
 
-    private void countIncoming(Event.Send send) {
-        int bodyHash = Message.withoutIds(send.body()).hashCode();
-        incomingHashes.put(send.id(), bodyHash);
-
-        OptionalLong request = graph.get(send.id()).request();
-        if (request.isPresent()) {
-            String requestType = Printable.brief(graph.get(request.getAsLong()).type());
-            replies.count(send, bodyHash, requestType);
-        }
+    private static boolean isReplyToReply(LinkedMessage message) {
+        return message.header().isReply() && causeOf(message).filter(cause -> cause.header().isReply()).isPresent();
     }
 
-    private void countOutgoing(Event.Send send) {
-        sentCount++;
-        if (failure.kind() == NodeFailure.Kind.STORM && Service.NAMES.contains(send.dest())) {
-            return; // in a storm, messages cause further ones without end, and only those between nodes do
-        }
-        LinkedMessage message = graph.get(send.id());
-        boolean isReply = message.header().isReply();
-
-        // The server message whose arrival made the node send this one.
-        Optional<LinkedMessage> cause =
-                graph.causeOf(message).filter(received -> incomingHashes.containsKey(received.id()));
-        if (isReply) {
-            boolean answersReply = cause.isPresent() && cause.get().header().isReply();
-            if (!answersReply) {
-                return; // an ordinary reply is a consequence of the traffic, and not its cause
-            }
-            repliesToRepliesCount++;
-        } else if (cause.isPresent()) {
-            forwards.countIfUnchanged(send, cause.get(), incomingHashes.get(cause.get().id()));
-        }
-
-        boolean isCausedByItself = cause.isPresent() && cause.get().src().equals(send.src());
-        if (!isCausedByItself) {
-            otherCauseCount++;
-        } else if (send.dest().equals(send.src()) && !isReply) {
-            selfLoopCount++;
-        }
-        countByTypeAndOrigin(send, message, cause);
-    }
-
-    private void countByTypeAndOrigin(Event.Send send, LinkedMessage message, Optional<LinkedMessage> cause) {
-        String type = Printable.brief(message.type());
-        countsByType.merge(type, 1, Integer::sum);
-
-        boolean isTimer = send.attribution().owner() == Cause.TIMER;
-        Origin origin = new Origin(type, isTimer, cause.map(LinkedMessage::type));
-        int count = countsByOrigin.merge(origin, 1, Integer::sum);
-        if (count <= EXAMPLE_NUMBER) {
-            examplesByOrigin.put(origin, send);
-        }
-    }
-
-    /** Returns the time of the run's last event. */
-    long endNanos() {
-        return endNanos;
+    private static boolean isCausedByItself(LinkedMessage message) {
+        return causeOf(message).filter(cause -> cause.src().equals(message.src())).isPresent();
     }
 
     /** Returns how many server messages the node has sent, including ordinary replies. */
     int sentCount() {
-        return sentCount;
+        return sent.size();
     }
 
-    /** Returns the type that the node has sent most often, ordinary replies aside. */
-    Optional<String> mostFrequentType() {
-        return mostFrequent(countsByType);
+    /** Returns the messages of the type that the node has sent most often, ordinary replies aside. */
+    Optional<Series> mostFrequentType() {
+        List<LinkedMessage> ofType = ofMostFrequentType();
+        List<LinkedMessage> ofOrigin = largestGroup(ofType, TrafficCounter::originOf);
+        return ofType.isEmpty() ? Optional.empty() : Optional.of(new Series(exampleAmong(ofOrigin), ofType.size()));
     }
 
-    int countOf(String type) {
-        return countsByType.get(type);
+    /** Of several types that are equally frequent, chooses the first in the alphabet. */
+    private List<LinkedMessage> ofMostFrequentType() {
+        List<LinkedMessage> byType = driving.stream().sorted(Comparator.comparing(LinkedMessage::type)).toList();
+        return largestGroup(byType, LinkedMessage::type);
     }
 
-    /** Returns a typical message of this type. */
-    Optional<Event.Send> exampleOf(String type) {
-        return countsByOrigin.keySet().stream()
-                .filter(origin -> origin.type.equals(type))
-                .max(Comparator.comparing(countsByOrigin::get))
-                .map(examplesByOrigin::get);
+    private static Origin originOf(LinkedMessage message) {
+        return new Origin(message.attribution().owner() == Cause.TIMER, causeOf(message).map(LinkedMessage::type));
     }
 
-    /** Returns the reply that more than half of the requests of this type got, unless it is a bare acknowledgement. */
-    Optional<RepeatedReply> usualReplyTo(String type) {
-        return replies.usualReplyTo(type, countOf(type));
+    /**
+     * Returns the reply that more than half of the requests of the most frequent type got, unless it is a bare
+     * acknowledgement. An example is a compare-and-set that always expects the same outdated value.
+     */
+    Optional<Series> usualReply() {
+        List<LinkedMessage> requests = ofMostFrequentType();
+        List<LinkedMessage> replies =
+                requests.stream()
+                        .flatMap(request -> request.reply().stream())
+                        .filter(reply -> reply.header().hasPayload())
+                        .toList();
+        List<LinkedMessage> equal = largestGroup(replies, LinkedMessage::contentHash);
+        boolean isUsual = equal.size() >= EXAMPLE_NUMBER && equal.size() > requests.size() / 2;
+        return isUsual ? Optional.of(new Series(exampleAmong(equal), equal.size())) : Optional.empty();
     }
 
-    /** Returns the counts of the bodies that the node has passed on unchanged. */
-    ForwardCounter forwards() {
-        return forwards;
+    /** Returns the messages that the node has passed on just as it has received them. */
+    private List<LinkedMessage> forwards() {
+        return driving.stream()
+                .filter(message -> !message.header().isReply() && causeOf(message).isPresent())
+                .filter(message -> causeOf(message).orElseThrow().contentHash() == message.contentHash())
+                .toList();
+    }
+
+    /**
+     * Returns the body that the node has most often passed on to one peer, if retries cannot explain that. An example
+     * is a broadcast that n1 and n2 send back and forth, because neither checks whether it has seen the value.
+     */
+    Optional<Series> circulatingBody() {
+        List<LinkedMessage> equal = largestGroup(forwards(), message -> List.of(message.dest(), message.contentHash()));
+        boolean circulates = equal.size() > MAX_HARMLESS_REPEATS;
+        return circulates ? Optional.of(new Series(equal.getFirst(), equal.size())) : Optional.empty();
+    }
+
+    /** Whether the node has passed each forwarded body back to where it came from. */
+    boolean allForwardsGoBackToSender() {
+        return forwards().stream().allMatch(message -> causeOf(message).orElseThrow().src().equals(message.dest()));
     }
 
     /** Returns how many requests the node has sent to itself because of a message from itself. */
-    int selfLoopCount() {
-        return selfLoopCount;
+    long selfLoopCount() {
+        return driving.stream()
+                .filter(message -> isCausedByItself(message) && message.dest().equals(message.src()))
+                .filter(message -> !message.header().isReply())
+                .count();
     }
 
     /**
@@ -176,15 +140,23 @@ final class TrafficCounter implements Journal {
      * itself, does not count, because most of its messages have other causes.
      */
     boolean isMostlySelfLoop() {
-        return selfLoopCount > Math.max(MAX_HARMLESS_REPEATS, otherCauseCount);
+        long otherCauseCount = driving.stream().filter(message -> !isCausedByItself(message)).count();
+        return selfLoopCount() > Math.max(MAX_HARMLESS_REPEATS, otherCauseCount);
     }
 
     /** Whether more than half of the node's messages are replies to replies. */
     boolean mostlyAnswersReplies() {
-        return repliesToRepliesCount > sentCount / 2;
+        return driving.stream().filter(TrafficCounter::isReplyToReply).count() > sent.size() / 2;
     }
 
-    static <T> Optional<T> mostFrequent(Map<T, Integer> counts) {
-        return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+    /** Returns the most messages that have the same key. Of equally large groups, the first wins. */
+    private static List<LinkedMessage> largestGroup(List<LinkedMessage> messages, Function<LinkedMessage, Object> key) {
+        Map<Object, List<LinkedMessage>> groups =
+                messages.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+        return groups.values().stream().max(Comparator.comparingInt(List::size)).orElse(List.of());
+    }
+
+    private static LinkedMessage exampleAmong(List<LinkedMessage> series) {
+        return series.get(Math.min(EXAMPLE_NUMBER, series.size()) - 1);
     }
 }

@@ -4,7 +4,7 @@ import module java.base;
 import bench.engine.replay.Turn;
 import bench.history.Cause;
 import bench.node.stack.Wait;
-import bench.report.graph.LinkedMessage;
+import bench.report.index.LinkedMessage;
 
 /**
  * Finds the peer for which the handler of a script was waiting when its request failed.

@@ -6,7 +6,7 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.net.Message;
 import bench.report.explain.Run;
-import bench.report.graph.LinkedMessage;
+import bench.report.index.LinkedMessage;
 
 /** What a node has sent to its peers for one client's request, and what became of that until the request failed. */
 final class PeerCalls implements Journal {
@@ -56,7 +56,7 @@ final class PeerCalls implements Journal {
         }
         switch (event) {
             case Event.Send send -> noteSend(send);
-            case Event.Recv recv when nanos < failureNanos -> noteArrival(run.graph.get(recv.id()));
+            case Event.Recv recv when nanos < failureNanos -> noteArrival(run.index.message(recv.id()));
             case Event.Lost lost -> lostIds.add(lost.id());
             case Event.NodeChange change when isReceiverOfRequest(change.node()) -> hasOtherCause = true;
             default -> {}
@@ -64,7 +64,7 @@ final class PeerCalls implements Journal {
     }
 
     private void noteSend(Event.Send send) {
-        LinkedMessage message = run.graph.get(send.id());
+        LinkedMessage message = run.index.message(send.id());
         answeredBy(message).ifPresent(call -> answeredTypes.add(call.type()));
 
         boolean servesOperation = message.operation().equals(Optional.of(invocation));
@@ -81,7 +81,7 @@ final class PeerCalls implements Journal {
 
     private void noteOutputOfNode(Event.Send send, LinkedMessage message, boolean servesOperation) {
         if (send.dest().equals(request.src())) {
-            boolean answersRequest = message.request().equals(OptionalLong.of(request.id()));
+            boolean answersRequest = message.request().equals(Optional.of(request));
             if (answersRequest) {
                 failureNanos = message.nanos();
             } else {
@@ -98,8 +98,8 @@ final class PeerCalls implements Journal {
 
     /** Whether the reply to one of the request's calls has caused a message. That call may have been a retry. */
     private boolean followsReplyToCall(LinkedMessage message) {
-        OptionalLong answered = run.graph.causeOf(message).map(LinkedMessage::request).orElse(OptionalLong.empty());
-        return answered.isPresent() && callIds.contains(answered.getAsLong());
+        Optional<LinkedMessage> answered = message.cause().flatMap(LinkedMessage::request);
+        return answered.isPresent() && callIds.contains(answered.get().id());
     }
 
     /** Whether a message repeats the last call to its peer. The journal may not say which request a retry serves. */
@@ -117,9 +117,9 @@ final class PeerCalls implements Journal {
     /** Returns the call that a message answers. One without a {@code msg_id} is answered by whatever comes back. */
     private Optional<LinkedMessage> answeredBy(LinkedMessage message) {
         if (message.request().isPresent()) {
-            return Optional.of(run.graph.get(message.request().getAsLong()));
+            return message.request();
         }
-        return run.graph.causeOf(message).filter(call -> !wantsReply(call) && call.src().equals(message.dest()));
+        return message.cause().filter(call -> !wantsReply(call) && call.src().equals(message.dest()));
     }
 
     LinkedMessage request() {
@@ -158,7 +158,7 @@ final class PeerCalls implements Journal {
     /** Returns the last call to each peer, if it has no answer, or only an error. */
     private Stream<LinkedMessage> unconfirmedCalls() {
         return lastCalls.values().stream()
-                .map(send -> run.graph.get(send.id()))
+                .map(send -> run.index.message(send.id()))
                 .filter(call -> !confirmedIds.contains(call.id()));
     }
 

@@ -11,7 +11,7 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.report.explain.Run;
 import bench.report.explain.ViolationDetail;
-import bench.report.graph.LinkedMessage;
+import bench.report.index.LinkedMessage;
 import bench.run.TestOptions;
 
 /**
@@ -71,7 +71,7 @@ public record WaitingHandlerNote(Run run, TestOptions test, boolean usesHelper, 
             return false;
         }
         if (end.error() instanceof OpError.Reply(int code, _)) {
-            Optional<Cause> causeOfReply = run.graph.replyTo(request.id()).map(reply -> reply.attribution().cause());
+            Optional<Cause> causeOfReply = request.reply().map(reply -> reply.attribution().cause());
             return code == TIMEOUT_CODE || causeOfReply.equals(Optional.of(Cause.TIMER));
         }
         return end.error() instanceof OpError.Timeout;

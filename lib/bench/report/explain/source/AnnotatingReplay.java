@@ -122,7 +122,7 @@ record AnnotatingReplay(SimEngine engine, Request request, RunExplainer explaine
         SourceFiles files = recorded.files;
         Function<Replay, Trace> tracer = replay -> explainer.trace(explanation.finding(), replay);
         SourceAnnotator annotator =
-                new SourceAnnotator(plan::events, explainer.run.graph, recorded.recording.stacks(), files, tracer);
+                new SourceAnnotator(plan::events, explainer.run.index, recorded.recording.stacks(), files, tracer);
         List<Explanation> annotated = annotation.apply(annotator);
 
         boolean isPrebuiltJava = engine.runsInProcess(request) && request.build().isEmpty();

@@ -14,8 +14,8 @@ import bench.report.cost.Profile.SourceLine;
 import bench.report.cost.Route.Waker;
 import bench.report.cost.Sample;
 import bench.report.explain.Run;
-import bench.report.explain.source.MessageIndex.Sent;
 import bench.report.explain.source.SourceFiles.Line;
+import bench.report.index.LinkedMessage;
 
 /**
  * Replays the start of a few nodes of a simulated run, to add source lines to the profile of its messages. For each
@@ -27,7 +27,7 @@ import bench.report.explain.source.SourceFiles.Line;
  */
 public final class CostSampler {
 
-    private final MessageIndex messages;
+    private final MessageStacks messages;
     private final SourceFiles files;
 
     /** The result, whose collections are filled in step by step. */
@@ -40,7 +40,7 @@ public final class CostSampler {
     /** Identifies a handler, timer or thread among those of all nodes. */
     private record TaskId(String node, long number) {}
 
-    private CostSampler(MessageIndex messages, SourceFiles files) {
+    private CostSampler(MessageStacks messages, SourceFiles files) {
         this.messages = messages;
         this.files = files;
     }
@@ -71,7 +71,7 @@ public final class CostSampler {
         }
 
         SourceFiles files = replayer.findSourceFiles();
-        CostSampler sampler = new CostSampler(MessageIndex.read(plan::events, run.graph, stacks, files), files);
+        CostSampler sampler = new CostSampler(new MessageStacks(plan::events, run.index, stacks, files), files);
         sampler.addSendingLines();
 
         // Only in-process Java reports which task each turn belongs to.
@@ -86,11 +86,11 @@ public final class CostSampler {
 
     /** Notes for each message the line that sent it, and the line of the timer that caused it, if one did. */
     private void addSendingLines() {
-        for (Sent message : messages.all()) {
+        for (LinkedMessage message : messages.all()) {
             Optional<SourceLine> sender = quoteInnermost(messages.specificFrames(message));
             sender.ifPresent(line -> sample.sentAt().put(message.id(), line));
 
-            Optional<SourceLine> timer = quoteInnermost(message.timer());
+            Optional<SourceLine> timer = quoteInnermost(messages.timerOf(message));
             if (timer.isPresent()) {
                 sample.wakers().put(message.id(), new Waker(Waker.TIMER, timer));
             }
@@ -101,13 +101,13 @@ public final class CostSampler {
     private void addUsefulness(List<Turn> turns) {
         for (Turn turn : Turn.mergeConsecutive(turns, Turn::cause)) {
             if (turn.message().isPresent()) {
-                Optional<Sent> received = messages.message(turn.message().getAsLong());
+                Optional<LinkedMessage> received = messages.message(turn.message().getAsLong());
                 received.ifPresent(message -> addUsefulness(message, turn));
             }
         }
     }
 
-    private void addUsefulness(Sent received, Turn handling) {
+    private void addUsefulness(LinkedMessage received, Turn handling) {
         MessageUse use = new MessageUse(received, handling, messages);
         use.isTimedOut().ifPresent(isTimedOut -> sample.isTimedOut().put(received.id(), isTimedOut));
         use.isUseless().ifPresent(isUseless -> sample.isUseless().put(received.id(), isUseless));

@@ -2,7 +2,7 @@ package bench.report.explain.source;
 
 import module java.base;
 import bench.engine.replay.Turn;
-import bench.report.explain.source.MessageIndex.Sent;
+import bench.report.index.LinkedMessage;
 
 /**
  * Judges whether a message was of any use to its receiver, for the profile of a run. For example, gossip is useless if
@@ -10,14 +10,14 @@ import bench.report.explain.source.MessageIndex.Sent;
  *
  * @param handling what the receiver did with the message, up to its next wait
  */
-record MessageUse(Sent received, Turn handling, MessageIndex messages) {
+record MessageUse(LinkedMessage received, Turn handling, MessageStacks messages) {
 
     /**
      * Returns whether a reply came after its rpc had timed out. Such a reply makes its receiver run no code. Empty for
      * a request, and for an error: even a timely error may end the waiting handler without running another line.
      */
     Optional<Boolean> isTimedOut() {
-        if (!received.isReply() || received.type().equals("error")) {
+        if (received.request().isEmpty() || received.type().equals("error")) {
             return Optional.empty();
         }
         return Optional.of(handling.lines().isEmpty() && handling.sent().isEmpty());
@@ -28,7 +28,7 @@ record MessageUse(Sent received, Turn handling, MessageIndex messages) {
      * does not know what has changed, and for a bare acknowledgement.
      */
     Optional<Boolean> isUseless() {
-        boolean isAcknowledgement = received.isReply() && received.isBare();
+        boolean isAcknowledgement = received.request().isPresent() && !received.header().hasPayload();
         if (handling.change() == Turn.Change.UNKNOWN || isAcknowledgement) {
             return Optional.empty();
         }
@@ -46,12 +46,12 @@ record MessageUse(Sent received, Turn handling, MessageIndex messages) {
      * Whether a sent message is a reply to a node without any data, or another message of the received type that gets
      * no data back, as in a flood. Any other message may answer a question or ask one, and so may be useful.
      */
-    private boolean isAcknowledgementOrForward(Sent sent) {
-        if (sent.isReply()) {
-            return sent.isBare() && sent.isToNode();
+    private boolean isAcknowledgementOrForward(LinkedMessage sent) {
+        if (sent.request().isPresent()) {
+            return !sent.header().hasPayload() && sent.isBetweenServers();
         }
-        Optional<Sent> reply = messages.replyTo(sent);
-        boolean getsDataBack = reply.isPresent() && !reply.get().isBare();
+        Optional<LinkedMessage> reply = messages.replyTo(sent);
+        boolean getsDataBack = reply.isPresent() && reply.get().header().hasPayload();
         return sent.type().equals(received.type()) && !getsDataBack;
     }
 }

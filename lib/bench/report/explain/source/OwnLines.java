@@ -16,7 +16,7 @@ import bench.report.explain.trace.Trace;
  */
 final class OwnLines implements Replay {
 
-    private final MessageIndex messages;
+    private final MessageStacks messages;
     private final SourceFiles files;
     private final List<Turn> turns;
     private final List<Stall> stalls;
@@ -28,7 +28,7 @@ final class OwnLines implements Replay {
     /** A cache for {@link #toShownFrame}, because the same lines are executed in many turns. */
     private final Map<Frame, Optional<Frame>> shownByRecordedFrame = new HashMap<>();
 
-    OwnLines(RecordedStacks stacks, MessageIndex messages, SourceFiles files) {
+    OwnLines(RecordedStacks stacks, MessageStacks messages, SourceFiles files) {
         this.messages = messages;
         this.files = files;
         this.hasOwnLoop = stacks.readsStdinInOwnLoop();

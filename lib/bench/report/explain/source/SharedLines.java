@@ -1,8 +1,8 @@
 package bench.report.explain.source;
 
 import module java.base;
-import bench.report.explain.source.MessageIndex.Sent;
 import bench.report.explain.source.SourceFiles.Line;
+import bench.report.index.LinkedMessage;
 
 /**
  * Counts which types of message pass through each line of the user's program. That tells the interesting line, such as
@@ -27,21 +27,21 @@ final class SharedLines {
     private record Call(Line line, Optional<Line> callee) {}
 
     /** Counts the lines in the stack of a message. */
-    void add(Sent message) {
+    void add(LinkedMessage message, List<Line> stack) {
         if (message.type().equals("error")) {
             return; // any handler may answer with an error, and that does not make its lines shared
         }
-        for (Call call : callsOf(message)) {
+        for (Call call : callsOf(stack)) {
             typesByLine.computeIfAbsent(call.line, _ -> new HashSet<>()).add(message.type());
             typesByCall.computeIfAbsent(call, _ -> new HashSet<>()).add(message.type());
         }
     }
 
     /** Returns the calls in the stack of a message, innermost first. */
-    private static List<Call> callsOf(Sent message) {
+    private static List<Call> callsOf(List<Line> stack) {
         List<Call> calls = new ArrayList<>();
         Optional<Line> callee = Optional.empty();
-        for (Line line : message.stack()) {
+        for (Line line : stack) {
             calls.add(new Call(line, callee));
             callee = Optional.of(line);
         }
@@ -61,18 +61,18 @@ final class SharedLines {
      * <p>The result is empty for a reply whose most specific line also sends {@code init_ok}. That line is shared code,
      * and not a part of the reply's handler.
      */
-    List<Line> specificFrames(Sent message) {
+    List<Line> specificFrames(LinkedMessage message, List<Line> stack) {
         Optional<Call> mostSpecific =
-                callsOf(message).stream().min(Comparator.comparingInt(call -> countTypes(call, message)));
+                callsOf(stack).stream().min(Comparator.comparingInt(call -> countTypes(call, message)));
         if (mostSpecific.isEmpty()) {
             return List.of();
         }
         Line sender = mostSpecific.get().line;
-        if (message.isReply() && typesAt(sender).contains(INIT_OK)) {
+        if (message.request().isPresent() && typesAt(sender).contains(INIT_OK)) {
             return List.of();
         }
 
-        return message.stack().stream()
+        return stack.stream()
                 .dropWhile(line -> !line.equals(sender))
                 .distinct()
                 .filter(line -> line.equals(sender) || typesAt(line).size() <= 1)
@@ -80,8 +80,8 @@ final class SharedLines {
     }
 
     /** Returns how many types of message share a call in the stack of this message. */
-    private int countTypes(Call call, Sent message) {
-        if (message.isReply()) {
+    private int countTypes(Call call, LinkedMessage message) {
+        if (message.request().isPresent()) {
             return typesAt(call.line).size();
         }
         // A request may share its line with the reply in its callback, so the callee counts, too.

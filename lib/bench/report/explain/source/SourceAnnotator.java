@@ -1,6 +1,7 @@
 package bench.report.explain.source;
 
 import module java.base;
+import bench.base.text.Printable;
 import bench.engine.replay.RecordedStacks;
 import bench.engine.replay.Turn;
 import bench.finding.Frame;
@@ -9,11 +10,11 @@ import bench.node.stack.ThreadState;
 import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.ViolationDetail;
-import bench.report.explain.source.MessageIndex.Sent;
 import bench.report.explain.source.SourceFiles.Line;
 import bench.report.explain.trace.Replay;
 import bench.report.explain.trace.Trace;
-import bench.report.graph.MessageGraph;
+import bench.report.index.LinkedMessage;
+import bench.report.index.RunIndex;
 
 /**
  * Chooses the lines of the user's program that an explanation shows, from the stacks that a replay has recorded. The
@@ -31,7 +32,7 @@ public final class SourceAnnotator {
     private static final int NEARBY_LINES = 2;
 
     private final SourceFiles files;
-    private final MessageIndex messages;
+    private final MessageStacks messages;
     private final RecordedStacks stacks;
     private final Replay replay;
     private final StuckThreads stuckThreads;
@@ -45,12 +46,12 @@ public final class SourceAnnotator {
      */
     public SourceAnnotator(
             Consumer<Journal> events,
-            MessageGraph graph,
+            RunIndex index,
             RecordedStacks stacks,
             SourceFiles files,
             Function<Replay, Trace> tracer) {
         this.files = files;
-        this.messages = MessageIndex.read(events, graph, stacks, files);
+        this.messages = new MessageStacks(events, index, stacks, files);
         this.stacks = stacks;
         this.replay = new OwnLines(stacks, messages, files);
         this.stuckThreads = new StuckThreads(messages, files, replay.turns());
@@ -117,7 +118,7 @@ public final class SourceAnnotator {
     }
 
     private Optional<SourceExcerpt> quoteFirstTry(Explanation explanation) {
-        Optional<Sent> firstTry = firstTryId(explanation).flatMap(messages::message);
+        Optional<LinkedMessage> firstTry = firstTryId(explanation).flatMap(messages::message);
         return firstTry.flatMap(message -> quoteSender(message, List.of()));
     }
 
@@ -151,7 +152,7 @@ public final class SourceAnnotator {
      * @param shownAt the ids of the messages at whose steps the trace shows the excerpt. Without any, the excerpt
      *                stands above the trace
      */
-    private Optional<SourceExcerpt> quoteSender(Sent message, List<Long> shownAt) {
+    private Optional<SourceExcerpt> quoteSender(LinkedMessage message, List<Long> shownAt) {
         List<Line> frames = messages.specificFrames(message);
         if (frames.isEmpty()) {
             return Optional.empty();
@@ -160,7 +161,8 @@ public final class SourceAnnotator {
         Optional<Line> caller = frames.stream().filter(frame -> !areNear(frame, sender)).findFirst();
 
         String reachedFrom = caller.isPresent() ? ", reached from " + files.describeLocation(caller.get()) : "";
-        String event = "%s sent %s to %s".formatted(message.src(), message.describeType(), message.dest());
+        String type = message.type().isEmpty() ? "the message" : "\"" + Printable.brief(message.type()) + "\"";
+        String event = "%s sent %s to %s".formatted(message.src(), type, message.dest());
         String sentence = "%s at %s%s.".formatted(event, files.describeLocation(sender), reachedFrom);
         return Optional.of(files.quote(sentence, sender, shownAt));
     }
@@ -186,8 +188,7 @@ public final class SourceAnnotator {
 
     /** Returns why no explanation got a line, as the end of a sentence. */
     public String whyNoLines() {
-        boolean hasNoUserLines = messages.all().stream().allMatch(sent -> sent.stack().isEmpty());
-        return hasNoUserLines
+        return !messages.hasUserLines()
                 ? "no recorded stack has a line in the program's own source files"
                 : "the same lines send all types of message";
     }

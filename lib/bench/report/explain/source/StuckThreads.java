@@ -4,12 +4,13 @@ import module java.base;
 import bench.engine.replay.Turn;
 import bench.finding.Frame;
 import bench.history.Cause;
+import bench.history.Event;
 import bench.net.Message;
 import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.source.MessageIndex.Sent;
 import bench.report.explain.source.StuckThreadText.Place;
+import bench.report.index.LinkedMessage;
 
 /**
  * Says at which lines the threads of the nodes are stuck at the end of a run, for example: "At the end, 2 goroutines of
@@ -23,7 +24,7 @@ final class StuckThreads {
     /** A node that has sent other servers nothing for this long is silent. Most nodes retry within a second. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final MessageIndex messages;
+    private final MessageStacks messages;
     private final SourceFiles files;
     private final StuckThreadText text;
 
@@ -39,7 +40,7 @@ final class StuckThreads {
      */
     private record Symptoms(boolean isSilent, List<Turn> unansweredTurns, Set<Frame> unansweredLines) {}
 
-    StuckThreads(MessageIndex messages, SourceFiles files, List<Turn> turns) {
+    StuckThreads(MessageStacks messages, SourceFiles files, List<Turn> turns) {
         this.messages = messages;
         this.files = files;
         this.text = new StuckThreadText(files);
@@ -78,7 +79,7 @@ final class StuckThreads {
 
     /** Returns the place of each wanted thread of a node that is stuck in the user's code. */
     private List<Place> placesOfStuckThreads(String node, List<ThreadState> threads, Predicate<ThreadState> isWanted) {
-        if (!messages.ranUntilEnd(node)) {
+        if (!ranUntilEnd(node)) {
             return List.of();
         }
         Symptoms symptoms = symptomsOf(node);
@@ -113,11 +114,22 @@ final class StuckThreads {
                 .anyMatch(symptoms.unansweredLines::contains);
     }
 
+    /** Whether the node ran until the end of the run. A kill at the time of the last event does not count. */
+    private boolean ranUntilEnd(String node) {
+        long endNanos = messages.run.endNanos();
+        OptionalLong lastKillNanos =
+                messages.run.nodeChanges(Event.State.KILLED).stream()
+                        .filter(kill -> kill.event().node().equals(node))
+                        .mapToLong(kill -> kill.moment().nanos())
+                        .max();
+        return lastKillNanos.orElse(endNanos) == endNanos;
+    }
+
     private Symptoms symptomsOf(String node) {
-        List<Sent> requests =
+        List<LinkedMessage> requests =
                 messages.all().stream()
                         .filter(sent -> Message.isClient(sent.src()) && sent.dest().equals(node))
-                        .filter(messages::wasReceived)
+                        .filter(request -> request.arrival().isPresent())
                         .toList();
         List<Turn> unansweredTurns =
                 requests.stream()
@@ -140,18 +152,18 @@ final class StuckThreads {
     }
 
     /** Whether a request got a reply other than a timeout error. */
-    private boolean isAnswered(Sent request) {
-        Optional<Sent> reply = messages.replyTo(request);
-        return reply.isPresent() && !reply.get().isTimeout();
+    private boolean isAnswered(LinkedMessage request) {
+        Optional<LinkedMessage> reply = messages.replyTo(request);
+        return reply.isPresent() && !reply.get().header().isTimeoutError();
     }
 
     private boolean isSilent(String node) {
         return messages.all().stream()
                 .filter(sent -> sent.src().equals(node) && !Message.isClient(sent.dest()))
-                .noneMatch(sent -> sent.nanos() > messages.endNanos() - SILENCE_NANOS);
+                .noneMatch(sent -> sent.nanos() > messages.run.endNanos() - SILENCE_NANOS);
     }
 
-    private Optional<Turn> turnOf(Sent received) {
+    private Optional<Turn> turnOf(LinkedMessage received) {
         return Optional.ofNullable(turnsByMessage.get(received.id()));
     }
 

@@ -49,7 +49,7 @@ public final class Tracer {
 
         List<Op> invocations = ProofEvents.invocationsOf(run, finding);
         Journal observer = missedValue.isPresent() ? missedValue.get() : Journal.NOBODY;
-        this.timeline = Timeline.read(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding), observer);
+        this.timeline = new Timeline(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding), observer);
         this.proof = new ProofEvents(timeline, finding, invocations);
         this.slice = proof.isPassingScenario() ? Slice.ofPass(timeline) : Slice.ofFailure(timeline, proof);
         this.route = WriteRoute.find(run, proof, slice);
@@ -66,7 +66,7 @@ public final class Tracer {
      */
     public static long staleShortfall(Run run, Finding finding) {
         List<Op> invocations = ProofEvents.invocationsOf(run, finding);
-        Timeline timeline = Timeline.read(run, new HashSet<>(invocations), OptionalLong.empty(), Journal.NOBODY);
+        Timeline timeline = new Timeline(run, new HashSet<>(invocations), OptionalLong.empty(), Journal.NOBODY);
         return invocations.stream().mapToLong(timeline::staleReadShortfallOf).sum();
     }
 

@@ -54,7 +54,6 @@ class Run {
     this.messagesById = new Map();
     this.openOperations = new Map();
     this.latestOperations = new Map();
-    this.openFaults = new Map();
     const parsed = JSON.parse(`[${this.lines.join(",")}]`);
     this.begin = parsed.length === 0 ? 0 : parsed[0].t;
     this.end = parsed.reduce((latest, event) => Math.max(latest, event.t), 1);
@@ -165,12 +164,14 @@ class Run {
       const fault = {name: event.fault, words: event.fault, nodes: [], begun: event.t, ended: null};
       fault.separates = event.fault === "partition" && Object.values(event.value?.at(-1) ?? {}).flat().length > 0;
       this.faults.push(fault);
-      this.openFaults.set(event.fault, fault);
       this.note("fault", fault, line, event.t);
-    } else if (this.openFaults.has(event.fault)) {
-      const fault = this.openFaults.get(event.fault);
-      fault.ended = event.t;
-      this.note("mend", fault, line, event.t);
+      return;
+    }
+    // Faults of one name add up, as two partitions do, and the nemesis ends them at once.
+    const active = this.faults.filter(fault => fault.name === event.fault && fault.ended === null);
+    active.forEach(fault => fault.ended = event.t);
+    if (active.length > 0) {
+      this.note("mend", active.at(-1), line, event.t);
     }
   }
 

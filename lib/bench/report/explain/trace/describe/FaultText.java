@@ -6,7 +6,7 @@ import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.history.Event;
 import bench.history.Partition;
-import bench.report.explain.FaultHistory;
+import bench.report.explain.FaultSummary;
 import bench.report.explain.trace.timeline.Entry;
 
 /** The text for a fault in a trace: a fault of the nemesis, a restart, a crash, or what a power failure has lost. */
@@ -22,7 +22,7 @@ final class FaultText {
         String text =
                 fault.event.target() instanceof Partition partition
                         ? "partition: " + partition.describe(nodes)
-                        : FaultHistory.describe(fault.event, nodes);
+                        : FaultSummary.describe(fault.event, nodes);
         return fault.end().isEmpty() ? text : text + ", until " + Times.exact(fault.end().get().nanos());
     }
 

@@ -2,7 +2,7 @@ package bench.report.explain.trace.describe;
 
 import module java.base;
 import bench.history.Event;
-import bench.report.explain.FaultHistory;
+import bench.report.explain.FaultSummary;
 import bench.report.explain.trace.Flow;
 import bench.report.explain.trace.Flow.Fate;
 import bench.report.explain.trace.Flow.Mishap;
@@ -45,7 +45,7 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, ClientNames names, Step
         Entry event = step.first();
         List<String> places =
                 switch (event) {
-                    case Entry.Fault fault -> FaultHistory.nodesHitBy(fault.event, nodes);
+                    case Entry.Fault fault -> FaultSummary.nodesHitBy(fault.event, nodes);
                     case Entry.Replayed _ -> receiversOf(step);
                     default -> List.of(names.nameOf(event.src, event));
                 };

@@ -9,6 +9,7 @@ import bench.history.OpError;
 import bench.net.Message;
 import bench.node.stack.Stall;
 import bench.report.explain.trace.Trace;
+import bench.report.index.Moment;
 
 /**
  * One thing that happened in a run, and that a trace can show: a message, a log line, a fault, and so on.
@@ -47,14 +48,6 @@ public abstract sealed class Entry
     /** The client's request that the event serves. */
     public final Owner owner;
 
-    /**
-     * A point in a run.
-     *
-     * @param position the number of an event in the journal, from 0
-     * @param nanos    the time since the start of the run
-     */
-    public record Moment(long position, long nanos) {}
-
     Entry(String src, String dest, Moment begin, Owner owner) {
         this.src = src;
         this.dest = dest;
@@ -69,12 +62,12 @@ public abstract sealed class Entry
 
     /** Returns the position in the journal at which the event took effect. */
     public final long position() {
-        return moment().position;
+        return moment().position();
     }
 
     /** Returns the time at which the event took effect. */
     public final long nanos() {
-        return moment().nanos;
+        return moment().nanos();
     }
 
     public final Trace.Kind kind() {
@@ -182,7 +175,7 @@ public abstract sealed class Entry
         if (arrivesAtNode) {
             return nanos() == turn.nanos();
         }
-        return !(this instanceof Log) && src.equals(turn.node()) && begin.nanos == turn.nanos();
+        return !(this instanceof Log) && src.equals(turn.node()) && begin.nanos() == turn.nanos();
     }
 
     private boolean isInJournal() {
@@ -239,14 +232,15 @@ public abstract sealed class Entry
     public static final class Fault extends Entry {
         public final Event.Fault event;
 
-        Optional<Moment> end = Optional.empty();
+        private final Optional<Moment> end;
 
-        Fault(Event.Fault event, Moment moment) {
-            super("", "", moment, Owner.NONE);
+        Fault(Event.Fault event, Moment begin, Optional<Moment> end) {
+            super("", "", begin, Owner.NONE);
             this.event = event;
+            this.end = end;
         }
 
-        /** Returns when the fault ended, or was replaced by the next of its kind. Empty if it lasts to the end. */
+        /** Returns when the fault ended. Empty if it lasts to the end. */
         public Optional<Moment> end() {
             return end;
         }
@@ -282,7 +276,7 @@ public abstract sealed class Entry
 
         /** Whether a further loss at this moment belongs to the same restart. */
         boolean isContinuedBy(Event.PowerLoss loss, Moment moment) {
-            return loss.node().equals(src) && moment.position == begin.position + events.size();
+            return loss.node().equals(src) && moment.position() == begin.position() + events.size();
         }
     }
 

@@ -7,11 +7,16 @@ import bench.history.format.ValueText;
 import bench.net.Header;
 import bench.net.Message;
 import bench.net.Service;
-import bench.report.graph.LinkedMessage;
+import bench.report.index.LinkedMessage;
+import bench.report.index.LinkedMessage.Arrived;
+import bench.report.index.LinkedMessage.Fate;
+import bench.report.index.LinkedMessage.InFlight;
+import bench.report.index.LinkedMessage.Lost;
+import bench.report.index.Moment;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A message on a {@link Timeline}, together with what became of it.
+ * The entry of a message on a {@link Timeline}. It adds the body to a {@link LinkedMessage}.
  *
  * <p>The entry is created when the message is sent. Its mutable fields are filled in as the rest of the journal is
  * read, and do not change once the timeline is complete. The entry's position is where the message arrived or was
@@ -23,7 +28,6 @@ public final class MessageEntry extends Entry {
     /** The most characters of a value that is quoted in a remark. */
     private static final int MAX_BRIEF_LENGTH = 30;
 
-    /** The header of the message, and its links to other messages. */
     public final LinkedMessage linked;
 
     /** The body, as JSON text. */
@@ -43,8 +47,8 @@ public final class MessageEntry extends Entry {
 
     private final Optional<MessageEntry> cause;
 
-    // TimelineReader fills in these four fields.
-    Fate fate = new InFlight();
+    // The timeline fills in these four fields.
+    Fate fate = Fate.IN_FLIGHT;
     boolean isLate;
     Optional<MessageEntry> reply = Optional.empty();
     Optional<MessageEntry> duplicate = Optional.empty();
@@ -64,32 +68,8 @@ public final class MessageEntry extends Entry {
      */
     public record Field(String name, String value) {}
 
-    /** What became of a message. */
-    sealed interface Fate {}
-
-    record InFlight() implements Fate {}
-
-    /**
-     * The message has reached its receiver.
-     *
-     * @param isOvertaken whether a later message from the same sender to the same receiver arrived first
-     */
-    record Arrived(Moment moment, boolean isOvertaken) implements Fate {}
-
-    /**
-     * The message will never arrive.
-     *
-     * @param why empty if the bench has stopped the receiver at the end of the run, which is not a fault
-     */
-    record Lost(Moment moment, Optional<Event.Loss> why) implements Fate {}
-
-    MessageEntry(
-            Event.Send send,
-            LinkedMessage linked,
-            Moment sent,
-            Optional<MessageEntry> cause,
-            Optional<MessageEntry> request) {
-        super(send.src(), send.dest(), sent, Owner.of(linked));
+    MessageEntry(Event.Send send, LinkedMessage linked, Optional<MessageEntry> cause, Optional<MessageEntry> request) {
+        super(send.src(), send.dest(), linked.sent(), Owner.of(linked));
         this.linked = linked;
         this.bodyText = send.body();
         this.cause = cause;
@@ -145,8 +125,8 @@ public final class MessageEntry extends Entry {
     Moment moment() {
         return switch (fate) {
             case InFlight _ -> begin;
-            case Arrived arrived -> arrived.moment;
-            case Lost lost -> lost.moment;
+            case Arrived arrived -> arrived.moment();
+            case Lost lost -> lost.moment();
         };
     }
 
@@ -219,7 +199,7 @@ public final class MessageEntry extends Entry {
 
     /** Whether the body has nothing but a type and ids, as a plain acknowledgement does. */
     public boolean hasNoPayload() {
-        return Header.NAMES.containsAll(body().propertyNames());
+        return !linked.header().hasPayload();
     }
 
     /** Whether an injected fault has held this message back. */
@@ -266,12 +246,12 @@ public final class MessageEntry extends Entry {
 
     /** Whether this message was held back, or was overtaken by a later one. */
     public boolean isDelayed() {
-        return isLate || (fate instanceof Arrived arrived && arrived.isOvertaken);
+        return isLate || (fate instanceof Arrived arrived && arrived.isOvertaken());
     }
 
     /** Returns the kind of fault that lost this message; empty if none did. */
     public Optional<Event.Loss> loss() {
-        return fate instanceof Lost lost ? lost.why : Optional.empty();
+        return fate instanceof Lost lost ? lost.fault() : Optional.empty();
     }
 
     public boolean isLostTo(Event.Loss reason) {

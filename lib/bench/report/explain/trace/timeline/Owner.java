@@ -2,7 +2,7 @@ package bench.report.explain.trace.timeline;
 
 import module java.base;
 import bench.history.Op;
-import bench.report.graph.LinkedMessage;
+import bench.report.index.LinkedMessage;
 
 /**
  * The client's request on whose behalf an event happens. For example, if a node asks {@code lin-kv} in order to answer
@@ -16,7 +16,9 @@ public record Owner(OptionalLong request, Optional<Op> operation) {
     static final Owner NONE = new Owner(OptionalLong.empty(), Optional.empty());
 
     static Owner of(LinkedMessage message) {
-        return new Owner(message.origin(), message.operation());
+        Optional<LinkedMessage> origin = message.origin();
+        OptionalLong request = origin.isPresent() ? OptionalLong.of(origin.get().id()) : OptionalLong.empty();
+        return new Owner(request, message.operation());
     }
 
     /** Whether the request belongs to an operation with one of these invocations. */

@@ -3,6 +3,7 @@ package bench.report.explain.trace.timeline;
 import module java.base;
 import bench.engine.replay.Turn;
 import bench.node.stack.Stall;
+import bench.report.index.Moment;
 
 /**
  * Finds the place of each turn of a replay among the entries of a {@link Timeline}, and makes entries at those places.
@@ -31,7 +32,7 @@ final class TurnPlaces {
      *
      * @param order rises from turn to turn, and breaks the tie between entries at the same moment
      */
-    private record Place(Entry.Moment begin, Entry.Moment end, int order) {}
+    private record Place(Moment begin, Moment end, int order) {}
 
     private TurnPlaces(Timeline timeline) {
         this.timeline = timeline;
@@ -62,14 +63,14 @@ final class TurnPlaces {
     private Place findPlace(Turn turn, long previousEnd) {
         List<Entry> output = outputOf(turn);
         if (!output.isEmpty()) {
-            Entry.Moment begin = output.getFirst().begin;
-            Entry.Moment end = new Entry.Moment(output.getLast().begin.position() + 1, begin.nanos());
+            Moment begin = output.getFirst().begin;
+            Moment end = new Moment(output.getLast().begin.position() + 1, begin.nanos());
             return new Place(begin, end, nextOrder());
         }
 
         Optional<MessageEntry> cause = messageDeliveredIn(turn);
         long earliest = cause.isPresent() ? cause.get().position() + 1 : timeline.positionAt(turn.nanos());
-        Entry.Moment moment = new Entry.Moment(Math.max(previousEnd, earliest), turn.nanos());
+        Moment moment = new Moment(Math.max(previousEnd, earliest), turn.nanos());
         return new Place(moment, moment, nextOrder());
     }
 
@@ -95,7 +96,7 @@ final class TurnPlaces {
      * @param sequenceNumber orders the stalls that begin at the same time
      */
     Entry.Replayed entryOf(Stall stall, int sequenceNumber) {
-        Entry.Moment begin = new Entry.Moment(timeline.positionAt(stall.beginNanos() + 1), stall.beginNanos());
+        Moment begin = new Moment(timeline.positionAt(stall.beginNanos() + 1), stall.beginNanos());
         Owner owner = timeline.ownerOf(stall.origin());
         return new Entry.Replayed(stall.node(), begin, nextOrder() + sequenceNumber, owner, new Entry.Stalls(stall));
     }

@@ -1,0 +1,123 @@
+package bench.report.explain;
+
+import module java.base;
+import bench.base.text.Times;
+import bench.check.Phrases;
+import bench.history.ClockStep;
+import bench.history.Event;
+import bench.history.FaultTarget;
+import bench.history.FaultType;
+import bench.history.FaultType.Property;
+import bench.history.KillPoint;
+import bench.history.Partition;
+import bench.history.Skew;
+import bench.history.format.Keyword;
+import bench.report.index.Moment;
+import bench.report.index.RunIndex;
+import bench.report.index.RunIndex.Fault;
+
+/** Describes the faults of a run, for the summary, the trace and the web page. */
+public final class FaultSummary {
+
+    private FaultSummary() {}
+
+    private static String words(ClockStep step) {
+        return "%s by %d ms".formatted(step.node(), step.backMillis());
+    }
+
+    /** The faults for the report: in words, and the nodes that each hits, such as the smaller sides of a partition. */
+    public static List<Map<Keyword, Object>> shown(RunIndex run) {
+        List<String> nodes = run.nodes();
+        return run.faults().stream().map(fault -> shown(fault.event(), nodes)).toList();
+    }
+
+    private static Map<Keyword, Object> shown(Event.Fault fault, List<String> nodes) {
+        Map<Keyword, Object> shown = Keyword.map("words", describe(fault, nodes), "nodes", nodesHitBy(fault, nodes));
+        if (fault.target() instanceof Partition partition) {
+            List<List<String>> sides = partition.sides(nodes);
+            shown.put(Keyword.of("sides"), sides);
+            shown.put(Keyword.of("cutLinks"), sides.isEmpty() ? cutLinks(partition, nodes) : List.of());
+        }
+        return shown;
+    }
+
+    /** Returns the sender and the receiver of each link whose messages a partition drops. */
+    private static List<List<String>> cutLinks(Partition partition, List<String> nodes) {
+        List<List<String>> links = new ArrayList<>();
+        for (String src : nodes) {
+            nodes.stream().filter(dest -> partition.drops(src, dest)).forEach(dest -> links.add(List.of(src, dest)));
+        }
+        return links;
+    }
+
+    public static List<String> nodesHitBy(Event.Fault fault, List<String> nodes) {
+        if (fault.target() instanceof Partition cut) {
+            List<List<String>> sides = cut.sides(nodes);
+            return sides.stream().limit(Math.max(0, sides.size() - 1)).flatMap(List::stream).toList();
+        }
+        return nodes.stream().filter(fault.target().nodes()::contains).toList();
+    }
+
+    /** A fault that begins, such as {@code partition: n2 | n0 n1} or {@code kill n0}. */
+    public static String describe(Event.Fault fault, List<String> nodes) {
+        return fault.name()
+                + switch (fault.target()) {
+                    case Partition cut when cut.sides(nodes).isEmpty() ->
+                            ": " + Phrases.plain(cut.shape()) + " (each node hears only some others)";
+                    case Partition cut -> ": " + cut.describe(nodes);
+                    case Skew skew -> " of " + skew.describe();
+                    case ClockStep step -> " " + words(step);
+                    case KillPoint point when point.place().equals(KillPoint.INSIDE_MOVE) ->
+                            " " + point.write() + ", which has deleted the old file (it lacks ATOMIC_MOVE)";
+                    case KillPoint point ->
+                            " "
+                                    + point.write()
+                                    + (point.place().startsWith(KillPoint.INSIDE)
+                                            ? ", which has emptied its file"
+                                            : ", inside a handler");
+                    case FaultTarget.Nodes hit ->
+                            hit.nodes().stream().map(node -> " " + node).collect(Collectors.joining());
+                };
+    }
+
+    /** All faults, one line each, without partitions that separated nothing. */
+    static List<String> lines(RunIndex run) {
+        List<String> nodes = run.nodes();
+        return run.faults().stream()
+                .filter(fault -> !(fault.event().target() instanceof Partition cut && cut.isEmpty()))
+                .sorted(Comparator.comparingInt(FaultSummary::group))
+                .map(fault -> subjectOf(fault, nodes) + periodOf(fault, run.endNanos()))
+                .toList();
+    }
+
+    /** Partitions are listed first, then outages, and steps of a clock last. */
+    private static int group(Fault fault) {
+        FaultTarget target = fault.event().target();
+        return target instanceof Partition ? 0 : isOutage(fault) ? 1 : target instanceof ClockStep ? 3 : 2;
+    }
+
+    private static boolean isOutage(Fault fault) {
+        return fault.event().type().has(Property.STOPS_NODE);
+    }
+
+    /** A node that is down at the end never worked again. Other faults end with the run. */
+    private static String periodOf(Fault fault, long runEndNanos) {
+        if (fault.end().isEmpty() && isOutage(fault)) {
+            return "from " + Times.seconds(fault.begin().nanos()) + " on";
+        }
+        return Times.span(fault.begin().nanos(), fault.end().map(Moment::nanos).orElse(runEndNanos));
+    }
+
+    private static String subjectOf(Fault fault, List<String> nodes) {
+        FaultType type = fault.event().type();
+        String name = !isOutage(fault) ? fault.event().name() : type.has(Property.LOSES_MEMORY) ? "killed" : "paused";
+        String target =
+                switch (fault.event().target()) {
+                    case Partition cut -> cut.describe(nodes);
+                    case Skew skew -> skew.describe();
+                    case ClockStep step -> words(step);
+                    case KillPoint _, FaultTarget.Nodes _ -> fault.event().target().write();
+                };
+        return name + ": " + (target.isEmpty() ? "" : target + ", ");
+    }
+}
