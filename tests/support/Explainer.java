@@ -1,44 +1,59 @@
 import module java.base;
+
 import bench.check.Verdict;
 import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Journal;
 import bench.net.ReplyLinker;
 import bench.node.NodeFailure;
+import bench.report.RunExplainer;
+import bench.report.explain.Evidence;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
 import bench.report.explain.Run;
-import bench.report.explain.RunExplainer;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.ViolationFindings;
+import bench.report.explain.Wording;
 import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.trace.Trace;
 import bench.run.result.RunResult;
 
 /** Explains single parts of a run that a test has made up or recorded. */
-record Explainer(RunExplainer stories) {
+record Explainer(Run run) {
 
     Explainer(History history, Consumer<Journal> events) {
-        this(
-                new RunExplainer(
-                        new Run(
-                                history,
-                                Histories.accesses(history),
-                                journal -> events.accept(new ReplyLinker(journal)),
-                                false)));
+        this(new Run(history, Histories.accesses(history), journal -> events.accept(new ReplyLinker(journal)), false));
     }
 
+    /** Each violation, without a trace. */
     List<Explanation> tell(Map<String, Verdict> verdicts) {
-        return stories.findings(verdicts).stream()
-                .map(stories::checkForStaleRead)
-                .map(finding -> stories.explain(finding, false))
+        List<Finding> violations = new ViolationFindings(run, verdicts).create();
+        return violations.stream()
+                .flatMap(violation ->
+                        Wording.withoutSources(run)
+                                .explainAll(List.of(violation), Evidence.NONE, List.of())
+                                .ranked()
+                                .stream())
                 .toList();
     }
 
     /** The first violation, with its trace. */
     Explanation leading(Map<String, Verdict> verdicts) {
-        return stories.trace(stories.explain(stories.checkForStaleRead(stories.findings(verdicts).getFirst()), true));
+        return traced(new ViolationFindings(run, verdicts).create().getFirst());
+    }
+
+    Explanation traced(Finding finding) {
+        return RunExplainer.explainAlone(finding, run, List.of(), Optional.empty()).explanation();
     }
 
     Explanation tell(NodeFailure broken, List<String> log) {
-        return CrashExplainer.explainFailure(broken, stories.run, log);
+        return new CrashExplainer(broken, run, String.join("\n", log), Optional.empty()).explain(List.of());
+    }
+
+    /** An explanation with this title and trace, which points to these lines. */
+    static Explanation madeUp(Finding finding, String title, List<SourceExcerpt> source, Trace trace) {
+        Finding located = finding.withStack(source.stream().map(SourceExcerpt::frame).toList());
+        return new Explanation(located, title, List.of(title), List.of(), "", List.of(), source, trace, "");
     }
 
     /** A violation with these sentences. */

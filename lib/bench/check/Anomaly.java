@@ -125,12 +125,6 @@ public record Anomaly(
         return new Anomaly(variantName, variantName, plainDescription, meaning + order, variantHint, Set.of());
     }
 
-    /** Returns lines that say what to change in a node of this workload. Most anomalies have none. */
-    public List<String> advice(String workload) {
-        // anomalies.txt lists advice under headings of the form name@workload.
-        return named(name + "@" + workload).hint;
-    }
-
     /** Returns a sort key for the anomalies of one run. The lower the rank, the more the anomaly explains. */
     public int rank() {
         int index = ROOT_CAUSES.indexOf(name);

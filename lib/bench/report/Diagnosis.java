@@ -1,13 +1,22 @@
 package bench.report;
 
 import module java.base;
+
+import bench.check.Stats;
 import bench.check.Status;
+import bench.check.Violation;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Finding.Kind;
 import bench.finding.Finding.Severity;
+import bench.history.OpError;
 import bench.node.NodeFailure;
-import bench.report.explain.RunExplainer;
+import bench.report.explain.Evidence;
+import bench.report.explain.Run;
+import bench.report.explain.SourceExcerpt;
+import bench.report.explain.ViolationDetail;
+import bench.report.explain.ViolationFindings;
+import bench.report.explain.log.Abort;
 import bench.run.result.FaultCoverage;
 import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
@@ -15,29 +24,59 @@ import bench.run.result.StricterCheck;
 /**
  * Collects the findings of one run, on any engine, and decides how serious each is.
  *
- * <p>Most findings are violations or incidents. A <em>violation</em> is what a checker objects to, such as a lost
- * value. An <em>incident</em> is a bug that the history does not show, such as a logged exception. An incident is at
- * most a warning by itself, but becomes an error if it has caused a violation. It then ranks before that violation, so
- * that the user reads the cause first.
+ * <p>An incident that has caused a violation ranks before that violation, so that the user reads the cause first. All
+ * decisions read the data of a finding, and never its sentences.
  *
- * <p>All decisions read the data of a finding, and never its sentences.
+ * @param abort how a node has aborted the run, if one has
  */
-record Diagnosis(RunResult run, RunExplainer explainer) {
+record Diagnosis(RunResult run, Run recorded, Optional<Abort> abort) {
 
-    /** Returns all findings, the most important first. Notes on how upstream's checks differ from ours come last. */
-    List<Finding> collectFindings() {
-        List<Finding> ranked = markFirstIfStaleRead(rankedFindings());
-        List<Finding> graded = isAcceptedByUpstream() ? errorsAsWarnings(ranked) : ranked;
+    /**
+     * Returns all findings, the most important first. Notes on how upstream's checks differ from ours come last.
+     *
+     * @param original the run from which this one was shrunk, if it was
+     */
+    List<Finding> findings(Optional<RunResult> original) {
+        List<Finding> ranked = rankedFindings();
+        List<Finding> genuine = original.isPresent() ? withoutShrinkArtifacts(ranked, original.get()) : ranked;
+        List<Finding> graded = isAcceptedByUpstream() ? errorsAsWarnings(genuine) : genuine;
         return concat(graded, notesOnUpstream(), noteOnFlyIo(graded));
     }
 
     /** Returns only the incidents, in the order of time, without those that are harmless by themselves. */
-    List<Finding> collectIncidents() {
-        return findIncidents().stream().map(Incident::finding).filter(IncidentGrader::isAlwaysReported).toList();
+    List<Finding> incidents() {
+        return findIncidents().stream().map(Incident::finding).filter(Diagnosis::isAlwaysReported).toList();
+    }
+
+    /**
+     * Adds a deadlock that only the replay has revealed. A checker sees just the symptom, such as a request that is
+     * never answered. So a deadlock that can be the cause comes first, and any other follows an error as a warning.
+     */
+    static List<Finding> withDeadlock(List<Finding> findings, Evidence evidence) {
+        if (findings.isEmpty() || findings.getFirst().detail() instanceof NodeFailure) {
+            return findings;
+        }
+        Finding first = findings.getFirst();
+        Optional<SourceExcerpt> cycle = evidence.cycleOfWaits();
+        if (cycle.isPresent()) {
+            Finding deadlock = Finding.of(Code.DEADLOCK).with("cycle", cycle.get().text());
+            return concat(List.of(deadlock.with(first.severity())), findings);
+        }
+        if (!(first.detail() instanceof ViolationDetail violation) || evidence.endlessLockWait().isEmpty()) {
+            return findings;
+        }
+
+        SourceExcerpt wait = evidence.endlessLockWait().get();
+        Finding deadlock = Finding.of(Code.DEADLOCK).with("wait", wait.text()).with(new Evidence.EndlessWait(wait));
+        if (violation.mayBeCausedByStuckNode()) {
+            return concat(List.of(deadlock.with(first.severity())), findings);
+        }
+        boolean isError = first.severity() == Severity.ERROR;
+        return isError ? concat(findings, List.of(deadlock.with(Severity.WARNING))) : findings;
     }
 
     private List<Incident> findIncidents() {
-        return new IncidentFinder(run, explainer.run).find();
+        return new IncidentFinder(run, recorded).find();
     }
 
     /** Returns the findings of all sources by rank. Those of equal rank keep the order in which they are collected. */
@@ -60,15 +99,15 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
 
     /** Returns the findings that depend on how the run ended: aborted by a node, checked, or without any verdict. */
     private List<Finding> findingsOfEnding() {
-        if (run.failure().isPresent()) {
-            return findingsOfAbortedRun(run.failure().get());
+        if (abort.isPresent()) {
+            return findingsOfAbortedRun(run.failure().orElseThrow());
         }
         if (!run.verdicts().isEmpty()) {
             return findingsOfCheckedRun();
         }
         if (run.ending() == Status.BROKEN) {
             // Upstream Maelstrom has left only the nodes' logs, so any incident in them may be the reason.
-            return collectIncidents().stream().map(incident -> incident.with(Severity.ERROR)).toList();
+            return incidents().stream().map(incident -> incident.with(Severity.ERROR)).toList();
         }
         return List.of();
     }
@@ -76,11 +115,11 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
     /** Returns the incidents of a run that a node has aborted, followed by the node's failure itself. */
     private List<Finding> findingsOfAbortedRun(NodeFailure failure) {
         List<Finding> incidents =
-                collectIncidents().stream()
+                incidents().stream()
                         .filter(incident -> incident.kind() != Kind.EXCEPTION) // the failure's text quotes these
                         .map(incident -> mayExplain(incident, failure) ? incident.with(Severity.ERROR) : incident)
                         .toList();
-        return concat(incidents, List.of(failure.toFinding()));
+        return concat(incidents, List.of(abort.orElseThrow().finding()));
     }
 
     /** Whether an incident may be the reason why a node has aborted the run. */
@@ -94,10 +133,47 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
 
     /** Returns the incidents, the violations and the gaps in coverage of a run that the checkers have judged. */
     private List<Finding> findingsOfCheckedRun() {
-        List<Finding> violations = explainer.findings(run.verdicts());
-        List<Finding> advice = explainer.findings(run.advice());
-        List<Finding> incidents = new IncidentGrader(run, explainer, violations).grade(findIncidents());
-        return concat(incidents, gradeViolations(violations, advice), coverageNotes());
+        List<Finding> violations = new ViolationFindings(recorded, run.verdicts()).create();
+        List<Finding> advice = new ViolationFindings(recorded, run.advice()).create();
+        return concat(gradeIncidents(violations), gradeViolations(violations, advice), coverageNotes());
+    }
+
+    /** Returns the incidents to report, in the order of time. One that has caused a violation is an error. */
+    private List<Finding> gradeIncidents(List<Finding> violations) {
+        List<Incident> incidents = findIncidents();
+        Map<Finding, Finding> errorsByCause = new HashMap<>();
+        if (!run.reason().isValid()) {
+            boolean hasLogTimes = run.upstream().isEmpty();
+            for (Finding violation : violations) {
+                new Blame(recorded, violation, hasLogTimes).errorsAmong(incidents).forEach(errorsByCause::putIfAbsent);
+            }
+        }
+
+        List<Finding> reported = new ArrayList<>();
+        for (Incident incident : incidents) {
+            Finding finding = incident.finding();
+            boolean matters = errorsByCause.containsKey(finding) || isAlwaysReported(finding);
+            if (matters && !isQuotedByAny(violations, finding)) {
+                reported.add(errorsByCause.getOrDefault(finding, finding));
+            }
+        }
+        return reported;
+    }
+
+    /** Whether an incident is reported even if it causes no failure. A blocking sleep is allowed until it does. */
+    private static boolean isAlwaysReported(Finding incident) {
+        return !incident.is(Code.BLOCKING_SLEEP);
+    }
+
+    /** Whether an incident is a malformed reply that ended an operation of a violation, whose text then quotes it. */
+    private static boolean isQuotedByAny(List<Finding> violations, Finding incident) {
+        if (incident.kind() != Kind.PROTOCOL) {
+            return false;
+        }
+        return violations.stream()
+                .map(violation -> violation.detail(ViolationDetail.class).orElseThrow())
+                .flatMap(detail -> detail.violation().operations().stream())
+                .anyMatch(op -> op.time() == Incident.beginNanos(incident) && op.error() instanceof OpError.Malformed);
     }
 
     /**
@@ -131,15 +207,26 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
     }
 
     /**
-     * Returns the findings with the first one marked, if stale reads of a store account for it. The others are not
-     * checked, because each check takes a pass over the journal.
+     * Returns the findings of a shrunk run without those that only the shrinking has caused.
+     *
+     * <p>A shrunk run may have only one operation of some kind, which fails, so that this kind never succeeds. It may
+     * also leave a checker too little to judge. Such findings are dropped, unless the original run has them, too, or no
+     * other error would remain. The note that Raft needs several nodes would mislead if the original had them.
      */
-    private List<Finding> markFirstIfStaleRead(List<Finding> ranked) {
-        if (ranked.isEmpty()) {
-            return ranked;
+    private static List<Finding> withoutShrinkArtifacts(List<Finding> findings, RunResult original) {
+        Set<String> artifacts = new HashSet<>(Set.of(Stats.NEVER_SUCCEEDED, Violation.UNKNOWN));
+        original.reason().anomalies().forEach(artifacts::remove);
+
+        List<Finding> genuine = findings.stream().filter(finding -> !artifacts.contains(finding.code())).toList();
+        boolean keepsError = genuine.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
+        List<Finding> kept = new ArrayList<>(keepsError ? genuine : findings);
+
+        int originalNodeCount = original.test().settings().nodes().size();
+        if (originalNodeCount > 1) {
+            Finding shrunk = Finding.of(Code.SHRUNK_TO_ONE_NODE).with("count", originalNodeCount);
+            kept.replaceAll(finding -> finding.is(Code.RAFT_ON_ONE_NODE) ? shrunk : finding);
         }
-        Finding first = explainer.checkForStaleRead(ranked.getFirst());
-        return concat(List.of(first), ranked.subList(1, ranked.size()));
+        return kept;
     }
 
     /** Whether upstream Maelstrom has made the run, and its own checkers call it valid. */

@@ -1,45 +1,36 @@
 package bench.report;
 
 import module java.base;
+
 import bench.base.Context;
-import bench.base.Lazy;
-import bench.base.os.BackgroundTask;
-import bench.check.KeyAccess;
-import bench.check.Stats;
 import bench.check.Status;
-import bench.check.Violation;
-import bench.engine.Engine.Request;
 import bench.finding.Code;
 import bench.finding.Finding;
-import bench.history.Journal;
+import bench.finding.Finding.Severity;
 import bench.history.format.EdnMap;
-import bench.program.Program;
 import bench.report.cost.Profile;
-import bench.report.cost.Sample;
+import bench.report.cost.ProfileFile;
 import bench.report.explain.Explanation;
+import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
-import bench.report.explain.FindingText;
 import bench.report.explain.Run;
-import bench.report.explain.RunExplainer;
 import bench.report.explain.ViolationDetail;
-import bench.report.explain.source.SourceFiles;
-import bench.run.TestOptions;
 import bench.run.result.Judge;
-import bench.run.result.RaftCheck;
 import bench.run.result.RunResult;
+import bench.run.storage.Store;
 
 /**
  * What the user is shown of a run that has just ended: its findings in sentences, and what it has cost. A report also
  * writes these into the run's folder.
  *
- * @param explainer has read the run's journal, and can make further traces from it
+ * @param recorded  what the run's journal shows
  * @param level     the level whose official run this is; empty for any other run
  * @param profile   where the messages and the time went; it is computed when it is first needed
  * @param passTrace the trace of a short scenario that has passed; empty for any other run
  */
 public record RunReport(
         RunResult run,
-        RunExplainer explainer,
+        Run recorded,
         Explanations findings,
         Optional<String> level,
         Supplier<Profile> profile,
@@ -47,70 +38,6 @@ public record RunReport(
 
     /** The field of {@code results.edn} that lists the warnings of a valid run. */
     public static final String WARNING = "warning";
-
-    /** Stands in for the journal of a run that has none: it replays no events. */
-    private static final Consumer<Journal> NO_JOURNAL = _ -> {};
-
-    /** Returns the report of a run that an engine has made for this request. */
-    public static RunReport of(RunResult run, Request request, Context context) throws IOException {
-        // The checks that only give advice run on another thread while this one reads the journal.
-        BackgroundTask<?> advice = BackgroundTask.start(run::advice);
-        RunExplainer explainer = readJournalAndLogs(run);
-        advice.await();
-
-        List<Finding> findings = new Diagnosis(run, explainer).collectFindings();
-        Supplier<SourceFiles> sources = new Lazy<>(() -> SourceFiles.of(request, context));
-        FindingRenderer renderer = new FindingRenderer(run, explainer, request::program, sources, context);
-        return create(run, explainer, renderer.render(findings));
-    }
-
-    /**
-     * Returns a report of only the incidents, such as logged exceptions, for a run that no checker can judge, as in a
-     * user's JUnit test.
-     */
-    public static RunReport ofIncidents(
-            RunResult run, RunExplainer explainer, Supplier<Program> program, Context context) {
-        List<Finding> incidents = new Diagnosis(run, explainer).collectIncidents();
-        Supplier<SourceFiles> sources = new Lazy<>(() -> SourceFiles.of(program.get(), context));
-        FindingRenderer renderer = new FindingRenderer(run, explainer, program, sources, context);
-        return create(run, explainer, renderer.render(incidents));
-    }
-
-    /** Explains the violations of a run that is not stored. Without its journal, they have no trace. */
-    public static Explanations explainViolations(RunResult run) {
-        boolean isScenario = false;
-        RunExplainer explainer =
-                new RunExplainer(new Run(run.history(), run.test().newWorkload()::accesses, NO_JOURNAL, isScenario));
-
-        boolean getsTrace = false;
-        List<Explanation> explained = new ArrayList<>();
-        for (Finding violation : explainer.findings(run.cause().shownBy(run.verdicts()))) {
-            explained.add(FindingRenderer.explainViolation(run, explainer, violation, getsTrace));
-        }
-        return new Explanations(explained);
-    }
-
-    private static RunExplainer readJournalAndLogs(RunResult run) throws IOException {
-        TestOptions options = run.test();
-        Consumer<Journal> journal = hasJournal(run) ? run.store().orElseThrow().recording()::replay : NO_JOURNAL;
-        KeyAccess.Reader accesses = options.newWorkload()::accesses;
-        Run recorded =
-                run.limitStop().isPresent()
-                        ? Run.stoppedAtLimit(run.history(), accesses, journal)
-                        : new Run(run.history(), accesses, journal, options.hasPlan());
-        List<String> raftNodes = RaftCheck.couldReadMessages(run) ? options.settings().nodes() : List.of();
-
-        // The journal of upstream Maelstrom lacks the nodes' logs, so they are read from their files.
-        if (run.upstream().isPresent() && run.store().isPresent()) {
-            recorded.log.readFiles(run.store().get().folder(), options.settings().nodes());
-        }
-        return new RunExplainer(recorded, raftNodes);
-    }
-
-    private static RunReport create(RunResult run, RunExplainer explainer, Explanations findings) {
-        Supplier<Profile> profile = new Lazy<>(() -> explainer.run.profiler().profile(Sample.NONE));
-        return new RunReport(run, explainer, findings, Optional.empty(), profile, Optional.empty());
-    }
 
     /** Whether a run has left a journal. Upstream Maelstrom leaves none if a test breaks. */
     public static boolean hasJournal(RunResult run) {
@@ -140,93 +67,20 @@ public record RunReport(
 
     /** Whether the run fails by its traffic or latency, and not by an answer. The profile then explains the failure. */
     public boolean failsByCost() {
+        return failsByCost(run, findings.ranked().stream().map(Explanation::finding).toList());
+    }
+
+    static boolean failsByCost(RunResult run, List<Finding> ranked) {
         if (run.failure().isPresent()) {
             return run.failure().get().isExcessiveTraffic();
         }
-        List<Explanation> errors = findings.errors();
-        return !errors.isEmpty() && errors.getFirst().finding().code().equals(Judge.LIMITS);
+        Optional<Finding> firstError = ranked.stream().filter(each -> each.severity() == Severity.ERROR).findFirst();
+        return firstError.isPresent() && firstError.get().code().equals(Judge.LIMITS);
     }
 
-    /**
-     * Returns this report of a shrunk run without the findings that only the shrinking has caused.
-     *
-     * <p>A shrunk run may have only one operation of some kind, which fails, so that this kind never succeeds. It may
-     * also leave a checker too little to judge. Such findings are dropped, unless the original run has them, too, or no
-     * other error would remain.
-     */
-    public RunReport withoutShrinkArtifacts(RunResult original) {
-        Set<String> artifacts = new HashSet<>(Set.of(Stats.NEVER_SUCCEEDED, Violation.UNKNOWN));
-        original.reason().anomalies().forEach(artifacts::remove);
-
-        List<Explanation> genuine =
-                findings.ranked().stream().filter(found -> !artifacts.contains(found.finding().code())).toList();
-        Explanations remaining = new Explanations(genuine);
-        Explanations shown = remaining.errors().isEmpty() ? findings : remaining;
-        return with(correctNoteOnSingleNode(shown, original.test().settings().nodes().size()));
-    }
-
-    /** Replaces the note that Raft needs several nodes. It would mislead if only the shrinking has removed them. */
-    private static Explanations correctNoteOnSingleNode(Explanations findings, int originalNodeCount) {
-        if (originalNodeCount == 1) {
-            return findings;
-        }
-        Finding shrunk = Finding.of(Code.SHRUNK_TO_ONE_NODE).with("count", originalNodeCount);
-        List<Explanation> corrected = new ArrayList<>(findings.ranked());
-        corrected.replaceAll(found -> found.finding().is(Code.RAFT_ON_ONE_NODE) ? FindingText.of(shrunk) : found);
-        return new Explanations(corrected);
-    }
-
-    /** Adds the trace to a finding that has become the first, because those before it were dropped. */
-    public RunReport withTraceOnFirstFinding() {
-        List<Explanation> ranked = new ArrayList<>(findings.ranked());
-        Explanation first = ranked.getFirst();
-        if (first.finding().detail() instanceof ViolationDetail) {
-            boolean getsTrace = true; // the text of a violation is different beside a trace
-            first = FindingRenderer.explainViolation(run, explainer, first.finding(), getsTrace);
-        }
-        ranked.set(0, FindingRenderer.withTraceIfUseful(explainer, first));
-        return with(new Explanations(ranked));
-    }
-
+    /** Returns the report of the same run with other findings. */
     public RunReport with(Explanations newFindings) {
-        return new RunReport(run, explainer, newFindings, level, profile, passTrace);
-    }
-
-    /**
-     * Replaces the findings with the ones to which a replay has added source lines. The replay may have changed the
-     * trace, so their sentences are reworded to call each client what the new trace calls it.
-     */
-    public RunReport withReplayedFindings(Explanations replayed) {
-        List<Explanation> renamed =
-                replayed.ranked().stream()
-                        .map(found -> explainer.withClientNamesOfTrace(found, findings.firstTrace()))
-                        .toList();
-        return with(new Explanations(renamed));
-    }
-
-    /** Replaces the profile. The supplier is called once, when the profile is first needed. */
-    public RunReport withProfile(Supplier<Profile> newProfile) {
-        return new RunReport(run, explainer, findings, level, new Lazy<>(newProfile), passTrace);
-    }
-
-    /** Sets the level whose official run this is. */
-    public RunReport withLevel(Optional<String> name) {
-        return new RunReport(run, explainer, findings, name, profile, passTrace);
-    }
-
-    /** Adds the trace of a scenario that has passed, unless the scenario is long, or a warning has its own trace. */
-    public RunReport withTraceIfScenarioPassed() {
-        boolean isValidScenario = run.test().hasPlan() && run.ending() == Status.VALID;
-        if (!isValidScenario || !findings.firstTrace().steps().isEmpty()) {
-            return this;
-        }
-        Explanation traced = explainer.trace(FindingText.of(Finding.of(Code.SCENARIO_PASSES)));
-        return traced.trace().steps().isEmpty() ? this : withPassTrace(traced);
-    }
-
-    /** Sets the trace of a scenario that has passed. Its excerpts are dropped, because a pass blames no source line. */
-    public RunReport withPassTrace(Explanation traced) {
-        return new RunReport(run, explainer, findings, level, profile, Optional.of(traced.withSource(List.of())));
+        return new RunReport(run, recorded, newFindings, level, profile, passTrace);
     }
 
     /** Returns the content of {@code results.edn}, which is empty if a node has aborted the run. */
@@ -241,12 +95,28 @@ public record RunReport(
         return isValidWithWarning ? results.with(WARNING, findings.warning()) : results;
     }
 
-    /** Writes the verdict into the run's folder. Returns this report with notes on what could not be stored. */
+    /**
+     * Writes the verdict into the run's folder. The user should get the verdict even if the disk is full, so this
+     * returns the report with notes on what could not be stored.
+     */
     public RunReport storeResults() throws IOException {
         if (!hasJournal(run)) {
             return this;
         }
-        List<Finding> notes = new RunReportWriter(this).writeResults();
+        Store store = run.store().orElseThrow();
+        store.recording().failure().ifPresent(store::note);
+        if (run.upstream().isPresent()) {
+            // Upstream has written its own results.edn, so only the warning is left to store.
+            new StoredRun(folder()).warn(results().get(WARNING, String.class).orElse(""));
+        } else if (run.failure().isEmpty()) {
+            store.writeResults(results(), closingLine(run.ending()));
+        }
+
+        List<Finding> notes = new ArrayList<>();
+        if (store.recording().failure().isPresent()) {
+            notes.add(Finding.of(Code.INCOMPLETE_JOURNAL));
+        }
+        store.trouble().map(RunReport::notStored).ifPresent(notes::add);
         return with(findings.mergedWith(Explanations.of(notes)));
     }
 
@@ -260,6 +130,21 @@ public record RunReport(
         if (!hasJournal(run)) {
             return Optional.empty();
         }
-        return new RunReportWriter(this).writeHtmlReport(bench);
+        Store store = run.store().orElseThrow();
+        try {
+            ProfileFile.write(folder(), profile.get(), level);
+            if (passTrace.isPresent()) {
+                ExplanationFile.writePass(folder(), passTrace.get());
+            }
+            new StoredRun(folder()).report(bench, results(), findings, store.recording(), recorded);
+            return Optional.empty();
+        } catch (IOException e) {
+            boolean hasFailedBefore = store.trouble().isPresent();
+            return hasFailedBefore ? Optional.empty() : Optional.of(notStored(e));
+        }
+    }
+
+    private static Finding notStored(IOException e) {
+        return Finding.of(Code.NOT_STORED).with("error", e);
     }
 }

@@ -1,6 +1,7 @@
 package bench.report;
 
 import module java.base;
+
 import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.check.Status;
@@ -11,7 +12,7 @@ import bench.history.format.EdnMap;
 import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
-import bench.report.explain.RunExplainer;
+import bench.report.explain.Run;
 import bench.report.html.Report;
 import bench.run.result.RunResult;
 import bench.run.storage.OwnedRun;
@@ -87,10 +88,10 @@ public record StoredRun(Path folder) {
 
     /** Writes down what went wrong in a run that has just ended, and makes its report. */
     public void report(Context.Installation bench, EdnMap results, Explanations findings, Recording recording,
-                       RunExplainer explainer) throws IOException {
+                       Run recorded) throws IOException {
         ExplanationFile.write(folder, findings);
         new Report(workload(), StoredCommand.read(folder), results, findings)
-                .write(bench.build(), folder, explainer.run, recording);
+                .write(bench.build(), folder, recorded, recording);
         OwnedRun.writeManifest(folder);
     }
 

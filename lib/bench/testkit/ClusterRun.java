@@ -1,7 +1,9 @@
 package bench.testkit;
 
 import module java.base;
+
 import bench.base.Context;
+import bench.base.Lazy;
 import bench.base.text.Printable;
 import bench.engine.sim.Player;
 import bench.engine.sim.ProcessFallback;
@@ -13,13 +15,13 @@ import bench.net.Message;
 import bench.net.ReplyLinker;
 import bench.node.NodeFailure;
 import bench.program.BinParser;
-import bench.report.RunReport;
+import bench.report.RunExplainer;
 import bench.report.explain.Explanation;
+import bench.report.explain.Explanations;
 import bench.report.explain.Run;
-import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.source.SourceFiles;
 import bench.report.explain.source.SourceLocator;
-import bench.run.result.RunResult;
 import bench.run.simulation.SteppedRun;
 import bench.run.storage.RunLogs;
 import bench.verify.TestSpec;
@@ -38,7 +40,7 @@ final class ClusterRun {
 
     private final Context context;
     private final TestSpec spec;
-    private final Optional<Function<RunExplainer, SourceLocator>> newLocator;
+    private final Optional<Function<Run, SourceLocator>> newLocator;
     private final Queue<TimedEvent> events = new ConcurrentLinkedQueue<>();
     private final SteppedRun steps;
 
@@ -57,7 +59,7 @@ final class ClusterRun {
             Context context,
             TestSpec spec,
             Player player,
-            Optional<Function<RunExplainer, SourceLocator>> newLocator,
+            Optional<Function<Run, SourceLocator>> newLocator,
             List<Invariant> invariants) {
         this.context = context;
         this.spec = spec;
@@ -113,7 +115,7 @@ final class ClusterRun {
      * provoke them on purpose. Each error is reported only once, however often this method is called.
      */
     void checkNodes() {
-        for (Explanation error : nodeErrors().findings().problems()) {
+        for (Explanation error : nodeErrors(readRun()).problems()) {
             Finding finding = error.finding();
             boolean isNew = reportedErrors.add(List.of(finding.code(), finding.nanos()));
             if (!isNew) {
@@ -126,11 +128,13 @@ final class ClusterRun {
         }
     }
 
-    /** Returns a report on the run so far, whose findings are the node errors. */
-    private RunReport nodeErrors() {
-        RunResult run = steps.result();
-        RunExplainer explainer = new RunExplainer(new Run(run.history(), this::replay));
-        return RunReport.ofIncidents(run, explainer, () -> BinParser.parse(spec.bin(), context), context);
+    private Run readRun() {
+        return new Run(steps.result().history(), this::replay);
+    }
+
+    private Explanations nodeErrors(Run run) {
+        Supplier<SourceFiles> sources = new Lazy<>(() -> SourceFiles.of(BinParser.parse(spec.bin(), context), context));
+        return RunExplainer.explainIncidents(steps.result(), run, sources);
     }
 
     /**
@@ -140,7 +144,8 @@ final class ClusterRun {
      * @param failure the name of the test, and the message with which it failed
      */
     String report(String failure) throws IOException {
-        var reporter = new FailureReporter(context, nodeErrors(), steps.brokenInvariant(), this::replay, newLocator);
+        Run run = readRun();
+        var reporter = new FailureReporter(context, run, nodeErrors(run), steps.brokenInvariant(), newLocator);
         return reporter.storeAndDescribe(failure);
     }
 

@@ -1,6 +1,7 @@
 package bench.testkit;
 
 import module java.base;
+
 import bench.base.Context;
 import bench.check.Status;
 import bench.check.Verdict;
@@ -11,12 +12,13 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
+import bench.report.RunExplainer;
 import bench.report.RunReport;
 import bench.report.StoredRun;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
-import bench.report.explain.FindingText;
-import bench.report.explain.RunExplainer;
+import bench.report.explain.Run;
+import bench.report.explain.ViolationFindings;
 import bench.report.explain.source.SourceLocator;
 import bench.run.storage.RunLogs;
 import bench.run.storage.Store;
@@ -24,17 +26,16 @@ import bench.run.storage.Store;
 /**
  * Writes the run of a failed JUnit test to {@code store/}, and words what the test's failure shows about that run.
  *
- * @param nodeErrors      a report on the run, whose findings are what nodes did wrong apart from their answers
+ * @param nodeErrors      what nodes did wrong apart from their answers
  * @param brokenInvariant the violation of an invariant of the test, if there was one
- * @param replay          passes all events of the run to a journal
  * @param newLocator      makes the object that finds the source lines for a trace; empty if traces go without them
  */
 record FailureReporter(
         Context context,
-        RunReport nodeErrors,
+        Run run,
+        Explanations nodeErrors,
         Optional<Violation> brokenInvariant,
-        Consumer<Journal> replay,
-        Optional<Function<RunExplainer, SourceLocator>> newLocator) {
+        Optional<Function<Run, SourceLocator>> newLocator) {
 
     /** The folder within {@code store/} for the runs of failed tests. */
     private static final String STORE_FOLDER = "junit";
@@ -45,11 +46,10 @@ record FailureReporter(
      * @param failure the name of the test, and the message with which it failed
      */
     String storeAndDescribe(String failure) throws IOException {
-        RunExplainer explainer = nodeErrors.explainer();
-        Explanation cause = cause(failure);
-        SourceLocator.Annotated annotated = addSourceLines(explainer.trace(cause), explainer);
-        Explanation traced = annotated.traced();
-        Explanations otherFindings = nodeErrors.findings().mergedWith(annotated.notes());
+        Optional<SourceLocator> locator = newLocator.map(make -> make.apply(run));
+        RunExplainer.Traced explained = RunExplainer.explainAlone(cause(failure), run, List.of(), locator);
+        Explanation traced = explained.explanation();
+        Explanations otherFindings = nodeErrors.mergedWith(Explanations.of(explained.notes()));
 
         Path folder = store(new Explanations(List.of(traced)).mergedWith(otherFindings));
 
@@ -63,26 +63,16 @@ record FailureReporter(
     }
 
     /** Returns what the trace leads up to: the step that broke an invariant, or else the test's last request. */
-    private Explanation cause(String failure) {
+    private Finding cause(String failure) {
         if (brokenInvariant.isPresent()) {
             Violation violation = brokenInvariant.get();
             Verdict verdict = Verdict.of(Map.of(), List.of(violation));
-            RunExplainer explainer = nodeErrors.explainer();
-            Finding finding = explainer.findings(Map.of(violation.anomaly(), verdict)).getFirst();
-            return explainer.explain(finding, /* getsTrace= */ true);
+            return new ViolationFindings(run, Map.of(violation.anomaly(), verdict)).create().getFirst();
         }
 
-        List<Op> requests = nodeErrors.run().history().invocations().toList();
-        List<Op> lastRequest = requests.isEmpty() ? List.of() : List.of(requests.getLast());
-        return FindingText.of(Finding.of(Code.FAILED_TEST).with("reason", failure)).withOperations(lastRequest);
-    }
-
-    private SourceLocator.Annotated addSourceLines(Explanation traced, RunExplainer explainer) {
-        if (newLocator.isEmpty()) {
-            return new SourceLocator.Annotated(traced, Explanations.NONE);
-        }
-        SourceLocator locator = newLocator.get().apply(explainer);
-        return locator.annotateTrace(traced, replay::accept);
+        List<Op> requests = run.history.invocations().toList();
+        List<Integer> lastRequest = requests.isEmpty() ? List.of() : List.of(requests.getLast().index());
+        return Finding.of(Code.FAILED_TEST).with("reason", failure).withEvidence(lastRequest, List.of());
     }
 
     /** Writes the run's journal, logs, history, results and HTML report to a new folder, and returns that folder. */
@@ -90,15 +80,15 @@ record FailureReporter(
         Store store = Store.create(context.absoluteFolder(), STORE_FOLDER);
         try (Recording recording = store.recording();
                 RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
-            replay.accept(Journal.all(List.of(recording, logs)));
+            run.replay(Journal.all(List.of(recording, logs)));
         }
 
         EdnMap results = EdnMap.NONE.with("valid?", false);
-        store.writeHistory(nodeErrors.run().history());
+        store.writeHistory(run.history);
         store.writeResults(results, RunReport.closingLine(Status.INVALID));
 
         StoredRun stored = new StoredRun(store.folder());
-        stored.report(context.installation(), results, findings, store.recording(), nodeErrors.explainer());
+        stored.report(context.installation(), results, findings, store.recording(), run);
         return store.folder();
     }
 

@@ -89,7 +89,7 @@ public record TestResult(
             draft.store = run.store().map(Store::folder);
             draft.results = results;
             draft.figures = Figures.of(results);
-            draft.bytesPerOperation = report.explainer().run.bytesPerOperation();
+            draft.bytesPerOperation = report.recorded().bytesPerOperation();
             draft.cases = run.anomalyCounts();
             draft.runs = RetainedRuns.of(Optional.of(report), Optional.empty());
         });

@@ -2,9 +2,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.check.Anomaly;
+
+import bench.finding.Finding;
 import bench.history.Journal;
-import bench.report.RunReport;
+import bench.report.RunExplainer;
+import bench.report.explain.advice.Advice;
+import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -69,13 +72,12 @@ class WriteCyclesTest {
 
     @Test
     void theAdviceForACycleIsThatOfItsWorkload() {
-        List<String> hint =
-                RunReport.explainViolations(run(scripts, BUGGY, CHECKED, CROSSING).outcome())
-                        .errors()
-                        .getFirst()
-                        .hint();
-        assertEquals(Anomaly.named("G0").advice("txn-rw-register").getFirst(), hint.getFirst());
-        assertTrue(Collections.disjoint(hint, Anomaly.named("G0").advice("txn-list-append")), hint::toString);
+        RunResult outcome = run(scripts, BUGGY, CHECKED, CROSSING).outcome();
+        Finding cycle = RunExplainer.explainViolations(outcome).errors().getFirst().finding();
+        String forRegisters = Advice.on(cycle, Map.of("workload", "txn-rw-register")).orElseThrow();
+        String forLists = Advice.on(cycle, Map.of("workload", "txn-list-append")).orElseThrow();
+        assertTrue(forRegisters.contains("one timestamp"), forRegisters);
+        assertTrue(forLists.contains("atomically"), forLists);
     }
 
     @ParameterizedTest

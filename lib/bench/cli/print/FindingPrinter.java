@@ -1,6 +1,7 @@
 package bench.cli.print;
 
 import module java.base;
+
 import bench.base.term.Screen;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
@@ -12,6 +13,7 @@ import bench.report.RunReport;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
+import bench.report.explain.SourceExcerpt;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.print.ExplanationLayout;
@@ -26,9 +28,8 @@ import bench.report.explain.trace.print.TraceTable;
  * stores the whole trace and names its file.
  *
  * @param isBrief   whether to print only the {@link BriefFindings}, without the routine steps of init and topology
- * @param direction a sentence on what to try next, which is printed below the sentences of the first error
  */
-public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief, Optional<String> direction) {
+public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief) {
 
     /** The most lines for the findings after the first. The report lists all findings. */
     private static final int MAX_FURTHER_LINES = 3;
@@ -69,18 +70,18 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief,
     }
 
     public FindingPrinter(TerminalStream out, Medium medium) {
-        this(out, medium, /* isBrief= */ false, /* direction= */ Optional.empty());
+        this(out, medium, /* isBrief= */ false);
     }
 
     /** Returns a printer for the brief result that {@code maelstrom watch} shows after a save. */
-    public static FindingPrinter brief(TerminalStream out, Medium medium, Optional<String> direction) {
-        return new FindingPrinter(out, medium, /* isBrief= */ true, direction);
+    public static FindingPrinter brief(TerminalStream out, Medium medium) {
+        return new FindingPrinter(out, medium, /* isBrief= */ true);
     }
 
     /** Prints the errors and warnings, with an abridged trace if the whole trace is long. */
     public Printed print(Explanations findings) {
         if (isBrief) {
-            Explanations brief = withDirection(BriefFindings.of(findings));
+            Explanations brief = BriefFindings.of(findings);
             return printProblems(brief.shownProblems(), ExplanationLayout::ofFailureInBrief);
         }
         return printProblems(findings.shownProblems(), ExplanationLayout::ofFailure);
@@ -100,8 +101,7 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief,
      */
     public Printed printProfile(RunReport report) {
         ByteArrayOutputStream buffer = new ByteArrayOutputStream();
-        new ProfilePrinter(out.redirectedTo(buffer), report.profile().get())
-                .printFailure(withDirection(report.findings()));
+        new ProfilePrinter(out.redirectedTo(buffer), report.profile().get()).printFailure(report.findings());
         out.writeBytes(buffer.toByteArray());
 
         long rows = buffer.toString(StandardCharsets.UTF_8).lines().count();
@@ -110,19 +110,6 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief,
             printTitle(report.findings().problems().getFirst());
         }
         return new Printed(Optional.empty(), hasTitleScrolledAway);
-    }
-
-    /**
-     * Returns the findings with the {@link #direction} below the first of them. The findings are empty if the caller
-     * prints the explanation in another way, for example as a profile.
-     */
-    private Explanations withDirection(Explanations findings) {
-        if (direction.isEmpty() || findings.ranked().isEmpty()) {
-            return findings;
-        }
-        List<Explanation> ranked = new ArrayList<>(findings.ranked());
-        ranked.set(0, ranked.getFirst().withMoreLines(List.of("Next: " + direction.get())));
-        return new Explanations(ranked);
     }
 
     /** Prints only the first finding, with all steps of its trace, however many there are. */
@@ -200,8 +187,12 @@ public record FindingPrinter(TerminalStream out, Medium medium, boolean isBrief,
 
         // For an exceeded limit, the profile that follows shows the source lines.
         boolean isExceededLimit = first.finding().detail() instanceof ViolationDetail;
-        Explanation brief = isExceededLimit ? first.withSource(List.of()).withHint(List.of()) : first;
-        for (String detail : ExplanationLayout.unabridged(brief.with(Trace.NONE)).detailLines()) {
+        List<String> hint = isExceededLimit ? List.of() : first.hint();
+        List<SourceExcerpt> source = isExceededLimit ? List.of() : first.source();
+        Explanation brief =
+                new Explanation(
+                        first.finding(), first.label(), first.text(), hint, "", first.log(), source, Trace.NONE, "");
+        for (String detail : ExplanationLayout.unabridged(brief).detailLines()) {
             out.println(wrap(detail));
         }
         describeFurtherProblems(problems.subList(1, problems.size())).forEach(out::println);

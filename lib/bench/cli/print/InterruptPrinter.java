@@ -1,11 +1,12 @@
 package bench.cli.print;
 
 import module java.base;
+
 import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
 import bench.node.NodeFailure;
-import bench.report.RunReport;
+import bench.report.RunExplainer;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -112,7 +113,7 @@ public final class InterruptPrinter implements TestListener {
             NodeFailure nodeFailure = run.failure().get();
             out.println(out.bad("\n✗ Node " + nodeFailure.node() + " " + Printable.lines(nodeFailure.reason())));
         } else {
-            new FindingPrinter(out).printWithFullTrace(RunReport.explainViolations(run));
+            new FindingPrinter(out).printWithFullTrace(RunExplainer.explainViolations(run));
         }
     }
 }

@@ -1,6 +1,7 @@
 package bench.cli.print;
 
 import module java.base;
+
 import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
@@ -17,6 +18,7 @@ import bench.report.StoredRun;
 import bench.report.cost.Cost;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
+import bench.report.explain.FaultSummary;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
 import bench.run.result.Reason;
@@ -131,7 +133,7 @@ public final class Summary {
     private void findings(RunReport report) {
         warnings(report);
         out.println();
-        List<String> faults = report.explainer().faults();
+        List<String> faults = FaultSummary.lines(report.recorded().index);
         int room = report.run().ending() == Status.VALID ? 1 : MAX_FAULTS;
         List<String> lines = new ArrayList<>(faults.stream().limit(room).toList());
         if (faults.size() > room) {
@@ -145,7 +147,7 @@ public final class Summary {
         if (Files.notExists(report.folder())) {
             return;
         }
-        long lines = report.explainer().run.log.lineCount();
+        long lines = report.recorded().log.lineCount();
         if (lines > 0) {
             figure("Logs", List.of("the nodes printed %s: see %s, or add --log-stderr".formatted(
                     Nouns.count(lines, "line"), context.shown(report.folder().resolve("node-logs")))));
@@ -226,8 +228,8 @@ public final class Summary {
                 .filter(figure -> figure + perOperation > 0 && comparedLevels(report).isEmpty())
                 .map(figure -> " (before: " + Figures.digits(figure) + ")").orElse("");
         messages(perOperation, limit + before);
-        if (report.explainer().run.bytesPerOperation() > 0) {
-            figure("Bytes", List.of(Figures.digits(report.explainer().run.bytesPerOperation()) + " per operation"));
+        if (report.recorded().bytesPerOperation() > 0) {
+            figure("Bytes", List.of(Figures.digits(report.recorded().bytesPerOperation()) + " per operation"));
         }
     }
 

@@ -20,7 +20,7 @@ record FinishedTestPrinter(TerminalStream out, Medium medium) {
      * @param previous the result of the test before it; empty if there was none at this level
      */
     Printed printBriefFailure(FinishedTest test, TestResult result, Optional<TestResult> previous) {
-        Printed explanation = FindingPrinter.brief(out, medium, test.direction()).print(test.findings());
+        Printed explanation = FindingPrinter.brief(out, medium).print(test.findings());
         printText(test.briefText());
         if (FailurePrinter.hasMissedLimit(result)) {
             previous.ifPresent(before -> ChangePrinter.printMetrics(out, before, result));

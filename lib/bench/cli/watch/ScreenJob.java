@@ -1,6 +1,7 @@
 package bench.cli.watch;
 
 import module java.base;
+
 import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.term.Tty;
@@ -9,7 +10,6 @@ import bench.cli.print.FindingPrinter;
 import bench.cli.print.FindingPrinter.Medium;
 import bench.cli.print.FindingPrinter.Printed;
 import bench.cli.print.TestPrinter;
-import bench.course.Directions;
 import bench.finding.Finding;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
@@ -45,10 +45,8 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
      * @param findings  the findings that the view lays out for its current width
      * @param text      all details, to show below the findings
      * @param briefText what a brief failure shows below the findings
-     * @param direction what to try next, for a brief failure: see {@link Directions}
      */
-    public record FinishedTest(Explanations findings, String text, String briefText, Optional<String> direction)
-            implements WorkerMessage.Update {}
+    public record FinishedTest(Explanations findings, String text, String briefText) implements WorkerMessage.Update {}
 
     /** Runs the test in this JVM. */
     public TestResult run(Context context, Consumer<WorkerMessage.Update> updates)
@@ -75,7 +73,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
             testPrinter.printVerdict(result);
             testPrinter.printPendingErrors();
             String text = output.toString(StandardCharsets.UTF_8);
-            updates.accept(new FinishedTest(Explanations.NONE, text, text, Optional.empty()));
+            updates.accept(new FinishedTest(Explanations.NONE, text, text));
         }
         return result;
     }
@@ -87,18 +85,16 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         FailurePrinter failure = new FailurePrinter(context.withStdoutAndStderr(out), plannedSpec, result);
 
         List<Explanation> fallbacks = result.findings().with(Finding.Kind.FALLBACK);
-        Explanation firstError = result.findings().errors().getFirst();
-        Optional<String> direction = spec.level().flatMap(level -> Directions.after(firstError, fallbacks, level));
 
         printDetails(failure, fallbacks, out);
         String text = output.toString(StandardCharsets.UTF_8);
 
         output.reset();
-        printInBrief(failure, fallbacks, direction, out);
+        printInBrief(failure, fallbacks, out);
         String briefText = output.toString(StandardCharsets.UTF_8);
 
         Explanations findingsForView = failure.isExplainedByFindingsAlone() ? result.findings() : Explanations.NONE;
-        return new FinishedTest(findingsForView, text, briefText, direction);
+        return new FinishedTest(findingsForView, text, briefText);
     }
 
     private static void printDetails(FailurePrinter failure, List<Explanation> fallbacks, TerminalStream out)
@@ -112,9 +108,8 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         fallbacks.forEach(new FindingPrinter(out)::printAlone);
     }
 
-    private static void printInBrief(
-            FailurePrinter failure, List<Explanation> fallbacks, Optional<String> direction, TerminalStream out) {
-        failure.printExplanation(FindingPrinter.brief(explanationStream(failure, out), Medium.SCREEN, direction));
+    private static void printInBrief(FailurePrinter failure, List<Explanation> fallbacks, TerminalStream out) {
+        failure.printExplanation(FindingPrinter.brief(explanationStream(failure, out), Medium.SCREEN));
         out.println();
         failure.printBriefNotes();
         fallbacks.forEach(new FindingPrinter(out)::printAlone);

@@ -1,10 +1,9 @@
 package bench.report.explain;
 
 import module java.base;
+
 import bench.base.text.Printable;
 import bench.finding.Finding;
-import bench.finding.Frame;
-import bench.history.Op;
 import bench.report.explain.trace.Trace;
 
 /**
@@ -65,54 +64,5 @@ public record Explanation(
      */
     public List<SourceExcerpt> sourceBesideTrace() {
         return source.stream().filter(excerpt -> trace.steps().isEmpty() || excerpt.messages().isEmpty()).toList();
-    }
-
-    /** Returns this explanation with more lines at the end of its text. */
-    public Explanation withMoreLines(List<String> moreLines) {
-        return withText(Stream.concat(text.stream(), moreLines.stream()).toList());
-    }
-
-    public Explanation withText(List<String> newText) {
-        return new Explanation(finding, label, newText, hint, value, log, source, trace, repeat);
-    }
-
-    public Explanation withHint(List<String> newHint) {
-        return new Explanation(finding, label, text, newHint, value, log, source, trace, repeat);
-    }
-
-    public Explanation withLog(List<String> newLog) {
-        return new Explanation(finding, label, text, hint, value, newLog, source, trace, repeat);
-    }
-
-    public Explanation withValue(String newValue) {
-        return new Explanation(finding, label, text, hint, newValue, log, source, trace, repeat);
-    }
-
-    public Explanation with(Finding newFinding) {
-        return new Explanation(newFinding, label, text, hint, value, log, source, trace, repeat);
-    }
-
-    public Explanation with(Trace newTrace) {
-        return new Explanation(finding, label, text, hint, value, log, source, newTrace, repeat);
-    }
-
-    public Explanation withRepeat(String command) {
-        return new Explanation(finding, label, text, hint, value, log, source, trace, command);
-    }
-
-    /** Replaces the operations that prove the finding. */
-    public Explanation withOperations(List<Op> operations) {
-        return with(finding.withEvidence(operations.stream().map(Op::index).toList(), finding.messages()));
-    }
-
-    /** Replaces the messages that prove the finding. */
-    public Explanation withMessages(List<Long> messageIds) {
-        return with(finding.withEvidence(finding.operations(), messageIds));
-    }
-
-    /** Replaces the excerpts, and makes their lines the finding's stack, so that both agree. */
-    public Explanation withSource(List<SourceExcerpt> excerpts) {
-        List<Frame> stack = excerpts.stream().map(SourceExcerpt::frame).toList();
-        return new Explanation(finding.withStack(stack), label, text, hint, value, log, excerpts, trace, repeat);
     }
 }

@@ -114,14 +114,17 @@ public final class ExplanationFile {
         Finding.Kind defaultKind = isLegacyBreakdown ? Finding.Kind.BREAKDOWN : Finding.Kind.VIOLATION;
         String defaultLabel = isLegacyBreakdown ? text.get(1) : title;
 
-        Finding finding = readFinding(map, defaultKind);
-        String label = map.get("label", String.class).orElse(defaultLabel);
-        return new Explanation(finding, label, text, map.list("hint", String.class))
-                .withValue(map.get("value", String.class).orElse(""))
-                .withLog(map.list("log", String.class))
-                .withRepeat(map.get("repeat", String.class).orElse(""))
-                .with(readTrace(map))
-                .withSource(readSource(map));
+        List<SourceExcerpt> source = readSource(map);
+        return new Explanation(
+                readFinding(map, defaultKind).withStack(source.stream().map(SourceExcerpt::frame).toList()),
+                map.get("label", String.class).orElse(defaultLabel),
+                text,
+                map.list("hint", String.class),
+                map.get("value", String.class).orElse(""),
+                map.list("log", String.class),
+                source,
+                readTrace(map),
+                map.get("repeat", String.class).orElse(""));
     }
 
     /** Reads the stored part of a finding. Its detail and its text values are not stored. */

@@ -64,7 +64,7 @@ public record Explanations(List<Explanation> ranked) {
 
         List<String> text = new ArrayList<>(firstError.text());
         text.addAll(1, flyIoNotes.stream().map(Explanation::title).toList());
-        shown.set(0, firstError.withText(text));
+        shown.set(0, copyOf(firstError, firstError.finding(), text));
         return shown;
     }
 
@@ -86,7 +86,9 @@ public record Explanations(List<Explanation> ranked) {
     /** Returns the errors and the warnings, all as warnings, for a test that counts as valid despite them. */
     public Explanations asWarnings() {
         List<Explanation> warnings =
-                problems().stream().map(problem -> problem.with(problem.finding().with(Severity.WARNING))).toList();
+                problems().stream()
+                        .map(problem -> copyOf(problem, problem.finding().with(Severity.WARNING), problem.text()))
+                        .toList();
         return new Explanations(warnings);
     }
 
@@ -98,6 +100,32 @@ public record Explanations(List<Explanation> ranked) {
     /** Returns the commands that show the warnings of randomized runs, in the order of {@link #warning}. */
     public List<String> warningCommands() {
         return with(Severity.WARNING).stream().map(Explanation::repeat).filter(command -> !command.isEmpty()).toList();
+    }
+
+    /** Returns the explanations without those of this code. */
+    public Explanations without(Code code) {
+        return new Explanations(select(finding -> !finding.is(code)));
+    }
+
+    /** Returns the explanations without references to operations and messages, which only a stored run can resolve. */
+    public Explanations ofUnstoredRun() {
+        return new Explanations(
+                ranked.stream()
+                        .map(each -> copyOf(each, each.finding().withEvidence(List.of(), List.of()), each.text()))
+                        .toList());
+    }
+
+    private static Explanation copyOf(Explanation old, Finding finding, List<String> text) {
+        return new Explanation(
+                finding,
+                old.label(),
+                text,
+                old.hint(),
+                old.value(),
+                old.log(),
+                old.source(),
+                old.trace(),
+                old.repeat());
     }
 
     private List<Explanation> select(Predicate<Finding> condition) {

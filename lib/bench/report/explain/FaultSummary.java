@@ -81,7 +81,7 @@ public final class FaultSummary {
     }
 
     /** All faults, one line each, without partitions that separated nothing. */
-    static List<String> lines(RunIndex run) {
+    public static List<String> lines(RunIndex run) {
         List<String> nodes = run.nodes();
         return run.faults().stream()
                 .filter(fault -> !(fault.event().target() instanceof Partition cut && cut.isEmpty()))

@@ -1,12 +1,14 @@
 package bench.report.explain;
 
 import module java.base;
+
 import bench.base.io.Paragraph;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.finding.Finding;
+import bench.report.explain.trace.Trace;
 import bench.run.log.LoggedNodeErrors;
 import bench.run.result.Figures;
 import bench.run.storage.Store;
@@ -25,8 +27,10 @@ import bench.run.storage.Store;
  *
  * <p>A line is left out if one of its placeholders has no value. So the second sentence here appears only if the
  * finding has several nodes.
+ *
+ * @param values the values for the placeholders, apart from those that derive from the finding's fields
  */
-public record FindingText(Finding finding) {
+public record FindingText(Finding finding, Map<String, Object> values) {
 
     /** Matches a placeholder with an optional style, such as {@code {node}} or {@code {reason|brief}}. */
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(?<name>[\\w-]+)\\|?(?<style>\\w*)}");
@@ -66,10 +70,15 @@ public record FindingText(Finding finding) {
 
     /** Explains a finding whose code has a template. */
     public static Explanation of(Finding finding) {
-        return new FindingText(finding).render(TEMPLATES_BY_CODE.get(finding.code()));
+        return ofOtherRun(finding, "");
     }
 
-    private Explanation render(Template template) {
+    /** Explains a finding of a run that the test does not show. The command repeats that run. */
+    public static Explanation ofOtherRun(Finding finding, String command) {
+        return new FindingText(finding, finding.textValues()).render(TEMPLATES_BY_CODE.get(finding.code()), command);
+    }
+
+    private Explanation render(Template template, String repeatCommand) {
         List<String> textLines = new ArrayList<>();
         List<String> adviceLines = new ArrayList<>();
         for (String line : template.lines) {
@@ -84,11 +93,12 @@ public record FindingText(Finding finding) {
         List<String> text = filledText.isEmpty() ? List.of(finding.code()) : filledText;
         List<String> filledLabel = fill(template.label);
         String label = filledLabel.isEmpty() ? text.getFirst() : filledLabel.getFirst();
-        return new Explanation(finding, label, text, fill(adviceLines));
+        return new Explanation(
+                finding, label, text, fill(adviceLines), "", List.of(), List.of(), Trace.NONE, repeatCommand);
     }
 
     /** Fills in the lines that have all their values, and drops the others. A value may span several lines. */
-    private List<String> fill(List<String> lines) {
+    public List<String> fill(List<String> lines) {
         return lines.stream().filter(this::hasAllValues).map(this::fillLine).flatMap(String::lines).toList();
     }
 
@@ -121,7 +131,7 @@ public record FindingText(Finding finding) {
             case "times" -> Nouns.times(finding.count());
             case "at" -> places.isEmpty() ? "" : " at " + places.getFirst();
             case "lines" -> Printable.text(String.join(" and ", places));
-            default -> finding.textValues().get(name);
+            default -> values.get(name);
         };
     }
 

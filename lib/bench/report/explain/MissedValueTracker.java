@@ -1,7 +1,8 @@
 package bench.report.explain;
 
 import module java.base;
-import bench.finding.Finding;
+
+import bench.check.Violation;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Header;
@@ -35,11 +36,10 @@ public final class MissedValueTracker implements Journal {
         this.nodes = run.nodes();
     }
 
-    /** Returns a tracker if the finding is that a read has missed a value. The caller must give it the run's events. */
-    public static Optional<MissedValueTracker> forFinding(Finding finding, Run run) {
-        return finding.detail(ViolationDetail.class)
-                .flatMap(detail -> MissedValue.find(detail.violation(), run))
-                .map(missed -> new MissedValueTracker(missed, run));
+    /** Returns how far a value got, if the violation is that a read has missed it. */
+    static Optional<Progress> progressOf(Violation violation, Run run) {
+        return MissedValue.find(violation, run)
+                .flatMap(missed -> run.replay(new MissedValueTracker(missed, run)).progress());
     }
 
     /** Returns the furthest point that the value has reached. Empty if that does not explain why it was missed. */

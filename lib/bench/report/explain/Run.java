@@ -1,13 +1,13 @@
 package bench.report.explain;
 
 import module java.base;
+
 import bench.base.Lazy;
 import bench.base.text.Times;
 import bench.check.DurabilityChecker;
 import bench.check.KeyAccess;
 import bench.check.Violation;
 import bench.check.Violation.Clients;
-import bench.history.Cause;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
@@ -18,7 +18,6 @@ import bench.net.Message;
 import bench.report.cost.Profiler;
 import bench.report.cost.ValuePropagation;
 import bench.report.index.LinkedMessage;
-import bench.report.index.Moment;
 import bench.report.index.RunIndex;
 import bench.run.log.LoggedNodeErrors;
 import bench.run.log.LostReplies;
@@ -82,28 +81,6 @@ public final class Run {
 
     public LostReplies replies() {
         return replies.get();
-    }
-
-    /**
-     * When messages with data could first have told each node of an operation, had the network lost none of them.
-     *
-     * @param ignored the arrivals that have told nothing
-     */
-    public Map<String, Long> reach(Op begin, long untilNanos, Set<Cause> ignored) {
-        Map<String, Long> since = new HashMap<>(Collections.singletonMap(nodeOf(begin), begin.time()));
-        Map<Moment, LinkedMessage> byEnd = new TreeMap<>(Comparator.comparingLong(Moment::position));
-        for (LinkedMessage message : index.messages()) {
-            if (message.header().hasPayload() && !Message.isClient(message.dest())
-                    && !ignored.contains(new Cause.Arrival(message.id()))) {
-                message.arrival().or(message::loss).ifPresent(end -> byEnd.put(end, message));
-            }
-        }
-        byEnd.forEach((end, message) -> {
-            if (since.getOrDefault(message.src(), Long.MAX_VALUE) <= message.nanos() && end.nanos() <= untilNanos) {
-                since.putIfAbsent(message.dest(), end.nanos());
-            }
-        });
-        return since;
     }
 
     public List<String> nodes() {

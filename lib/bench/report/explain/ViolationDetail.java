@@ -1,10 +1,11 @@
 package bench.report.explain;
 
 import module java.base;
-import bench.check.Verdict;
+
 import bench.check.Violation;
 import bench.finding.Detail;
 import bench.history.Op;
+import bench.report.cost.Route;
 
 /**
  * The detail of a finding that comes from a checker: the violation, and what the rest of the run shows about it. The
@@ -12,26 +13,25 @@ import bench.history.Op;
  *
  * @param failedOp            the last operation of the proof, if it ended with an error; empty for a wrong answer
  * @param retries             the request that a node kept retrying until that operation timed out, if any
+ * @param refusedCommit       the commit of an old offset whose refusal has failed a Kafka poll, if any
  * @param needsOtherNodes     whether a value had to travel between nodes for the operations of the proof to be correct
- * @param workloadVerdict     the verdict of the workload's own checker. An explanation may cite it to call the other
- *                            operations correct. Empty if there is none, or if a safety violation forbids that claim
- * @param isFirstLatencyLimit whether this is the run's first exceeded limit on latency, whose explanation follows a
- *                            slow value
- * @param isStaleRead         whether a wrong number would have been correct with the newest values of a key-value
- *                            store. Only the first finding of a run is checked for that
- * @param hasAdvice           whether the explanation names the mistake behind the violation, and says what to change
- * @param missedValueProgress how far a value got that a read has missed. Only a finding with a trace has this
+ * @param missedValueProgress how far a value got, if the violation is that a read has missed it
+ * @param isStaleRead         whether a wrong total would have been correct with the newest values of a key-value store
+ * @param areAnswersCorrect   whether neither the workload's checker nor that of safety has found anything wrong
+ * @param isFirstLatencyLimit whether this is the run's first exceeded limit on latency
+ * @param slowRoute           for that limit, the way of a value that shows the latency, if one can be followed
  */
 public record ViolationDetail(
         Violation violation,
         Optional<Op> failedOp,
         Optional<Retries> retries,
+        Optional<RefusedCommit> refusedCommit,
         boolean needsOtherNodes,
-        Optional<Verdict> workloadVerdict,
-        boolean isFirstLatencyLimit,
+        Optional<MissedValue.Progress> missedValueProgress,
         boolean isStaleRead,
-        boolean hasAdvice,
-        Optional<MissedValue.Progress> missedValueProgress)
+        boolean areAnswersCorrect,
+        boolean isFirstLatencyLimit,
+        Optional<Route> slowRoute)
         implements Detail {
 
     /**
@@ -42,30 +42,9 @@ public record ViolationDetail(
         return failedOp.isPresent() || needsOtherNodes;
     }
 
-    /** Returns this detail with {@link #isStaleRead} set. */
-    ViolationDetail asStaleRead() {
-        return with(/* isStale= */ true, hasAdvice, missedValueProgress);
-    }
-
-    /** Returns this detail with {@link #hasAdvice} set. */
-    public ViolationDetail asAdvised() {
-        return with(isStaleRead, /* isAdvised= */ true, missedValueProgress);
-    }
-
-    ViolationDetail withMissedValueProgress(MissedValue.Progress progress) {
-        return with(isStaleRead, hasAdvice, Optional.of(progress));
-    }
-
-    private ViolationDetail with(boolean isStale, boolean isAdvised, Optional<MissedValue.Progress> progress) {
-        return new ViolationDetail(
-                violation,
-                failedOp,
-                retries,
-                needsOtherNodes,
-                workloadVerdict,
-                isFirstLatencyLimit,
-                isStale,
-                isAdvised,
-                progress);
+    /** Whether a read has missed a value although that value had reached its node. */
+    public boolean hasMissedValueArrived() {
+        return missedValueProgress.isPresent()
+                && missedValueProgress.get().compareTo(MissedValue.Progress.ARRIVED) <= 0;
     }
 }

@@ -1,11 +1,16 @@
 package bench.report.explain;
 
 import module java.base;
+
 import bench.check.Requirement;
+import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.finding.Finding;
 import bench.history.Op;
+import bench.history.format.Json;
+import bench.report.cost.Route;
+import bench.report.explain.trace.Tracer;
 import bench.run.result.Judge;
 
 /**
@@ -14,13 +19,13 @@ import bench.run.result.Judge;
  *
  * @param verdicts the verdicts by the names of their checkers
  */
-record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
+public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
 
     /** The anomalies of a Kafka message that was acknowledged, but that polls have not returned. */
     private static final Set<String> MISSED_MESSAGE_ANOMALIES = Set.of("unseen", "lost-write");
 
     /** Returns a finding for each violation that is reported, the most informative first. */
-    List<Finding> create() {
+    public List<Finding> create() {
         List<Violation> reported = new ViolationSelector(run, verdicts).select();
         Violation firstLatencyLimit =
                 reported.stream().filter(ViolationFindings::isLatencyLimit).findFirst().orElse(null);
@@ -44,40 +49,74 @@ record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
 
         boolean endsWithError = !proof.isEmpty() && proof.getLast().error() != null;
         Optional<Op> failed = endsWithError ? Optional.of(proof.getLast()) : Optional.empty();
-        Optional<Retries> retries = failed.flatMap(end -> Retries.findForTimedOut(end, run));
-        boolean isHang = endsWithError && run.wasStuck(proof.getLast());
-
-        boolean needsOthers = needsOtherNodes(violation, proof, nodes);
-        Optional<Verdict> citable = citableVerdict(isFirstLatencyLimit);
-        boolean isStaleRead = false; // only the run's first finding is checked for that, once it is known
+        Optional<Route> slowRoute =
+                isFirstLatencyLimit && !run.index.isEmpty() ? exampleOfLatency(violation) : Optional.empty();
         ViolationDetail detail =
                 new ViolationDetail(
                         violation,
                         failed,
-                        retries,
-                        needsOthers,
-                        citable,
+                        failed.flatMap(end -> Retries.findForTimedOut(end, run)),
+                        RefusedCommit.behind(violation, failed, run),
+                        needsOtherNodes(violation, proof, nodes),
+                        MissedValueTracker.progressOf(violation, run),
+                        isStaleRead(violation),
+                        areAnswersCorrect(),
                         isFirstLatencyLimit,
-                        isStaleRead,
-                        /* hasAdvice= */ false,
-                        /* missedValueProgress= */ Optional.empty());
+                        slowRoute);
 
+        boolean isHang = endsWithError && run.wasStuck(proof.getLast());
         Finding.Kind kind = isHang ? Finding.Kind.HANG : Finding.Kind.VIOLATION;
+        List<Op> tracedOperations = slowRoute.isPresent() ? additionOf(slowRoute.get()) : proof;
         return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR)
                 .with(detail)
                 .at(nodes, proof.stream().mapToLong(Op::time).max())
-                .withEvidence(proof.stream().map(Op::index).toList(), violation.messages());
+                .withEvidence(tracedOperations.stream().map(Op::index).toList(), messagesOf(violation, slowRoute));
+    }
+
+    /** Returns the route of a typical value if the median latency exceeds its limit, and otherwise of a slow one. */
+    private Optional<Route> exampleOfLatency(Violation limit) {
+        boolean isMedian = limit.values().contains(Judge.MEDIAN);
+        return isMedian ? run.spread().medianRoute() : run.spread().slowestCompleteRoute();
+    }
+
+    /** Returns the operation that has brought a route's value into the cluster. */
+    private List<Op> additionOf(Route route) {
+        return run.history.invocations().filter(op -> route.value().equals(Json.write(op.value()))).limit(1).toList();
     }
 
     /**
-     * Returns the verdict of the workload's checker, if an explanation may cite it to call the answers correct. That
-     * claim would mislead if the run has a safety violation. In such a run, only the first exceeded latency limit gets
-     * the verdict.
+     * Returns the messages that prove a violation. For a slow value, these are its hops. For a lost value, they are the
+     * attempts to bring it to the node whose read lacks it: the first one, and the one that succeeded or else the last.
      */
-    private Optional<Verdict> citableVerdict(boolean isFirstLatencyLimit) {
+    private List<Long> messagesOf(Violation violation, Optional<Route> slowRoute) {
+        if (slowRoute.isPresent()) {
+            return slowRoute.get().hops().stream().map(Route.Hop::message).toList();
+        }
+        if (violation.anomaly().equals("lost") && !run.index.isEmpty()) {
+            Op read = violation.operations().getLast();
+            return run.spread().deliveryAttemptIds(violation.values().getFirst(), run.nodeOf(read), read.time());
+        }
+        return violation.messages();
+    }
+
+    /**
+     * Whether outdated values from a key-value store account for the whole error of a counter's total. For example, the
+     * total is too low by 3, and the node has read 5 from a key that already held 8.
+     */
+    private boolean isStaleRead(Violation violation) {
+        if (!violation.anomaly().equals("wrong-total")) {
+            return false;
+        }
+        Long actualTotal = (Long) violation.values().getFirst();
+        Object expectedTotal = violation.values().getLast();
+        return expectedTotal.equals(actualTotal + Tracer.staleShortfall(run, violation.operations()));
+    }
+
+    private boolean areAnswersCorrect() {
         Verdict safety = verdicts.get(Requirement.SAFETY.toString());
+        Verdict workload = verdicts.get("workload");
         boolean isSafe = safety == null || safety.violations().isEmpty();
-        return isSafe || isFirstLatencyLimit ? Optional.ofNullable(verdicts.get("workload")) : Optional.empty();
+        return isSafe && workload != null && workload.valid() == Status.VALID;
     }
 
     /** Returns the operations that prove a violation. For a missed Kafka message, this adds the poll that missed it. */

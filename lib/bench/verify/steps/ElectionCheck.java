@@ -1,11 +1,11 @@
 package bench.verify.steps;
 
 import module java.base;
+
 import bench.finding.Code;
 import bench.report.RunReport;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
-import bench.report.explain.FindingText;
 import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 import bench.verify.TestResult;
@@ -77,19 +77,14 @@ final class ElectionCheck {
             return Optional.empty();
         }
 
-        RunReport report = runs.reporter.explain(failure.violation().map(repeated::failedOnlyBy).orElse(repeated));
-        List<Explanation> findings = new ArrayList<>(report.findings().ranked());
-        findings.set(0, findings.getFirst().withMoreLines(checklist.lines()));
-        findings.removeIf(explanation -> explanation.finding().is(Code.NEEDLESS_ELECTIONS)); // the checklist says so
-        return Optional.of(report.with(new Explanations(findings)));
+        RunResult judged = failure.violation().map(repeated::failedOnlyBy).orElse(repeated);
+        RunReport report = runs.reporter.explainer.explainWithRemarks(judged, checklist.lines());
+        return Optional.of(report.with(report.findings().without(Code.NEEDLESS_ELECTIONS))); // the checklist says so
     }
 
     /** Adds a finding that says which part of Raft to write next, with the checklist below its first line. */
     private static RunReport withNextStage(RunReport unfinished, ElectionChecklist checklist) {
-        Explanation nextStage = FindingText.of(checklist.nextStage());
-        List<String> text = new ArrayList<>(nextStage.text());
-        text.addAll(1, checklist.lines());
-        Explanations advice = new Explanations(List.of(nextStage.withText(text)));
+        Explanations advice = Explanations.of(List.of(checklist.nextStage()));
         return unfinished.with(advice.mergedWith(unfinished.findings()));
     }
 }

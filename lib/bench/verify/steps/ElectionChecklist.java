@@ -66,12 +66,13 @@ final class ElectionChecklist {
     }
 
     /**
-     * Returns the finding that tells the author what to do next, for when no item has failed. Exactly one of its four
+     * Returns the finding that tells the author what to do next, for when no item has failed. Exactly one of its last four
      * values is set, and selects the sentences in {@code findings.txt}.
      */
     Finding nextStage() {
         boolean isComplete = results.size() == Item.values().length;
         return Finding.of(Code.RAFT_UNFINISHED)
+                .with("checklist", String.join("\n", lines()))
                 .with("unread", unreadFields)
                 .with("incomplete", !isComplete && unreadFields.isEmpty())
                 .with("winner", isComplete ? silentWinner.orElse("") : "")

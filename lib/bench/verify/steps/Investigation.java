@@ -82,7 +82,7 @@ public final class Investigation {
 
     /** Simulates, explains and stores the run that the plan's options describe. */
     public RunReport storeRun() throws IOException, InterruptedException {
-        RunReport report = runs.reporter.explain(runs.simulate(spec.options())).storeResults();
+        RunReport report = runs.reporter.explainer.explain(runs.simulate(spec.options())).storeResults();
         runs.reporter.writeHtmlReport(report);
         return report;
     }
@@ -161,7 +161,7 @@ public final class Investigation {
             replay = withNoteOnSizes(replay, smallest);
         }
 
-        RunReport report = runs.reporter.explainShrunk(original, replay).storeResults();
+        RunReport report = runs.reporter.explainer.explainShrunk(original, replay).storeResults();
         return new Counterexample(
                 original,
                 smallest.shrunk,

@@ -61,7 +61,7 @@ final class OtherRunWarnings {
         List<RunFinding> found = state.search().swarm().map(SwarmResult::runFindings).orElse(List.of());
         return found.stream()
                 .filter(RunFinding::isWarning)
-                .map(warning -> FindingText.of(warning.finding()).withRepeat(spec.commandFor(warning.shownBy())))
+                .map(warning -> FindingText.ofOtherRun(warning.finding(), spec.commandFor(warning.shownBy())))
                 .toList();
     }
 

@@ -97,14 +97,11 @@ record QuietCheck(TestRuns runs) {
         Set<String> knownCodes = new HashSet<>();
         otherRuns.findings().problems().forEach(problem -> knownCodes.add(problem.finding().code()));
 
-        List<Explanation> warnings = new ArrayList<>();
-        for (Explanation warning : quietRun.findings().asWarnings().ranked()) {
-            if (!knownCodes.contains(warning.finding().code())) {
-                // The quiet run is not stored, so its operations and messages cannot be referred to.
-                warnings.add(warning.withOperations(List.of()).withMessages(List.of()));
-            }
-        }
-        return new Explanations(warnings);
+        List<Explanation> warnings =
+                quietRun.findings().asWarnings().ranked().stream()
+                        .filter(warning -> !knownCodes.contains(warning.finding().code()))
+                        .toList();
+        return new Explanations(warnings).ofUnstoredRun();
     }
 
     /**

@@ -63,7 +63,7 @@ public final class TestRuns {
         this.plan = plan;
         this.listener = listener;
         this.parity = parity;
-        this.reporter = new RunReporter(engines, plan.request(), this::reportFinding);
+        this.reporter = new RunReporter(engines, plan.request(), plan.spec().level(), this::reportFinding);
     }
 
     // ---- making runs ----
@@ -92,7 +92,7 @@ public final class TestRuns {
                 var _ = context.activities().begin("running the quiet run")) {
             RunResult run = engine.run(request, scratch.path(), (_, event) -> watchForStart(event));
             reportFallbacks(engine, request);
-            return RunReport.of(run, plan.request(), context);
+            return reporter.explainer.explainOfficial(run, /* isReplayed= */ false);
         }
     }
 
@@ -176,8 +176,7 @@ public final class TestRuns {
     private TestResult show(Engine engine, RunResult run) throws IOException {
         listener.on(new TestEvent.Explaining(run));
         boolean getsShrunk = engine.isRepeatable() && Counterexample.shouldShrink(plan.spec(), run);
-        Optional<String> level = run.test().isQuietRun() ? Optional.empty() : plan.spec().level();
-        RunReport report = explain(engine, run, getsShrunk).withLevel(level).storeResults();
+        RunReport report = explain(engine, run, getsShrunk).storeResults();
 
         boolean precedesSearch =
                 engine.isRepeatable() && run.ending() == Status.VALID && plan.hasStep(Step.Kind.SEARCH);
@@ -205,10 +204,7 @@ public final class TestRuns {
     private RunReport explain(Engine engine, RunResult run, boolean getsShrunk) throws IOException {
         boolean isReplaced = getsShrunk || plan.spec().testsElectionsAfter(run);
         boolean isSeen = !isReplaced || plan.request().has(RunFlag.JSON_RESULT);
-        if (engine.isRepeatable() && isSeen) {
-            return reporter.withTraceOfPassingScenario(reporter.explain(run));
-        }
-        return reporter.explainWithoutReplay(run);
+        return reporter.explainer.explainOfficial(run, engine.isRepeatable() && isSeen);
     }
 
     // ---- informing the listener ----

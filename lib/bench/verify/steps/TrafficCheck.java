@@ -58,7 +58,7 @@ record TrafficCheck(TestRuns runs) {
         }
 
         RunResult faultless = runs.simulate(options.withoutFaults());
-        RunReport report = runs.reporter.store(runs.reporter.explain(faultless));
+        RunReport report = runs.reporter.store(runs.reporter.explainer.explain(faultless));
         if (!faultless.isRunaway()) {
             return Optional.empty();
         }

@@ -143,6 +143,6 @@ node.send("n9", request); return null;                           | had stopped r
     private static List<Explanation> tell(Scripts.Run run, List<Consumer<Journal>> events) {
         Explainer explainer =
                 new Explainer(run.outcome().history(), journal -> events.forEach(event -> event.accept(journal)));
-        return explainer.tell(run.verdicts()).stream().map(explainer.stories()::trace).toList();
+        return explainer.tell(run.verdicts()).stream().map(Explanation::finding).map(explainer::traced).toList();
     }
 }

@@ -1,11 +1,11 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+
 import bench.base.Context;
 import bench.program.Program;
 import bench.program.java.Build;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
 import bench.run.log.SourceLocation;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,7 +52,7 @@ class JvmSourcesTest {
                                 List.of("-cp", folder.resolve("app/classes").toString(), "Main")),
                         context);
         return Stream.of(logs)
-                .flatMap(log -> SourceAnnotator.quoteLoggedStack(SourceLocation.stackIn(log), files).stream())
+                .flatMap(log -> files.quoteLoggedStack(SourceLocation.stackIn(log)).stream())
                 .map(SourceExcerpt::file)
                 .toList();
     }

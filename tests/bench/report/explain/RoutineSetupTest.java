@@ -69,8 +69,8 @@ class RoutineSetupTest {
 
     private ExplanationLayout layout() {
         Trace trace = new Trace(steps, steps.size(), Trace.Extent.WHOLE, code, Map.of(), Trace.Coverage.SENDS);
-        Explanation failure = new Explanation(Finding.of(Code.FAILED_TEST), "label", List.of("title"), List.of());
-        return ExplanationLayout.ofFailureInBrief(failure.with(trace));
+        Explanation failure = Explainer.madeUp(Finding.of(Code.FAILED_TEST), "title", List.of(), trace);
+        return ExplanationLayout.ofFailureInBrief(failure);
     }
 
     private List<String> stepRows() {

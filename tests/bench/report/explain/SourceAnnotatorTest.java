@@ -1,7 +1,10 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+
 import bench.engine.replay.RecordedStacks;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.finding.Frame;
 import bench.finding.NodeError.Type;
 import bench.history.Cause;
@@ -11,7 +14,6 @@ import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 import bench.node.stack.ThreadState.LockHolder;
 import bench.program.Program;
-import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
@@ -56,15 +58,11 @@ class SourceAnnotatorTest {
 
     /** The excerpts of an explanation whose decisive message is the first. */
     private List<SourceExcerpt> excerpts() {
-        return excerpts(Explainer.madeUp(List.of("Wrong."), List.of(), List.of()).withMessages(List.of(0L)));
-    }
-
-    private List<SourceExcerpt> excerpts(Explanation story) {
+        Finding finding = Finding.of(Code.FAILED_TEST).withEvidence(List.of(), List.of(0L));
         Consumer<Journal> replay = journal -> events.forEach(event -> journal.record(0, event));
         SourceFiles files = SourceFiles.of(new Program.Executable(file, List.of()), Contexts.in(folder));
-        return new SourceAnnotator(replay, new RunIndex(replay, Journal.NOBODY), stacks, files, _ -> Trace.NONE)
-                .annotate(story)
-                .source();
+        return new SourceAnnotator(replay, new RunIndex(replay, Journal.NOBODY), stacks, files)
+                .chooseExcerpts(finding, List.of(), Trace.NONE);
     }
 
     private List<String> sentences() {

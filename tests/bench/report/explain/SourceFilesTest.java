@@ -1,8 +1,8 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+
 import bench.finding.Frame;
-import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +17,7 @@ class SourceFilesTest {
     }
 
     private static String shownName(Path file, SourceFiles files) {
-        return SourceAnnotator.quoteLoggedStack(List.of(new Frame(file.toString(), 1)), files).getFirst().file();
+        return files.quoteLoggedStack(List.of(new Frame(file.toString(), 1))).getFirst().file();
     }
 
     @Test

@@ -1,6 +1,8 @@
 import module java.base;
+
 import bench.check.SetFull;
 import bench.history.History;
+import bench.report.explain.FaultSummary;
 import bench.report.explain.trace.print.ExplanationLayout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,13 +48,13 @@ class TellingTest {
         boolean isKnown = !question.group(1).equals("history");
         Explainer stories = new Explainer(history, isKnown ? run::replay : _ -> {});
         if (question.group(2) == null) {
-            return stories.stories().faults();
+            return FaultSummary.lines(stories.run().index);
         }
         return stories.tell(Map.of("workload", new SetFull("broadcast").check(history))).stream()
                 .flatMap(story ->
                         (switch (question.group(1)) {
                                     case "trace" ->
-                                            ExplanationLayout.unabridged(stories.stories().trace(story))
+                                            ExplanationLayout.unabridged(stories.traced(story.finding()))
                                                     .table(100)
                                                     .rows();
                                     case "clues" ->

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+
 import bench.check.raft.RaftTable;
+import bench.finding.Finding;
 import bench.finding.Frame;
 import bench.report.StoredRun;
 import bench.report.cost.Profile;
@@ -144,9 +146,10 @@ class ReportBrowserTest {
     @Test
     void theSourceStandsBesideTheMarkedMessageAndStaysText() throws IOException {
         String code = "send(peer, \"</script><img src=x onerror=document.title='taken'>\")";
-        Explanation story = Explainer.madeUp(List.of("7 is lost", "n0 sent it once."), List.of(), List.of())
-                .withMessages(List.of(1L)).withSource(List.of(new SourceExcerpt("n0 sent it at a.py:10.", "a.py",
-                        10, 9, List.of("for peer in peers:", code), List.of(1L), List.of())));
+        Finding lost = Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR);
+        Explanation story = Explainer.madeUp(lost.withEvidence(List.of(), List.of(1L)), "7 is lost",
+                List.of(new SourceExcerpt("n0 sent it at a.py:10.", "a.py", 10, 9, List.of("for peer in peers:", code),
+                        List.of(1L), List.of())), Trace.NONE);
         open("hello", new Report("broadcast", Optional.empty(), ReportSample.results(),
                 new Explanations(List.of(story))));
         assertEquals("n0 sent it at a.py:10.", text(".story .source figcaption span"));
@@ -424,7 +427,8 @@ class ReportBrowserTest {
     }
 
     private void open(Trace trace) throws IOException {
-        Explanation story = Explainer.madeUp(List.of("7 is lost"), List.of(), List.of()).withValue("7").with(trace);
+        Explanation story = new Explanation(Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR),
+                "7 is lost", List.of("7 is lost"), List.of(), "7", List.of(), List.of(), trace, "");
         open("hello", new Report("broadcast", Optional.empty(), ReportSample.results(),
                 new Explanations(List.of(story))));
     }

@@ -1,8 +1,10 @@
 package bench.cli.print.series;
 
 import module java.base;
+
 import bench.base.Context;
 import bench.base.text.Printable;
+import bench.check.Stats;
 import bench.check.Status;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -10,7 +12,6 @@ import bench.report.StoredRun;
 import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.FindingText;
-import bench.report.explain.StarvationNote;
 import bench.search.seeds.Tally;
 
 /**
@@ -64,16 +65,14 @@ record SweepNotePrinter(Context context, Tally tally, Map<Long, Path> storedRuns
         }
     }
 
-    /** Prints the note of the first stored run that shows starvation: every request of one kind fell into a fault. */
+    /** Explains the first stored run in which a kind of request never succeeded, because faults alone can do that. */
     private void printStarvation() {
         for (long seed : new TreeSet<>(storedRunsBySeed.keySet())) {
-            for (Explanation error : readErrors(storedRunsBySeed.get(seed))) {
-                List<String> note = StarvationNote.linesIn(error);
-                if (!note.isEmpty()) {
-                    context.out().println("Note        " + error.title() + seedSuffix(tally, seed));
-                    note.forEach(line -> context.out().println("            " + line));
-                    return;
-                }
+            Optional<Explanation> error = readErrors(storedRunsBySeed.get(seed)).stream().findFirst();
+            if (error.isPresent() && error.get().finding().code().equals(Stats.NEVER_SUCCEEDED)) {
+                context.out().println("Note        " + Printable.text(error.get().title()) + seedSuffix(tally, seed));
+                error.get().lines().forEach(line -> context.out().println("            " + Printable.text(line)));
+                return;
             }
         }
     }

@@ -64,7 +64,7 @@ record CrashEvidence(
         return isExplainedByLog ? logged : Optional.of(exitedAt(failure.node(), exitNanos()));
     }
 
-    static Crash crashLoggedAt(String node, long nanos) {
+    private static Crash crashLoggedAt(String node, long nanos) {
         return new Crash(node, nanos, true);
     }
 

@@ -1,10 +1,12 @@
 package bench.report.explain.log;
 
 import module java.base;
+
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.finding.Finding;
+import bench.finding.Frame;
 import bench.finding.NodeError;
 import bench.history.Event;
 import bench.history.Thrown;
@@ -17,6 +19,7 @@ import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Crash;
 import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;
+import bench.report.explain.trace.Trace;
 import bench.run.log.LoggedNodeErrors;
 import bench.run.log.SourceLocation;
 
@@ -24,10 +27,7 @@ import bench.run.log.SourceLocation;
  * Explains why a node has aborted a run, for example by crashing or by not answering {@code init}. The evidence is the
  * exception in the node's log, and the last message that the node received.
  */
-public final class CrashExplainer {
-
-    /** The beginning of the hint that names the line at which the node failed. */
-    private static final String LINE_HINT_PREFIX = "Begin with line ";
+public final class CrashExplainer implements Abort {
 
     /** The limit for the list of other nodes that have crashed, which keeps the sentence short in a large cluster. */
     private static final int MAX_NAMED_NODES = 2;
@@ -35,56 +35,47 @@ public final class CrashExplainer {
     private final NodeFailure failure;
     private final RunIndex index;
     private final CrashEvidence evidence;
-
-    private CrashExplainer(NodeFailure failure, RunIndex index, CrashEvidence evidence) {
-        this.failure = failure;
-        this.index = index;
-        this.evidence = evidence;
-    }
+    private final String wholeLog;
+    private final Optional<String> startHint;
 
     /**
-     * Explains how a node has aborted a run.
-     *
-     * @param log the last lines of the node's log
+     * @param log       the end of the node's log
+     * @param startHint what is wrong with how the program was started, if that is known. It replaces any other hint
      */
-    public static Explanation explainFailure(NodeFailure failure, Run run, List<String> log) {
-        if (failure.isExcessiveTraffic()) {
-            return RunawayExplainer.explain(failure, run);
-        }
-        return new CrashExplainer(failure, run.index, CrashEvidence.gather(failure, run)).explain(log);
-    }
-
-    /** Adds the code at which a node has crashed. The code replaces the hint that only names its line. */
-    public static Explanation withCode(Explanation explanation, List<SourceExcerpt> code) {
-        List<String> hint =
-                explanation.hint().stream()
-                        .filter(line -> code.isEmpty() || !line.startsWith(LINE_HINT_PREFIX))
-                        .toList();
-        return explanation.withSource(code).withHint(hint);
+    public CrashExplainer(NodeFailure failure, Run run, String log, Optional<String> startHint) {
+        this.failure = failure;
+        this.index = run.index;
+        this.evidence = CrashEvidence.gather(failure, run);
+        this.wholeLog = log;
+        this.startHint = startHint;
     }
 
     /** Whether the node has ended by itself. */
-    public static boolean hasExited(NodeFailure failure) {
+    static boolean hasExited(NodeFailure failure) {
         return failure.kind() == NodeFailure.Kind.CRASH;
     }
 
-    /** Returns when a node threw or exited, if that is what a finding reports. A trace shows this moment. */
-    public static Optional<Crash> crashOf(Finding finding, Run run) {
-        if (finding.detail() instanceof NodeFailure failure) {
-            boolean mayHaveThrown = hasExited(failure) || failure.kind() == NodeFailure.Kind.PROTOCOL;
-            return mayHaveThrown ? CrashEvidence.gather(failure, run).crash() : Optional.empty();
+    @Override
+    public Finding finding() {
+        List<Frame> stack = new ArrayList<>(evidence.stack());
+        if (hasExited(failure)) {
+            stack.addAll(LastWords.stackFrames(wholeLog)); // an exception keeps only the frames logged next to it
         }
-        boolean isLogged = finding.kind() == Finding.Kind.EXCEPTION || finding.kind() == Finding.Kind.MISUSE;
-        if (!isLogged || finding.nanos().isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(CrashEvidence.crashLoggedAt(finding.nodes().getFirst(), finding.nanos().getAsLong()));
+        List<Long> lastMessage = evidence.lastReceived().map(LinkedMessage::id).stream().toList();
+        return failure.toFinding().withStack(stack).withEvidence(List.of(), lastMessage);
+    }
+
+    @Override
+    public Optional<Crash> crash() {
+        boolean mayHaveThrown = hasExited(failure) || failure.kind() == NodeFailure.Kind.PROTOCOL;
+        return mayHaveThrown ? evidence.crash() : Optional.empty();
     }
 
     /** Says what has happened, which message came last, and which other nodes have crashed. */
-    private Explanation explain(List<String> log) {
+    @Override
+    public Explanation explain(List<SourceExcerpt> code) {
+        List<String> log = LastWords.linesToShow(wholeLog);
         boolean hasCrashed = evidence.crashNanos().isPresent() && hasExited(failure);
-        Optional<LinkedMessage> last = evidence.lastReceived();
         List<String> otherCrashedNodes =
                 index.nodeChanges(Event.State.CRASHED).stream()
                         .map(change -> change.event().node())
@@ -92,14 +83,15 @@ public final class CrashExplainer {
                         .toList();
 
         List<String> text = new ArrayList<>(describeFailure(log, hasCrashed));
-        last.ifPresent(received -> text.add(describeLastMessage(received, hasCrashed)));
+        evidence.lastReceived().ifPresent(received -> text.add(describeLastMessage(received, hasCrashed)));
         if (hasCrashed && !otherCrashedNodes.isEmpty()) {
             text.add("%s crashed, too.".formatted(Nouns.list(otherCrashedNodes, MAX_NAMED_NODES)));
         }
 
-        Finding finding = failure.toFinding().withStack(evidence.stack());
-        List<Long> messages = last.isPresent() ? List.of(last.get().id()) : List.of();
-        return new Explanation(finding, text.getFirst(), text, hints(log)).withLog(log).withMessages(messages);
+        List<String> hints = startHint.isPresent() ? List.of(startHint.get()) : hints(log, code);
+        boolean quotesFrame = hasExited(failure) && !code.isEmpty();
+        List<String> shownLog = quotesFrame ? LastWords.linesToShowWithFrame(wholeLog, code.getFirst().frame()) : log;
+        return new Explanation(finding(), text.getFirst(), text, hints, "", shownLog, code, Trace.NONE, "");
     }
 
     /** Returns the title, and possibly a second sentence, from the best evidence that there is. */
@@ -163,16 +155,16 @@ public final class CrashExplainer {
         return "%s came from %s at %s: %s".formatted(subject, sender, Times.seconds(nanos), body);
     }
 
-    /** Returns the known cause of the logged error, and the source line at which the node failed, as far as known. */
-    private List<String> hints(List<String> log) {
+    /** Returns the known cause of the logged error, and the line at which the node failed unless its code is shown. */
+    private List<String> hints(List<String> log, List<SourceExcerpt> code) {
         String logText = String.join("\n", log);
         List<String> hints = new ArrayList<>();
         LoggedNodeErrors.cause(logText).ifPresent(hints::add);
 
         Optional<SourceLocation> location =
                 SourceLocation.innermostIn(logText).or(() -> SourceLocation.innermostIn(failure.reason()));
-        if (location.isPresent()) {
-            String format = LINE_HINT_PREFIX + "%d of %s: that is where it failed.";
+        if (location.isPresent() && code.isEmpty()) {
+            String format = "Begin with line %d of %s: that is where it failed.";
             hints.add(format.formatted(location.get().line(), location.get().file()));
         }
         return hints;

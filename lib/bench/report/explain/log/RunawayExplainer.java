@@ -1,58 +1,91 @@
 package bench.report.explain.log;
 
 import module java.base;
+
 import bench.base.text.Printable;
 import bench.base.text.Times;
+import bench.finding.Finding;
 import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
+import bench.report.explain.SourceExcerpt;
 import bench.report.explain.log.TrafficCounter.Series;
+import bench.report.explain.trace.Crash;
 import bench.report.index.LinkedMessage;
 
 /**
  * Explains a run that was stopped because the nodes sent too many messages. It says what the busiest node sent most,
  * and names the pattern behind that, such as a body that two nodes pass back and forth.
  */
-final class RunawayExplainer {
+public final class RunawayExplainer implements Abort {
+
+    /** What keeps the messages coming. */
+    public enum Loop {
+        /** The node's messages to itself cause most of its traffic. */
+        SELF_LOOP,
+        /** The node passes the same body on again and again. */
+        CIRCULATING,
+        /** Most of the node's messages are replies to replies. */
+        ANSWERS_REPLIES,
+        OTHER_TRAFFIC
+    }
 
     private final NodeFailure failure;
     private final Run run;
     private final TrafficCounter traffic;
 
-    private RunawayExplainer(NodeFailure failure, Run run, TrafficCounter traffic) {
+    public RunawayExplainer(NodeFailure failure, Run run) {
         this.failure = failure;
         this.run = run;
-        this.traffic = traffic;
+        this.traffic = new TrafficCounter(failure, run.index);
     }
 
-    static Explanation explain(NodeFailure failure, Run run) {
-        TrafficCounter traffic = new TrafficCounter(failure, run.index);
-        return new RunawayExplainer(failure, run, traffic).explain();
+    /** Returns the failure with a typical message. If most requests got the same reply, it is one of those. */
+    @Override
+    public Finding finding() {
+        Optional<LinkedMessage> typical = traffic.mostFrequentType().map(Series::example);
+        Optional<LinkedMessage> example =
+                usualReply().flatMap(replies -> replies.example().request()).or(() -> typical);
+        return failure.toFinding().withEvidence(List.of(), example.map(LinkedMessage::id).stream().toList());
     }
 
-    private Explanation explain() {
+    @Override
+    public Optional<Crash> crash() {
+        return Optional.empty();
+    }
+
+    public Loop loop() {
+        if (traffic.isMostlySelfLoop()) {
+            return Loop.SELF_LOOP;
+        }
+        if (traffic.circulatingBody().isPresent()) {
+            return Loop.CIRCULATING;
+        }
+        return traffic.mostlyAnswersReplies() ? Loop.ANSWERS_REPLIES : Loop.OTHER_TRAFFIC;
+    }
+
+    /** Returns the reply that most of the node's requests got, unless a loop explains these requests. */
+    private Optional<Series> usualReply() {
+        boolean isLoop = loop() == Loop.SELF_LOOP || loop() == Loop.CIRCULATING;
+        return isLoop ? Optional.empty() : traffic.usualReply();
+    }
+
+    @Override
+    public Explanation explain(List<SourceExcerpt> code) {
         List<String> text = new ArrayList<>();
         text.add(failure.node() + " " + failure.reason());
         text.add("The run was stopped at %s.".formatted(Times.seconds(run.index.endNanos())));
-
-        Optional<Series> mostFrequent = traffic.mostFrequentType();
-        mostFrequent.map(this::describeShare).ifPresent(text::add);
-        Optional<LinkedMessage> example = mostFrequent.map(Series::example);
+        traffic.mostFrequentType().map(this::describeShare).ifPresent(text::add);
 
         Optional<Series> circulating = traffic.circulatingBody();
-        Optional<Series> usualReply = traffic.usualReply();
         if (circulating.isPresent()) {
             text.add(describeCirculation(circulating.get()));
         } else if (traffic.isMostlySelfLoop()) {
             text.add(describeSelfLoop());
-        } else if (usualReply.isPresent()) {
-            example = usualReply.get().example().request(); // it must be a request that has got this very reply
-            text.addAll(describeUsualReply(usualReply.get()));
         }
-
-        return new Explanation(failure.toFinding(), text.getFirst(), text, List.of(hint()))
-                .withMessages(example.map(LinkedMessage::id).stream().toList());
+        usualReply().map(this::describeUsualReply).ifPresent(text::addAll);
+        return new Explanation(finding(), text.getFirst(), text, List.of());
     }
 
     private String describeShare(Series ofType) {
@@ -89,25 +122,6 @@ final class RunawayExplainer {
         return List.of(
                 format("%,d of them got the same reply: %s", replies.count(), quote(bodies.get(reply))),
                 "One of those requests: " + quote(bodies.get(request)));
-    }
-
-    private String hint() {
-        if (traffic.isMostlySelfLoop()) {
-            return "A node receives what it sends to itself. Check how it compares the destination with its own id "
-                    + "(in Java, use equals, and not ==).";
-        }
-        if (traffic.circulatingBody().isPresent()) {
-            return "Forward only new values and requests: if the node has seen one before, do not send it on. "
-                    + "If one node is to handle it, all must agree on which.";
-        }
-        if (traffic.mostlyAnswersReplies()) {
-            return "Do not answer a message that has in_reply_to: it is an answer itself.";
-        }
-        return switch (failure.kind()) {
-            case TIMER_LEAK -> "Start a repeating timer only once, and stop repeating a message when it has arrived.";
-            case MESSAGE_GROWTH -> "A message needs each value only once. Check how the node merges what it receives.";
-            default -> "Check what makes the node send these messages, and what makes it stop.";
-        };
     }
 
     private static String quote(String body) {

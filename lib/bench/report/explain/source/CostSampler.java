@@ -1,6 +1,7 @@
 package bench.report.explain.source;
 
 import module java.base;
+
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
@@ -10,12 +11,14 @@ import bench.engine.replay.Turn;
 import bench.history.Cause;
 import bench.node.stack.Task;
 import bench.node.stack.Wait;
+import bench.report.cost.Profile;
 import bench.report.cost.Profile.SourceLine;
 import bench.report.cost.Route.Waker;
 import bench.report.cost.Sample;
 import bench.report.explain.Run;
 import bench.report.explain.source.SourceFiles.Line;
 import bench.report.index.LinkedMessage;
+import bench.run.result.RunResult;
 
 /**
  * Replays the start of a few nodes of a simulated run, to add source lines to the profile of its messages. For each
@@ -46,12 +49,30 @@ public final class CostSampler {
     }
 
     /**
+     * Returns the profile of a run, with source lines from a replay of some of its messages.
+     *
+     * @param failsByCost whether the profile has to explain a failure, so that the slow hops need lines, too
+     */
+    public static Profile profile(SimEngine engine, Request request, Run run, RunResult result, boolean failsByCost) {
+        List<Long> wantedMessages = new ArrayList<>(run.profiler().exampleMessageIds());
+        if (failsByCost) {
+            wantedMessages.addAll(run.profiler().slowHopMessageIds());
+        }
+        Sample sample = replayAndSample(engine, request, run, wantedMessages);
+
+        boolean wasStoppedForTraffic = result.failure().isPresent();
+        return wasStoppedForTraffic
+                ? run.profiler().buildProfileOfMessageStorm(sample)
+                : run.profiler().profile(sample);
+    }
+
+    /**
      * Replays a part of a run, and returns what it shows. Returns {@link Sample#NONE} if the program's stacks cannot be
      * recorded, or if that takes too much work. The profile then has no source lines.
      *
      * @param examples the ids of the messages that the replay should reach, the most important first
      */
-    public static Sample replayAndSample(SimEngine engine, Request request, Run run, List<Long> examples) {
+    private static Sample replayAndSample(SimEngine engine, Request request, Run run, List<Long> examples) {
         Replayer replayer = new Replayer(engine, request);
         if (examples.isEmpty() || engine.context().isDebugged() || replayer.whyNoStacks().isPresent()) {
             return Sample.NONE;

@@ -3,11 +3,10 @@ package bench.report.explain.source;
 import module java.base;
 import bench.base.text.Printable;
 import bench.engine.replay.RecordedStacks;
-import bench.engine.replay.Turn;
-import bench.finding.Frame;
+import bench.finding.Finding;
 import bench.history.Journal;
+import bench.node.NodeFailure;
 import bench.node.stack.ThreadState;
-import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.source.SourceFiles.Line;
@@ -36,43 +35,27 @@ public final class SourceAnnotator {
     private final RecordedStacks stacks;
     private final Replay replay;
     private final StuckThreads stuckThreads;
-    private final Function<Replay, Trace> tracer;
 
     /**
      * Creates an annotator for one replay.
      *
      * @param events replays the journal of the run in which the stacks were recorded
-     * @param tracer makes the trace of the explanation again, this time with what the replay has recorded
      */
-    public SourceAnnotator(
-            Consumer<Journal> events,
-            RunIndex index,
-            RecordedStacks stacks,
-            SourceFiles files,
-            Function<Replay, Trace> tracer) {
+    public SourceAnnotator(Consumer<Journal> events, RunIndex index, RecordedStacks stacks, SourceFiles files) {
         this.files = files;
         this.messages = new MessageStacks(events, index, stacks, files);
         this.stacks = stacks;
         this.replay = new OwnLines(stacks, messages, files);
         this.stuckThreads = new StuckThreads(messages, files, replay.turns());
-        this.tracer = tracer;
     }
 
-    /** Quotes the program's innermost line, if any, in a stack trace that a node has logged. This needs no replay. */
-    public static List<SourceExcerpt> quoteLoggedStack(List<Frame> stack, SourceFiles files) {
-        List<Line> lines = files.userLines(stack);
-        if (lines.isEmpty()) {
-            return List.of();
-        }
-        Line innermost = lines.getFirst();
-        return List.of(
-                files.quote(
-                        "The log points to %s.".formatted(files.describeLocation(innermost)), innermost, List.of()));
+    /** Returns what the replay has recorded in the user's own files, for a trace. */
+    Replay replay() {
+        return replay;
     }
 
     /**
-     * Returns an explanation whose trace has source lines and the values of fields, and which has excerpts for these
-     * places, in this order:
+     * Returns excerpts for these places, in this order:
      *
      * <ol>
      *   <li>where a node printed something that Maelstrom does not accept,
@@ -80,27 +63,37 @@ public final class SourceAnnotator {
      *   <li>where threads are stuck, if that can be the cause of the failure,
      *   <li>where the most important messages were sent or handled, as far as there is room.
      * </ol>
+     *
+     * <p>A flood gets only the line that sent its typical message.
+     *
+     * @param quoted the excerpts that the finding has already
      */
-    public Explanation annotate(Explanation explanation) {
-        Trace trace = explanation.trace().steps().isEmpty() ? explanation.trace() : tracer.apply(replay);
+    public List<SourceExcerpt> chooseExcerpts(Finding finding, List<SourceExcerpt> quoted, Trace trace) {
+        List<SourceExcerpt> aboutMessages =
+                quoteMainSteps(finding, trace).stream().filter(excerpt -> !excerpt.messages().isEmpty()).toList();
+        if (finding.detail() instanceof NodeFailure failure && isFlood(failure)) {
+            return aboutMessages.stream().limit(1).toList();
+        }
 
-        List<SourceExcerpt> excerpts = new ArrayList<>(explanation.source());
+        List<SourceExcerpt> excerpts = new ArrayList<>(quoted);
         quoteRefusedOutput().ifPresent(excerpts::add);
-        quoteFirstTry(explanation).ifPresent(excerpts::add);
-        if (mayFollowFromStuckNode(explanation)) {
+        quoteFirstTry(finding).ifPresent(excerpts::add);
+        if (mayFollowFromStuckNode(finding)) {
             List<SourceExcerpt> stuck = stuckThreads.find(stacks.threads(), _ -> true);
             stuck.stream().limit(MAX_EXCERPTS).forEach(excerpts::add);
         }
-        for (SourceExcerpt candidate : quoteMainSteps(explanation, trace)) {
-            boolean isAboutMessage = !candidate.messages().isEmpty();
+        for (SourceExcerpt candidate : aboutMessages) {
             boolean isNew = excerpts.stream().noneMatch(candidate::showsLineOf);
-            if (isAboutMessage && isNew && excerpts.size() < MAX_EXCERPTS) {
+            if (isNew && excerpts.size() < MAX_EXCERPTS) {
                 excerpts.add(candidate);
             }
         }
+        return excerpts.subList(quoted.size(), excerpts.size());
+    }
 
-        List<String> whereWriteWasLost = trace.trail().map(Trace.Trail::sentences).orElse(List.of());
-        return explanation.with(trace).withSource(excerpts).withMoreLines(whereWriteWasLost);
+    /** Whether a node was stopped because it caused more work than the simulator can do. */
+    static boolean isFlood(NodeFailure failure) {
+        return failure.kind().isRunaway() || failure.kind() == NodeFailure.Kind.OVERLOAD;
     }
 
     /** Quotes the line that printed something which Maelstrom does not accept, for the first node that did so. */
@@ -117,26 +110,26 @@ public final class SourceAnnotator {
         return Optional.of(files.quote(sentence, line, List.of()));
     }
 
-    private Optional<SourceExcerpt> quoteFirstTry(Explanation explanation) {
-        Optional<LinkedMessage> firstTry = firstTryId(explanation).flatMap(messages::message);
+    private Optional<SourceExcerpt> quoteFirstTry(Finding finding) {
+        Optional<LinkedMessage> firstTry = firstTryId(finding).flatMap(messages::message);
         return firstTry.flatMap(message -> quoteSender(message, List.of()));
     }
 
-    /** If the explanation is about a request that was retried until a client timed out, returns its first try's id. */
-    static Optional<Long> firstTryId(Explanation explanation) {
-        Optional<ViolationDetail> violation = explanation.finding().detail(ViolationDetail.class);
+    /** If the finding is about a request that was retried until a client timed out, returns its first try's id. */
+    static Optional<Long> firstTryId(Finding finding) {
+        Optional<ViolationDetail> violation = finding.detail(ViolationDetail.class);
         return violation.flatMap(ViolationDetail::retries).map(retries -> retries.first().id());
     }
 
-    private static boolean mayFollowFromStuckNode(Explanation explanation) {
-        Optional<ViolationDetail> violation = explanation.finding().detail(ViolationDetail.class);
+    private static boolean mayFollowFromStuckNode(Finding finding) {
+        Optional<ViolationDetail> violation = finding.detail(ViolationDetail.class);
         return violation.isEmpty() || violation.get().mayBeCausedByStuckNode();
     }
 
     /** Returns excerpts for the messages that prove the finding, and then for the trace's steps by importance. */
-    private List<SourceExcerpt> quoteMainSteps(Explanation explanation, Trace trace) {
+    private List<SourceExcerpt> quoteMainSteps(Finding finding, Trace trace) {
         List<SourceExcerpt> excerpts = new ArrayList<>();
-        for (long id : explanation.finding().messages()) {
+        for (long id : finding.messages()) {
             messages.message(id).flatMap(message -> quoteSender(message, List.of(id))).ifPresent(excerpts::add);
         }
         for (Trace.Step step : trace.stepsByRank()) {
@@ -172,7 +165,7 @@ public final class SourceAnnotator {
     }
 
     /** Returns an excerpt for a thread that waits for a lock which nobody can release any more, if there is one. */
-    public Optional<SourceExcerpt> findEndlessLockWait() {
+    Optional<SourceExcerpt> findEndlessLockWait() {
         return stuckThreads.find(stacks.threads(), SourceAnnotator::waitsForLockForever).stream().findFirst();
     }
 
@@ -181,13 +174,8 @@ public final class SourceAnnotator {
         return thread.holder().isPresent() && thread.holder().get().status() != ThreadState.LockHolder.Status.ALIVE;
     }
 
-    /** Returns the turns that the replay has recorded, in the order of time. */
-    List<Turn> turns() {
-        return replay.turns();
-    }
-
     /** Returns why no explanation got a line, as the end of a sentence. */
-    public String whyNoLines() {
+    String whyNoLines() {
         return !messages.hasUserLines()
                 ? "no recorded stack has a line in the program's own source files"
                 : "the same lines send all types of message";

@@ -99,6 +99,14 @@ public final class SourceFiles {
         return new SourceFiles(new SourceFileFinder(knownFiles, workingFolder, jvmSources, goModules));
     }
 
+    /** Quotes the program's innermost line, if any, in a stack trace that a node has logged. This needs no replay. */
+    public List<SourceExcerpt> quoteLoggedStack(List<Frame> stack) {
+        return userLines(stack).stream()
+                .limit(1)
+                .map(line -> quote("The log points to %s.".formatted(describeLocation(line)), line, List.of()))
+                .toList();
+    }
+
     /** Makes {@link #listing} include the outlines of Go files. Returns this object. */
     SourceFiles useGoOutlines(GoParser parser) {
         goParser = Optional.of(parser);

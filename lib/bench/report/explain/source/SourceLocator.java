@@ -1,159 +1,213 @@
 package bench.report.explain.source;
 
 import module java.base;
+
+import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
-import bench.engine.replay.Turn;
+import bench.engine.replay.ReplayPlan;
+import bench.engine.replay.ReplayPlan.Scope;
 import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.NodeRuntime.Preloaded;
+import bench.finding.Code;
 import bench.finding.Finding;
-import bench.finding.Finding.Kind;
-import bench.finding.Finding.Severity;
-import bench.history.Journal;
 import bench.node.NodeFailure;
-import bench.report.explain.Explanation;
-import bench.report.explain.Explanations;
-import bench.report.explain.RunExplainer;
+import bench.report.explain.Evidence;
+import bench.report.explain.Run;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.ViolationDetail;
-import bench.report.explain.log.CrashExplainer;
-import bench.report.explain.mistake.BulkReadNote;
-import bench.report.explain.mistake.WaitingHandlerNote;
-import bench.report.explain.source.AnnotatingReplay.Annotation;
-import bench.run.TestOption;
-import bench.run.TestOptions;
-import bench.run.result.RunResult;
+import bench.report.explain.trace.Replay;
+import bench.report.explain.trace.Trace;
 
 /**
- * Finds the lines of the user's program behind the explanation of a simulated run.
+ * Finds the lines of the user's program behind the first finding of a simulated run.
  *
- * <p>An ordinary run records no stacks, so the lines come from an {@link AnnotatingReplay}. This class decides whether
- * a finding needs a replay, and of which nodes. If there are no lines, or only some, a note tells the user why.
- *
- * <p>Only the <i>leading</i> explanation gets lines. It explains the run's first problem. A node is called
- * <i>deaf</i> if it has printed something after which Maelstrom no longer reads its output.
+ * <p>An ordinary run records no stacks. So this class plans a {@link StackReplay} of the part of the run that the
+ * finding is about, runs it, and lets a {@link SourceAnnotator} choose lines from what was recorded. If there are no
+ * lines, or only some, the result says why.
  *
  * @param request the program, and the options of the run
- * @param test    the options of the whole test. Its quiet run and its shrunk runs lack some of the faults
  */
-public record SourceLocator(SimEngine engine, Request request, TestOptions test, RunExplainer explainer) {
+public record SourceLocator(SimEngine engine, Request request, Run run) {
+
+    // The reasons in the notes on missing lines.
+    private static final String PARTIAL = "only a part of the run is replayed";
+    private static final String LARGE_STATE = "in a run of this size, fields are read only for the main steps";
+    private static final String DIFFERED = "the replay that records stacks differed from this run";
+    private static final String NO_SOURCES = "the source files of this build were not found near the program";
+    private static final String OUT_OF_BUDGET =
+            "the replay that records lines and fields ran out of its work budget. "
+                    + "A node may spin on the clock, or compute a lot";
 
     /**
-     * An explanation whose trace has source lines, as far as they were found.
+     * What a replay is for.
      *
-     * @param notes says why the trace has no lines if the replay ran out of its budget, and is empty otherwise
+     * @param quoted  the lines to which the finding points without any replay
+     * @param tracer  makes the finding's trace from what a replay has recorded
+     * @param culprit the failure of a node that is replayed up to its end. If empty, the trace decides which nodes are
+     *                replayed
      */
-    public record Annotated(Explanation traced, Explanations notes) {}
+    private record Target(
+            Finding finding,
+            List<SourceExcerpt> quoted,
+            Function<Replay, Trace> tracer,
+            Optional<NodeFailure> culprit) {}
 
     /**
-     * Adds source lines and the values of fields to the leading explanation of a stored run. If the replay reveals a
-     * deadlock that can be the cause, that deadlock becomes the leading explanation.
+     * Returns the trace of a finding, with the source lines and the values of fields that a replay finds.
+     *
+     * @param quoted the lines to which the finding points without any replay
+     * @param tracer makes the finding's trace from what a replay has recorded
      */
-    public Explanations addSourceLines(Explanations findings, RunResult run) {
-        if (findings.problems().isEmpty()) {
-            return findings;
-        }
-        Explanation leading = findings.problems().getFirst();
-        Kind kind = leading.finding().kind();
-        Consumer<Journal> events = run.store().orElseThrow().recording()::replay;
-
-        Located located;
-        if (kind == Kind.BREAKDOWN && run.failure().isPresent()) {
-            located = locateNodeFailure(leading, run.failure().get(), events);
-        } else if (!leading.trace().steps().isEmpty() || kind == Kind.DEAF_NODE) {
-            located = newReplay(events).replayTracedNodes(leading, annotator -> annotateLeading(annotator, findings));
-        } else {
-            return findings;
+    public Evidence locate(Finding finding, List<SourceExcerpt> quoted, Function<Replay, Trace> tracer) {
+        Trace outline = tracer.apply(Replay.NONE);
+        Optional<NodeFailure> failure = finding.detail(NodeFailure.class);
+        Optional<NodeFailure> culprit = failure.filter(this::needsReplayOfFailedNode);
+        boolean hasSomethingToShow =
+                failure.isPresent()
+                        ? culprit.isPresent() || failure.get().exit().isPresent() || isProtocolError(failure.get())
+                        : !outline.steps().isEmpty() || finding.kind() == Finding.Kind.DEAF_NODE;
+        if (!hasSomethingToShow || engine.context().isDebugged()) {
+            return Evidence.withoutReplay(outline);
         }
 
-        List<Explanation> updated = new ArrayList<>(located.explanations());
-        updated.addAll(findings.ranked().subList(1, findings.ranked().size()));
-        Explanations result = new Explanations(updated);
+        try (var _ = engine.context().activities().begin("replaying the run for its source lines")) {
+            Target target = new Target(finding, quoted, tracer, culprit);
+            Evidence first = replay(target, outline);
 
-        // If the run was aborted, or the explanation has excerpts of its own, the user will not miss further lines.
-        boolean dependsOnReplay = run.failure().isEmpty() && leading.source().isEmpty();
-        boolean showsNote = located.isOutOfBudget() || dependsOnReplay;
-        return showsNote ? result.mergedWith(located.explainedNotes()) : result;
+            // A lost write in a large run may take two replays: only the first shows which steps have stored and lost
+            // the write, and the second then records the lines of those steps.
+            Trace trace = first.trace();
+            boolean hasFoundFurtherSteps = trace.extent() == Trace.Extent.SELECTION && trace.namesStoringSteps();
+            return first.gap().isPresent() && hasFoundFurtherSteps ? replay(target, trace) : first;
+        }
     }
 
-    /** Annotates the leading explanation. Below a failure's title, names the common mistakes that the replay shows. */
-    private List<Explanation> annotateLeading(SourceAnnotator annotator, Explanations findings) {
-        Explanation leading = findings.problems().getFirst();
-        List<Explanation> annotated = new ArrayList<>(DeadlockExplainer.annotateWithDeadlock(annotator, leading));
-        if (leading.finding().severity() != Severity.ERROR) {
-            return annotated;
-        }
-        List<Turn> turns = annotator.turns();
-        WaitingHandlerNote waitingHandler = new WaitingHandlerNote(explainer.run, test, request.usesHelper(), turns);
-        List<Finding> all = findings.ranked().stream().map(Explanation::finding).toList();
-        List<String> notes = new ArrayList<>(waitingHandler.linesFor(leading.finding(), all));
-        if (request.options().has(TestOption.BULK_INPUT)) {
-            notes.addAll(new BulkReadNote(explainer.run).lines());
-        }
-        if (!notes.isEmpty()) {
-            annotated.set(0, withAdvice(annotated.getFirst(), notes));
-        }
-        return annotated;
-    }
-
-    /** Adds notes on a mistake to an explanation, and records that in its finding. */
-    private static Explanation withAdvice(Explanation explanation, List<String> notes) {
-        Explanation advised = explanation.withMoreLines(notes);
-        if (advised.finding().detail() instanceof ViolationDetail detail) {
-            return advised.with(advised.finding().with(detail.asAdvised()));
-        }
-        return advised;
-    }
-
-    /** Adds source lines and the values of fields to the trace of a run that passes, or that is not stored. */
-    public Annotated annotateTrace(Explanation traced, Consumer<Journal> events) {
-        if (traced.trace().steps().isEmpty()) {
-            return new Annotated(traced, Explanations.NONE);
-        }
-        Located located = newReplay(events).replayTracedNodes(traced);
-        Explanations notes = located.isOutOfBudget() ? located.explainedNotes() : Explanations.NONE;
-        return new Annotated(located.explanations().getFirst(), notes);
-    }
-
-    /** Finds the lines for a run that a node has aborted: it has crashed, floods the network, loops, or is deaf. */
-    private Located locateNodeFailure(Explanation explanation, NodeFailure failure, Consumer<Journal> events) {
-        Located unchanged = Located.withoutNote(List.of(explanation));
-        if (CrashExplainer.hasExited(failure)) {
-            return failure.exit().isPresent() ? newReplay(events).replayTracedNodes(explanation) : unchanged;
-        }
-        if (failure.kind().isRunaway() || failure.kind() == NodeFailure.Kind.OVERLOAD) {
-            Annotation withOneSender = annotator -> List.of(withOnlyFirstSender(annotator.annotate(explanation)));
-            return newReplay(events).replayFailedNode(explanation, failure, withOneSender);
-        }
-        if (needsReplayOfFailedNode(failure)) {
-            return newReplay(events).replayFailedNode(explanation, failure);
-        }
-        return failure.kind() == NodeFailure.Kind.PROTOCOL
-                ? newReplay(events).replayTracedNodes(explanation)
-                : unchanged;
-    }
-
-    /** Keeps only the first excerpt that is about a message, for the explanation of a flood. */
-    private static Explanation withOnlyFirstSender(Explanation annotated) {
-        List<SourceExcerpt> firstSender =
-                annotated.source().stream().filter(excerpt -> !excerpt.messages().isEmpty()).limit(1).toList();
-        return annotated.withSource(firstSender);
+    private static boolean isProtocolError(NodeFailure failure) {
+        return failure.kind() == NodeFailure.Kind.PROTOCOL;
     }
 
     /**
-     * Whether only a replay of the failed node can show where it loops, or where it printed what made it deaf. The
-     * explanation of a loop in in-process Java or in Go names its line already.
+     * Whether only a replay of the failed node can show where it floods the network, where it loops, or where it
+     * printed what made it deaf. The failure of a loop in in-process Java or in Go names its line already.
      */
     private boolean needsReplayOfFailedNode(NodeFailure failure) {
+        if (failure.kind() == NodeFailure.Kind.CRASH) {
+            return false;
+        }
+        if (SourceAnnotator.isFlood(failure)) {
+            return true;
+        }
         NodeRuntime runtime = engine.chooseRuntime(request);
         if (failure.loopingTurn().isPresent()) {
             return runtime instanceof Preloaded;
         }
         boolean isHelperScript = runtime instanceof NodeRuntime.SharedJvm;
-        return !isHelperScript && explainer.run.wentDeaf(failure.node());
+        return !isHelperScript && run.wentDeaf(failure.node());
     }
 
-    private AnnotatingReplay newReplay(Consumer<Journal> events) {
-        return new AnnotatingReplay(engine, request, explainer, events);
+    /** Replays the steps of an outline, which is the best trace so far, and stays the trace if that finds nothing. */
+    private Evidence replay(Target target, Trace outline) {
+        Replayer replayer = new Replayer(engine, request);
+        Optional<String> whyNoStacks = replayer.whyNoStacks();
+        if (whyNoStacks.isPresent()) {
+            return Evidence.withoutLines(outline, gap(target, Code.NO_SOURCE_LINES, whyNoStacks.get()));
+        }
+
+        ReplayPlan plan = planFor(outline, target.culprit.map(NodeFailure::node), replayer.costModel());
+        boolean coversTrace = plan.coversTrace();
+        Optional<Long> firstTry = SourceAnnotator.firstTryId(target.finding);
+        if (!coversTrace && firstTry.isPresent()) {
+            // A request was retried too often to replay all tries. The first try still shows the line that sent it.
+            List<Long> messages = List.of(firstTry.get());
+            plan = new ReplayPlan(run::replay, messages, Scope.FIRST_TRY, Optional.empty(), replayer.costModel());
+        }
+
+        Replayer.Recording recording;
+        try {
+            recording = replayer.replayForTrace(plan, target.culprit.flatMap(NodeFailure::loopingTurn));
+        } catch (IOException | UncheckedIOException e) {
+            String reason = "stacks could not be recorded: " + e.getMessage();
+            return Evidence.withoutLines(outline, gap(target, Code.NO_SOURCE_LINES, reason));
+        }
+        if (plan.replayBudget().isExhausted()) {
+            Finding note = Finding.of(Code.NO_SOURCE_LINES).with("reason", OUT_OF_BUDGET);
+            return Evidence.withoutLines(outline, Optional.of(new Evidence.Gap(note, /* isAlwaysShown= */ true)));
+        }
+
+        SourceFiles files = replayer.findSourceFiles();
+        SourceAnnotator annotator = new SourceAnnotator(plan::events, run.index, recording.stacks(), files);
+        Trace trace = outline.steps().isEmpty() ? outline : target.tracer.apply(annotator.replay());
+        List<SourceExcerpt> excerpts = annotator.chooseExcerpts(target.finding, target.quoted, trace);
+        Optional<SourceExcerpt> endlessWait = annotator.findEndlessLockWait();
+
+        Optional<String> whyIncomplete = whyIncomplete(recording, coversTrace);
+        boolean hasExcerpts = !target.quoted.isEmpty() || !excerpts.isEmpty() || endlessWait.isPresent();
+        boolean isPrebuiltJava = engine.runsInProcess(request) && request.build().isEmpty();
+        Optional<Evidence.Gap> gap = Optional.empty();
+        if (isPrebuiltJava && !files.hasFoundUserFile()) {
+            gap = gap(target, Code.NO_SOURCE_LINES, NO_SOURCES); // without its sources, a jar still shows its fields
+        } else if (!hasExcerpts && !hasLinesOrFields(trace)) {
+            String reason = whyIncomplete.orElseGet(annotator::whyNoLines);
+            return Evidence.withoutLines(outline, gap(target, Code.NO_SOURCE_LINES, reason));
+        } else if (whyIncomplete.isPresent()) {
+            gap = gap(target, Code.SOURCE_LINES_MISSING, whyIncomplete.get());
+        } else if (plan.stateBudget().hasRefused()) {
+            gap = gap(target, Code.SOURCE_LINES_MISSING, withAdviceToShrink(LARGE_STATE));
+        }
+        return new Evidence(trace, excerpts, endlessWait, annotator.replay().turns(), gap);
+    }
+
+    /** Returns a note on missing lines, unless the finding has a line of its own, so that the user will miss none. */
+    private static Optional<Evidence.Gap> gap(Target target, Code code, String reason) {
+        Finding note = Finding.of(code).with("reason", reason);
+        return target.quoted.isEmpty()
+                ? Optional.of(new Evidence.Gap(note, /* isAlwaysShown= */ false))
+                : Optional.empty();
+    }
+
+    /** Returns why a replay has not recorded all steps of the trace, or empty if it has. */
+    private Optional<String> whyIncomplete(Replayer.Recording recording, boolean coversTrace) {
+        if (!recording.matchesRun()) {
+            return Optional.of(DIFFERED);
+        }
+        return coversTrace ? Optional.empty() : Optional.of(withAdviceToShrink(PARTIAL));
+    }
+
+    /** Appends the advice to shrink the run, except for a scenario, which is shrunk already or is the user's own. */
+    private String withAdviceToShrink(String reason) {
+        return request.options().hasPlan() ? reason : reason + ". Add --shrink to get a smaller run";
+    }
+
+    /** Plans a replay of the steps of a trace. */
+    private ReplayPlan planFor(Trace trace, Optional<String> culpritNode, CostModel costs) {
+        Scope scope = scopeOf(trace);
+        ReplayPlan plan = new ReplayPlan(run::replay, trace.messages(), scope, culpritNode, costs);
+        trace.trail().ifPresent(trail -> plan.followWriteFrom(trail.beginNanos()));
+
+        boolean showsFailure = trace.steps().stream().anyMatch(step -> step.role() == Trace.Role.FAILURE);
+        if (showsFailure) {
+            plan.endTraceAt(trace.steps().getLast().place().nanos());
+        }
+
+        // Reading the nodes' fields is costly. But in a small scenario, any change of a field may matter.
+        boolean readsAllFields = request.options().hasPlan() && scope != Scope.TRAIL;
+        if (!readsAllFields) {
+            plan.limitStateReading();
+        }
+        return plan;
+    }
+
+    private static Scope scopeOf(Trace trace) {
+        if (trace.extent() != Trace.Extent.SELECTION) {
+            return Scope.WHOLE;
+        }
+        boolean followsLostWrite = trace.trail().isPresent();
+        return followsLostWrite ? Scope.TRAIL : Scope.SELECTION;
+    }
+
+    private static boolean hasLinesOrFields(Trace trace) {
+        return trace.steps().stream()
+                .map(Trace.Step::execution)
+                .anyMatch(execution -> !execution.fields().isEmpty() || execution.source().isPresent());
     }
 }

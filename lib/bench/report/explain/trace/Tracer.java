@@ -1,12 +1,14 @@
 package bench.report.explain.trace;
 
 import module java.base;
+
+import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Journal;
 import bench.history.Op;
-import bench.report.explain.MissedValue;
-import bench.report.explain.MissedValueTracker;
+import bench.node.NodeFailure;
 import bench.report.explain.Run;
+import bench.report.explain.log.Abort;
 import bench.report.explain.trace.Trace.Extent;
 import bench.report.explain.trace.choose.Choice;
 import bench.report.explain.trace.choose.ProofEvents;
@@ -41,31 +43,52 @@ public final class Tracer {
     /** Present if the failure is a read that has missed an earlier write. */
     private final Optional<WriteRoute> route;
 
-    private final Optional<MissedValueTracker> missedValue;
+    /**
+     * Returns the function that makes a finding's trace from what a replay has recorded. A finding that has caused a
+     * violation gets the trace of that violation.
+     *
+     * @param abort     how a node has aborted the run, if one has
+     * @param raftNodes the nodes whose Raft state the trace shows. Empty without {@code --invariants raft}
+     */
+    public static Function<Replay, Trace> of(Run run, Finding finding, Optional<Abort> abort, List<String> raftNodes) {
+        Optional<Crash> crash = crashOf(finding, abort);
+        Finding shown = finding.detail() instanceof Detail.CauseOf(Finding violation) ? violation : finding;
+        Tracer tracer = new Tracer(run, shown);
+        return replay -> {
+            Trace trace = tracer.buildTrace(replay, crash);
+            return raftNodes.isEmpty() ? trace : RaftTables.addTo(trace, run, raftNodes);
+        };
+    }
 
-    public Tracer(Run run, Finding finding) {
+    /** Returns when a node threw or exited, if that is what a finding reports. */
+    private static Optional<Crash> crashOf(Finding finding, Optional<Abort> abort) {
+        if (finding.detail() instanceof NodeFailure) {
+            return abort.orElseThrow().crash();
+        }
+        boolean isLogged = finding.kind() == Finding.Kind.EXCEPTION || finding.kind() == Finding.Kind.MISUSE;
+        if (!isLogged || finding.nanos().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Crash(finding.nodes().getFirst(), finding.nanos().getAsLong(), isLogged));
+    }
+
+    private Tracer(Run run, Finding finding) {
         this.nodes = run.nodes();
-        this.missedValue = MissedValueTracker.forFinding(finding, run);
 
         List<Op> invocations = ProofEvents.invocationsOf(run, finding);
-        Journal observer = missedValue.isPresent() ? missedValue.get() : Journal.NOBODY;
-        this.timeline = new Timeline(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding), observer);
+        this.timeline =
+                new Timeline(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding), Journal.NOBODY);
         this.proof = new ProofEvents(timeline, finding, invocations);
         this.slice = proof.isPassingScenario() ? Slice.ofPass(timeline) : Slice.ofFailure(timeline, proof);
         this.route = WriteRoute.find(run, proof, slice);
     }
 
-    /** Returns how far a value got, if the finding is that a read has missed it. */
-    public Optional<MissedValue.Progress> missedValueProgress() {
-        return missedValue.flatMap(MissedValueTracker::progress);
-    }
-
     /**
-     * Returns by how much, in total, the numbers that a finding's operations read from key-value stores were below the
+     * Returns by how much, in total, the numbers that these operations read from key-value stores were below the
      * newest values. For example, a stale read of 5 from a key that already holds 8 falls short by 3.
      */
-    public static long staleShortfall(Run run, Finding finding) {
-        List<Op> invocations = ProofEvents.invocationsOf(run, finding);
+    public static long staleShortfall(Run run, List<Op> operations) {
+        List<Op> invocations = operations.stream().map(run.history::invocationOf).distinct().toList();
         Timeline timeline = new Timeline(run, new HashSet<>(invocations), OptionalLong.empty(), Journal.NOBODY);
         return invocations.stream().mapToLong(timeline::staleReadShortfallOf).sum();
     }
@@ -78,7 +101,7 @@ public final class Tracer {
      *
      * @param crash present if the failure that the trace is to explain is a crash
      */
-    public Trace buildTrace(Replay replay, Optional<Crash> crash) {
+    private Trace buildTrace(Replay replay, Optional<Crash> crash) {
         TurnEntries turnEntries = TurnEntries.of(timeline, replay);
         Choice choice = Choice.of(timeline, proof, slice, route, turnEntries);
         Ranking ranking = Ranking.of(choice, Folding.foldEvents(choice));

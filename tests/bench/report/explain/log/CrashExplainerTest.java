@@ -127,9 +127,6 @@ class CrashExplainerTest {
                 "Traceback (most recent call last):\n  File \"/home/me/node.py\", line 3, in <module>\n"
                         + "  File \"/home/me/node.py\", line 20, in handle\n"
                         + "  File \"/usr/lib/python3.13/json/__init__.py\", line 346, in loads\nValueError: no",
-                "Exception in thread \"main\" java.lang.IllegalStateException: no\n"
-                        + "\tat Maelstrom.on(Maelstrom.java:99)\n"
-                        + "\tat node.handle(node.java:20)",
                 "panic: no\n\ngoroutine 1 [running]:\nmain.handle(...)\n\t/home/me/node.go:20 +0x1d",
                 "/home/me/node.js:20\n    throw new Error('no')\n    at handle (/home/me/node.js:20:11)",
                 "thread 'main' panicked at src/node.rs:20:5:\nno",

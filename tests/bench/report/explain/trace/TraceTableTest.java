@@ -42,9 +42,8 @@ class TraceTableTest {
                 IntStream.rangeClosed(1, 200)
                         .mapToObj(line -> new Trace.Code("a.py", line, "  v" + line + " = f(v1)"))
                         .toList();
-        return new Explanation(Finding.of(Code.FAILED_TEST), "", List.of("It fails."), List.of())
-                .withSource(List.of(ofFinding))
-                .with(new Trace(steps, 9, Trace.Extent.WHOLE, code, Map.of(), coverage));
+        Trace trace = new Trace(steps, 9, Trace.Extent.WHOLE, code, Map.of(), coverage);
+        return Explainer.madeUp(Finding.of(Code.FAILED_TEST), "It fails.", List.of(ofFinding), trace);
     }
 
     private List<String> failure(Coverage coverage, SourceExcerpt... ofFinding) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A mistake is the headline only if the proof depends on it. The trace of the violation follows either way. */
-class CauseRankerTest {
+class BlameTest {
     private static final String SEND = "node.send(\"n1\", copy);";
     private static final String IGNORE = "node.hear(Copy.class, (_, _) -> { });";
     private static final String FAILING_TIMER = "node.every(900, () -> List.of().getFirst());";

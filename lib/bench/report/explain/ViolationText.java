@@ -1,65 +1,138 @@
 package bench.report.explain;
 
 import module java.base;
+
+import bench.base.text.Nouns;
 import bench.base.text.Times;
+import bench.check.Anomaly;
 import bench.check.Phrases;
+import bench.check.Stats;
 import bench.check.Violation;
 import bench.check.liveness.Recovery;
+import bench.finding.Finding;
 import bench.history.Op;
 import bench.history.OpError;
+import bench.history.format.Json;
 import bench.report.cost.Profile;
+import bench.report.cost.Route;
 import bench.report.cost.Sample;
+import bench.report.explain.trace.Trace;
 import bench.report.index.LinkedMessage;
 import bench.run.result.Judge;
 
 /**
- * Adds to the explanation of a violation what only the run's journal shows.
+ * Puts a checker's violation into sentences: its proof, and what only the run's journal shows.
  *
  * <p>A checker sees just the clients' operations. It can say that a request timed out, but not that the node did reply,
  * with a wrong {@code in_reply_to}.
  */
-record JournalFacts(Run run) {
+record ViolationText(Run run, Finding finding, ViolationDetail detail) {
 
-    /** Returns the explanation with the facts that apply, and with the route of a lost or slow value. */
-    Explanation addTo(Explanation explanation, ViolationDetail detail) {
+    private static final String NO_ROUTE =
+            "No slow value can be followed from hop to hop, because the messages do not contain it as a number.";
+
+    private static final String STABLE_LATENCY =
+            "Its stable latency is shorter, because that ends at the last read that missed it.";
+
+    /** @param trace shows the operations, and gives their clients names. If it has no steps, the text lists them */
+    Explanation explain(Trace trace) {
+        Violation violation = detail.violation();
+        List<String> text = new ArrayList<>(describeProof(trace));
+        describeOtherOperations().ifPresent(text::add);
+        if (!run.index.isEmpty()) {
+            text.addAll(describeJournal());
+        }
+        text.addAll(violation.others().lines());
+        detail.refusedCommit().map(ViolationText::describeRefusal).ifPresent(text::add);
+        if (detail.isStaleRead()) {
+            text.add("The key-value service returned stale data, which accounts for the difference.");
+        }
+
+        Anomaly anomaly = Anomaly.named(violation.anomaly());
+        return new Explanation(
+                finding, anomaly.noun(), text, anomaly.hint(), followedValue(), List.of(), List.of(), Trace.NONE, "");
+    }
+
+    /** Returns the checker's claim and its reasons. A node that keeps refusing a commit only looks stuck to it. */
+    private List<String> describeProof(Trace trace) {
+        boolean areTraced = !trace.steps().isEmpty();
+        List<String> proof = detail.violation().proof().lines(run.clients(areTraced, trace.clients()));
+        if (detail.refusedCommit().isEmpty() || !Recovery.isRecoveryViolation(detail.violation())) {
+            return proof;
+        }
+        RefusedCommit commit = detail.refusedCommit().get();
+        String offset = commit.offset() < commit.committed() ? "an older offset" : "the same offset again";
+        String claim =
+                "%s must acknowledge a commit of %s, but keeps refusing it with %s."
+                        .formatted(commit.node(), offset, Phrases.describe(commit.error()));
+        return Stream.concat(Stream.of(claim), proof.stream().skip(1)).toList();
+    }
+
+    private static String describeRefusal(RefusedCommit commit) {
+        return "%s refused to commit offset %d of key %s, when %d was committed. That fails the poll."
+                .formatted(commit.node(), commit.offset(), Json.write(commit.key()), commit.committed());
+    }
+
+    /**
+     * Says that the other operations are correct, if one kind never succeeded. The node may not be meant to have that
+     * kind: a register may offer no compare-and-set, and its author still wants to know about its reads and writes.
+     */
+    private Optional<String> describeOtherOperations() {
+        if (!finding.code().equals(Stats.NEVER_SUCCEEDED) || !detail.areAnswersCorrect()) {
+            return Optional.empty();
+        }
+        if (run.history.clientOps().noneMatch(Op::isOk)) {
+            return Optional.empty();
+        }
+        boolean isRegister = run.history.invocations().allMatch(op -> op.f().matches("read|write|cas"));
+        return Optional.of("All other operations are " + (isRegister ? "linearizable." : "correct."));
+    }
+
+    private List<String> describeJournal() {
         Violation violation = detail.violation();
         List<String> facts = new ArrayList<>();
-        if (isMessageLimit(violation)) {
+        if (violation.anomaly().equals(Judge.LIMITS) && !ViolationFindings.isLatencyLimit(violation)) {
             describeMostFrequentType().ifPresent(facts::add);
         }
         if (Recovery.isRecoveryViolation(violation)) {
-            whyNotRecovered(detail).ifPresent(facts::add);
+            whyNotRecovered().ifPresent(facts::add);
         } else if (detail.failedOp().isPresent()) {
             facts.addAll(describeFailedRequest(detail.failedOp().get(), detail.retries()));
         }
-        boolean isWrongAnswer = detail.failedOp().isEmpty() && !explanation.finding().operations().isEmpty();
+        boolean isWrongAnswer = detail.failedOp().isEmpty() && !violation.operations().isEmpty();
         if (isWrongAnswer) {
-            facts.addAll(describeWrongAnswer(detail));
+            facts.addAll(describeWrongAnswer());
         }
-        return withRouteOfValue(explanation.withMoreLines(facts), detail);
+        if (detail.slowRoute().isPresent()) {
+            facts.addAll(List.of(describeRoute(detail.slowRoute().get()), STABLE_LATENCY));
+        } else if (detail.isFirstLatencyLimit() && run.nodes().size() > 1) {
+            facts.add(NO_ROUTE);
+        }
+        return facts;
     }
 
-    private static boolean isMessageLimit(Violation violation) {
-        return violation.anomaly().equals(Judge.LIMITS) && !ViolationFindings.isLatencyLimit(violation);
+    /** Returns the value that was lost or slow, as JSON, or "" if the trace follows no value. */
+    private String followedValue() {
+        if (finding.code().equals("lost") && !run.index.isEmpty()) {
+            return Json.write(detail.violation().values().getFirst());
+        }
+        return detail.slowRoute().map(Route::value).orElse("");
     }
 
-    /** Adds the route that a slow or lost value took from node to node, if the violation is about such a value. */
-    private Explanation withRouteOfValue(Explanation explanation, ViolationDetail detail) {
-        Violation violation = detail.violation();
-        if (detail.isFirstLatencyLimit()) {
-            return ValueRoute.addToLatencyLimit(explanation, violation, run);
-        }
-        if (violation.anomaly().equals("lost")) {
-            return ValueRoute.addToLostValue(explanation, violation, run);
-        }
-        return explanation;
+    private String describeRoute(Route route) {
+        String adjective = detail.violation().values().contains(Judge.MEDIAN) ? "typical" : "slow";
+        String hops = Nouns.count(route.hops().size(), "hop");
+        long waitedMillis = route.totalMillis(Route.Hop::waitedNanos);
+        long travelledMillis = route.totalMillis(Route.Hop::travelledNanos);
+        return "A %s value, %s, reached the last node in %s: it waited %d ms, and travelled %d ms."
+                .formatted(adjective, route.value(), hops, waitedMillis, travelledMillis);
     }
 
     /**
      * Says why a node has not recovered after the faults. A correct node may also fail a request during a fault, so the
      * reason for the first failure does not matter here.
      */
-    private Optional<String> whyNotRecovered(ViolationDetail detail) {
+    private Optional<String> whyNotRecovered() {
         return detail.failedOp().flatMap(this::describeDeafNode).or(run::finalSilence);
     }
 
@@ -90,7 +163,7 @@ record JournalFacts(Run run) {
     }
 
     /** Says if the nodes never talked to each other, or if values were there before anybody had written them. */
-    private List<String> describeWrongAnswer(ViolationDetail detail) {
+    private List<String> describeWrongAnswer() {
         List<String> facts = new ArrayList<>();
         // Nodes can generate unique ids without talking, so their silence does not explain a duplicate.
         boolean isSolvedWithoutMessages = detail.violation().anomaly().equals("duplicate-id");

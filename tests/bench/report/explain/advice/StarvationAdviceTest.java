@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** When {@code never-succeeded} points to the faults, and names {@code --allow-starvation}. */
 @Tag("slow")
-class StarvationNoteTest {
+class StarvationAdviceTest {
 
     private static final String OPTION = "--allow-starvation";
     private static final String NODE =

@@ -4,18 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import module java.base;
+
 import bench.base.Context;
-import bench.base.term.Tty;
-import bench.cli.watch.ScreenJob;
-import bench.cli.watch.ScreenJob.FinishedTest;
 import bench.course.Catalogue;
-import bench.course.Directions;
-import bench.finding.Code;
-import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.report.explain.Explanation;
-import bench.report.explain.FindingText;
-import bench.report.explain.ViolationDetail;
+import bench.report.explain.advice.Advice;
+import bench.verify.TestResult;
+import bench.verify.TestService;
 import bench.verify.TestSpec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,9 +20,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Which sentence of {@code directions.txt} a failure gets in {@code watch}. */
+/** Which row of {@code advice.txt} a failure gets. */
 @Tag("slow")
-class DirectionsTest {
+class AdviceTest {
 
     /** A counter in one key of seq-kv. The placeholder stands for the statement that adds. */
     private static final String COUNTER =
@@ -167,13 +162,9 @@ class DirectionsTest {
         "4, overwriting_counter, compare-and-set",
         "6b, last_arrival, can be lost"
     })
-    void aWrongTurnGetsItsTechniqueOnlyInTheBriefResult(String level, String example, String technique)
-            throws Exception {
-        FinishedTest test = failure(level, Shell.home().resolve("lib/examples/" + example + ".java"));
-        assertTrue(test.direction().orElse("").contains(technique), test::toString);
-        boolean isPrintedByView = !test.findings().ranked().isEmpty();
-        assertEquals(!isPrintedByView, test.briefText().contains("Next: "), test.briefText());
-        assertFalse(test.text().contains("Next: "), test.text());
+    void aWrongTurnGetsItsTechnique(String level, String example, String technique) throws Exception {
+        TestResult test = failure(level, Shell.home().resolve("lib/examples/" + example + ".java"));
+        assertTrue(adviceOf(test).contains(technique), test.findings()::toString);
     }
 
     @ParameterizedTest
@@ -185,8 +176,8 @@ class DirectionsTest {
                 "while (!tryAdd(node, add.delta())) {} | from the past"
             })
     void theSameLevelGetsADirectionByWhatItsRunShows(String adding, String technique) throws Exception {
-        FinishedTest test = failure("4", script(COUNTER.formatted(adding)));
-        assertTrue(test.direction().orElse("").contains(technique), test::toString);
+        TestResult test = failure("4", script(COUNTER.formatted(adding)));
+        assertTrue(adviceOf(test).contains(technique), test.findings()::toString);
     }
 
     static Stream<Arguments> mistakes() {
@@ -230,45 +221,36 @@ class DirectionsTest {
     @ParameterizedTest(name = "{0}: {2}")
     @MethodSource("mistakes")
     void aBeginnersMistakeGetsAnAction(String level, String code, String action) throws Exception {
-        FinishedTest test = failure(level, script(code));
+        TestResult test = failure(level, script(code));
         List<String> hints = test.findings().errors().stream().limit(1).flatMap(e -> e.hint().stream()).toList();
-        String advice = test.direction().orElse("") + hints;
-        assertTrue(advice.contains(action), test::toString);
-        assertFalse(test.toString().contains("still waiting for the"), test::briefText);
+        String advice = adviceOf(test) + hints;
+        assertTrue(advice.contains(action), test.findings()::toString);
+        assertFalse(test.findings().toString().contains("still waiting for the"), test.findings()::toString);
     }
 
     @Test
     void aCasThatIsRepeatedIsNotBlamedForAWrongSum() throws Exception {
-        FinishedTest test = failure("4", script(COUNTER.formatted("while (!tryAdd(node, 2 * add.delta())) {}")));
-        assertTrue(test.direction().orElse("").contains("exactly once"), test::toString);
+        TestResult test = failure("4", script(COUNTER.formatted("while (!tryAdd(node, 2 * add.delta())) {}")));
+        assertTrue(adviceOf(test).contains("exactly once"), test.findings()::toString);
     }
 
     @Test
     void replicasThatDifferWithoutALossAreToldAboutVersions() throws Exception {
-        FinishedTest test = failure("6b", script(UNVERSIONED_STORE.formatted("Integer")));
-        assertTrue(test.direction().orElse("").contains("same winner"), test::toString);
-    }
-
-    @Test
-    void aFailureWithAdviceOfItsOwnGetsNone() throws Exception {
-        FinishedTest test = failure("6b", script(UNVERSIONED_STORE.formatted("Integer")));
-        Explanation error = test.findings().errors().getFirst();
-        ViolationDetail advised = ((ViolationDetail) error.finding().detail()).asAdvised();
-        assertTrue(test.direction().isPresent(), test::toString);
-        assertEquals(Optional.empty(), Directions.after(error.with(error.finding().with(advised)), List.of(), "6b"));
+        TestResult test = failure("6b", script(UNVERSIONED_STORE.formatted("Integer")));
+        assertTrue(adviceOf(test).contains("same winner"), test.findings()::toString);
     }
 
     @Test
     void numbersAsKeysOfAMapOfObjectsAreToldAboutTheirType() throws Exception {
-        FinishedTest test = failure("6b", script(UNVERSIONED_STORE.formatted("Object")));
-        assertTrue(test.findings().problems().toString().contains("Map<Integer, ...>"), test::toString);
+        TestResult test = failure("6b", script(UNVERSIONED_STORE.formatted("Object")));
+        assertTrue(test.findings().problems().toString().contains("Map<Integer, ...>"), test.findings()::toString);
     }
 
     @Test
     void aMissedLatencyLimitGetsItsOwnDirection() throws Exception {
         String hub = Files.readString(Shell.home().resolve("lib/examples/hub.java"));
-        FinishedTest test = failure("3e", script(hub.replaceAll("(?m)^//.*\n", "").replace(": 240;", ": 3_000;")));
-        assertTrue(test.briefText().contains("Next: Shorten"), test.briefText());
+        TestResult test = failure("3e", script(hub.replaceAll("(?m)^//.*\n", "").replace(": 240;", ": 3_000;")));
+        assertTrue(adviceOf(test).startsWith("Next: Shorten"), test.findings()::toString);
     }
 
     @Test
@@ -279,8 +261,10 @@ class DirectionsTest {
                         .replace(
                                 "node.send(peer, new News(request.message()))",
                                 "node.rpc(peer, new News(1), News.class)");
-        FinishedTest test = failure("3b", script(waiting));
-        assertTrue(test.findings().errors().getFirst().toString().contains("Take it with node.on"), test::toString);
+        TestResult test = failure("3b", script(waiting));
+        assertTrue(
+                test.findings().errors().getFirst().toString().contains("Take it with node.on"),
+                test.findings()::toString);
     }
 
     @Test
@@ -300,43 +284,54 @@ class DirectionsTest {
                     return reply;
                 }
                 """;
-        FinishedTest test = failure("6b", script(waiting + afterPeers));
-        assertTrue(test.direction().orElse("").startsWith("Reply without waiting"), test::toString);
+        TestResult test = failure("6b", script(waiting + afterPeers));
+        assertTrue(adviceOf(test).startsWith("Next: Reply without waiting"), test.findings()::toString);
     }
 
     @Test
     void anExceptionWithoutAMessageIsExplained() throws Exception {
-        FinishedTest test =
+        TestResult test =
                 failure("6a", script(UNVERSIONED_STORE.formatted("Integer").replace("Arrays.asList", "List.of")));
-        assertTrue(test.findings().errors().getFirst().hint().toString().contains("List.of"), test::toString);
+        assertTrue(
+                test.findings().errors().getFirst().hint().toString().contains("List.of"), test.findings()::toString);
     }
 
     @Test
     void aFailureThatOnlyAProcessHasIsToldAboutEqualsFirst() throws Exception {
-        FinishedTest test = failure("2", Shell.home().resolve("lib/examples/counter_ids.java"));
-        Explanation note = FindingText.of(Finding.of(Code.PROCESSES).with(Detail.Plain.FAILS_ONLY_AS_PROCESS));
-        Optional<String> direction = Directions.after(test.findings().errors().getFirst(), List.of(note), "2");
-        assertTrue(direction.orElse("").contains("use equals"), direction::toString);
+        Finding error = Finding.of("duplicate-id", Finding.Kind.VIOLATION, Finding.Severity.ERROR);
+        Optional<String> advice = Advice.on(error, Map.of("level", "2", "only-as-process", true));
+        assertTrue(advice.orElse("").contains("use equals"), advice::toString);
     }
 
     @Test
-    void aLevelBeyondFlyIoGetsNone() throws Exception {
-        FinishedTest test = failure("3c", Shell.home().resolve("lib/examples/flooding.java"));
-        assertEquals(Optional.empty(), Directions.after(test.findings().errors().getFirst(), List.of(), "8"));
+    void aLevelBeyondFlyIoGetsNone() {
+        Finding error = Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR);
+        assertEquals(Optional.empty(), Advice.on(error, Map.of("level", "8", "dropped", true)));
+    }
+
+    @Test
+    void onlyAScriptOnTheHelperIsToldAboutItsMethods() {
+        Finding error = Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR);
+        String toScript = Advice.on(error, Map.of("level", "3b", "not-sent", true, "helper", true)).orElseThrow();
+        String toOthers = Advice.on(error, Map.of("level", "3b", "not-sent", true)).orElseThrow();
+        assertTrue(toScript.contains("node.every"), toScript);
+        assertFalse(toOthers.contains("node."), toOthers);
     }
 
     @Test
     void aMessageWithoutAHandlerNamesTheMethodsThatAddOne() throws Exception {
         String flooding = Files.readString(Shell.home().resolve("lib/examples/flooding.java"));
         String deaf = flooding.replaceAll("(?m)^//.*\n", "").replace("node.hear(", "if (false) node.hear(");
-        FinishedTest test = failure("3b", script(deaf));
-        assertTrue(test.findings().errors().getFirst().lines().toString().contains("node.hear("), test::toString);
-        assertEquals(Optional.empty(), test.direction());
+        TestResult test = failure("3b", script(deaf));
+        assertTrue(
+                test.findings().errors().getFirst().lines().toString().contains("node.hear("),
+                test.findings()::toString);
+        assertEquals("", adviceOf(test));
     }
 
     @Test
     void duplicateIdsAreNotBlamedOnMissingMessages() throws Exception {
-        FinishedTest test = failure("2", Shell.home().resolve("lib/examples/counter_ids.java"));
+        TestResult test = failure("2", Shell.home().resolve("lib/examples/counter_ids.java"));
         assertEquals(
                 List.of(),
                 test.findings().errors().getFirst().lines().stream()
@@ -350,12 +345,17 @@ class DirectionsTest {
         return Files.writeString(folder.resolve("attempt.java"), header + code);
     }
 
-    private FinishedTest failure(String level, Path script) throws Exception {
+    /** Returns the line of advice of the first error, or "" if it has none. */
+    private static String adviceOf(TestResult test) {
+        String lastLine = test.findings().errors().getFirst().text().getLast();
+        return lastLine.startsWith("Next: ") ? lastLine : "";
+    }
+
+    private TestResult failure(String level, Path script) throws Exception {
         Context context = Contexts.in(folder);
         TestSpec spec = Catalogue.require(level).benchSpec(context, script.toString(), 1);
-        List<Object> updates = Collections.synchronizedList(new ArrayList<>());
-        boolean hasFailed = new ScreenJob(spec, new Tty.Size(35, 100)).run(context, updates::add).ending().isFailure();
-        assertTrue(hasFailed, () -> updates.getLast().toString());
-        return (FinishedTest) updates.getLast();
+        TestResult result = new TestService(context).run(spec, _ -> {});
+        assertTrue(result.ending().isFailure(), result.findings()::toString);
+        return result;
     }
 }

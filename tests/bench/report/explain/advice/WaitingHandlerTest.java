@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broadcast that times out gets the advice to reply first, but only if its own handler waited for a peer. */
-class WaitingHandlerNoteTest {
+class WaitingHandlerTest {
 
     private static final String ADVICE = "Reply first, and pass the value on in ";
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A Kafka node that refuses a commit of an offset that it has passed learns that it must acknowledge it. */
 @Tag("slow")
-class OldCommitNoteTest {
+class RefusedCommitTest {
 
     private static final String RULE = "must be acknowledged";
 

@@ -1,0 +1,280 @@
+package bench.report;
+
+import module java.base;
+
+import bench.base.Lazy;
+import bench.base.os.BackgroundTask;
+import bench.check.KeyAccess;
+import bench.check.Status;
+import bench.engine.Engine.Request;
+import bench.engine.SimEngine;
+import bench.finding.Code;
+import bench.finding.Detail;
+import bench.finding.Finding;
+import bench.finding.Finding.Severity;
+import bench.history.Journal;
+import bench.node.NodeFailure;
+import bench.program.BinAdvice;
+import bench.report.cost.Profile;
+import bench.report.cost.Sample;
+import bench.report.explain.Evidence;
+import bench.report.explain.Explanation;
+import bench.report.explain.Explanations;
+import bench.report.explain.Run;
+import bench.report.explain.ViolationDetail;
+import bench.report.explain.ViolationFindings;
+import bench.report.explain.Wording;
+import bench.report.explain.advice.Advice;
+import bench.report.explain.advice.Facts;
+import bench.report.explain.log.Abort;
+import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.log.LastWords;
+import bench.report.explain.log.RunawayExplainer;
+import bench.report.explain.source.CostSampler;
+import bench.report.explain.source.SourceFiles;
+import bench.report.explain.source.SourceLocator;
+import bench.report.explain.trace.Replay;
+import bench.report.explain.trace.Trace;
+import bench.report.explain.trace.Tracer;
+import bench.run.TestOptions;
+import bench.run.log.HelperLine;
+import bench.run.result.RaftCheck;
+import bench.run.result.RunResult;
+import bench.run.storage.Store;
+
+/**
+ * Takes the runs of one test from their verdicts to their reports. {@link #takeSteps} has all steps,
+ * in their order: facts come first, and the sentences are made once, at the end.
+ *
+ * @param test  the program, and the options of the whole test. Its quiet run and its shrunk runs lack some faults
+ * @param level the level that the test is for; empty for a plain test
+ */
+public record RunExplainer(SimEngine sim, Request test, Optional<String> level) {
+
+    /**
+     * A passing scenario with more requests than this gets no source lines. Nobody reads it step by step, and its
+     * replay would take longer than its run.
+     */
+    private static final int MAX_REPLAYED_REQUESTS = 50;
+
+    /** Stands in for the journal of a run that has none: it replays no events. */
+    private static final Consumer<Journal> NO_JOURNAL = _ -> {};
+
+    /**
+     * Why a run is explained, and how thoroughly.
+     *
+     * @param isReplayed whether the run is simulated again, to find lines of the user's program
+     * @param isOfficial whether this is the run that the user has asked for, and not one that the bench has chosen
+     * @param original   the run from which this one was shrunk, if it was
+     * @param remarks    further lines for the first explanation
+     */
+    private record Occasion(
+            boolean isReplayed, boolean isOfficial, Optional<RunResult> original, List<String> remarks) {}
+
+    /** An explanation with its trace, and notes on why that trace lacks source lines. */
+    public record Traced(Explanation explanation, List<Finding> notes) {}
+
+    /** Explains a simulated run, with source lines in its trace or in its profile. */
+    public RunReport explain(RunResult run) throws IOException {
+        return explainWithRemarks(run, List.of());
+    }
+
+    /** Explains a simulated run, and ends its first explanation with these lines. */
+    public RunReport explainWithRemarks(RunResult run, List<String> remarks) throws IOException {
+        return explain(run, new Occasion(/* isReplayed= */ true, /* isOfficial= */ false, Optional.empty(), remarks));
+    }
+
+    /** Explains a shrunk run, without the findings that only the shrinking has caused. */
+    public RunReport explainShrunk(RunResult original, RunResult shrunk) throws IOException {
+        return explain(
+                shrunk,
+                new Occasion(/* isReplayed= */ true, /* isOfficial= */ false, Optional.of(original), List.of()));
+    }
+
+    /**
+     * Explains a run that the user has asked for, or its quiet run. A short scenario gets a trace even if it passes.
+     *
+     * @param isReplayed whether to find source lines. Only a simulated run can be replayed for them
+     */
+    public RunReport explainOfficial(RunResult run, boolean isReplayed) throws IOException {
+        return explain(run, new Occasion(isReplayed, /* isOfficial= */ true, Optional.empty(), List.of()));
+    }
+
+    private RunReport explain(RunResult run, Occasion occasion) throws IOException {
+        try (var _ = sim.context().activities().begin("explaining the run")) {
+            return takeSteps(run, occasion);
+        }
+    }
+
+    private RunReport takeSteps(RunResult run, Occasion occasion) throws IOException {
+        // Diagnose: read the run, and rank what is wrong with it.
+        Run recorded = readJournalAndLogs(run);
+        Optional<Abort> abort = run.failure().map(failure -> readAbort(failure, run, recorded));
+        List<Finding> diagnosed = new Diagnosis(run, recorded, abort).findings(occasion.original);
+        Wording wording = new Wording(recorded, abort, new Lazy<>(() -> SourceFiles.of(test, sim.context())));
+
+        // Trace the first finding, and replay the traced steps to see inside the nodes. A limit needs no replay,
+        // because the profile explains it.
+        boolean failsByCost = RunReport.failsByCost(run, diagnosed);
+        boolean onlyExceedsLimit = failsByCost && run.failure().isEmpty();
+        Optional<SourceLocator> locator =
+                occasion.isReplayed && !onlyExceedsLimit ? Optional.of(locatorFor(run, recorded)) : Optional.empty();
+        Evidence evidence = gatherEvidence(diagnosed, run, wording, locator);
+
+        // Refine: the replay may reveal a deadlock, and has the last facts that advice depends on.
+        List<Finding> findings = new ArrayList<>(Diagnosis.withDeadlock(diagnosed, evidence));
+        findings.addAll(evidence.notes(/* areLinesExpected= */ run.failure().isEmpty()));
+        List<String> closingLines = new ArrayList<>(occasion.remarks);
+        adviceOn(findings, run, wording, evidence, occasion).ifPresent(closingLines::add);
+
+        // A scenario that passes has no finding to trace, but its steps are shown all the same.
+        boolean showsPass = occasion.isOfficial && occasion.isReplayed && evidence.trace().steps().isEmpty();
+        Optional<Traced> pass = showsPass ? tracePassingScenario(run, recorded) : Optional.empty();
+        pass.ifPresent(traced -> findings.addAll(traced.notes));
+
+        // Put everything into words.
+        Explanations explanations = wording.explainAll(findings, evidence, closingLines);
+
+        boolean showsProfile = occasion.isReplayed && (!run.ending().isFailure() || failsByCost);
+        Supplier<Profile> profile =
+                showsProfile
+                        ? () -> CostSampler.profile(sim, requestFor(run), recorded, run, failsByCost)
+                        : () -> recorded.profiler().profile(Sample.NONE);
+        Optional<String> levelOfRun = occasion.isOfficial && !run.test().isQuietRun() ? level : Optional.empty();
+        return new RunReport(
+                run, recorded, explanations, levelOfRun, new Lazy<>(profile), pass.map(Traced::explanation));
+    }
+
+    // ---- the steps ----
+
+    private static Run readJournalAndLogs(RunResult run) throws IOException {
+        // The checks that only give advice run on another thread while this one reads the journal.
+        BackgroundTask<?> advisoryChecks = BackgroundTask.start(run::advice);
+
+        TestOptions options = run.test();
+        Consumer<Journal> journal =
+                RunReport.hasJournal(run) ? run.store().orElseThrow().recording()::replay : NO_JOURNAL;
+        KeyAccess.Reader accesses = options.newWorkload()::accesses;
+        Run recorded =
+                run.limitStop().isPresent()
+                        ? Run.stoppedAtLimit(run.history(), accesses, journal)
+                        : new Run(run.history(), accesses, journal, options.hasPlan());
+
+        // The journal of upstream Maelstrom lacks the nodes' logs, so they are read from their files.
+        if (run.upstream().isPresent() && run.store().isPresent()) {
+            recorded.log.readFiles(run.store().get().folder(), options.settings().nodes());
+        }
+        advisoryChecks.await();
+        return recorded;
+    }
+
+    private Abort readAbort(NodeFailure failure, RunResult run, Run recorded) {
+        if (failure.isExcessiveTraffic()) {
+            return new RunawayExplainer(failure, recorded);
+        }
+        Path logFile = Store.nodeLog(run.store().orElseThrow().folder(), failure.node());
+        String log = HelperLine.stripTags(LastWords.readTail(logFile));
+        return new CrashExplainer(
+                failure, recorded, log, BinAdvice.hintAfterCrash(test.program().file(), sim.context()));
+    }
+
+    /** Returns the trace of the first finding, with all that a replay adds to it if there is a locator. */
+    private static Evidence gatherEvidence(
+            List<Finding> findings, RunResult run, Wording wording, Optional<SourceLocator> locator) {
+        if (findings.isEmpty() || findings.getFirst().severity() == Severity.NOTE) {
+            return Evidence.NONE;
+        }
+        Finding first = findings.getFirst();
+        Function<Replay, Trace> tracer = _ -> Trace.NONE;
+        if (deservesTrace(first)) {
+            List<String> raftNodes = RaftCheck.couldReadMessages(run) ? run.test().settings().nodes() : List.of();
+            tracer = Tracer.of(wording.run(), first, wording.abort(), raftNodes);
+        }
+        if (locator.isEmpty()) {
+            return Evidence.withoutReplay(tracer.apply(Replay.NONE));
+        }
+        return locator.get().locate(first, wording.quoteOwnLines(first), tracer);
+    }
+
+    /**
+     * Whether a finding is a violation, the cause of one, or an error. A misuse of the helper has no steps of its own,
+     * and for any other warning its source line is enough.
+     */
+    private static boolean deservesTrace(Finding finding) {
+        if (finding.detail() instanceof ViolationDetail || finding.detail() instanceof Detail.CauseOf) {
+            return true;
+        }
+        return finding.severity() == Severity.ERROR && finding.kind() != Finding.Kind.MISUSE;
+    }
+
+    /** Returns the line that says what to try next, if the run has an error for which {@code advice.txt} has one. */
+    private Optional<String> adviceOn(
+            List<Finding> findings, RunResult run, Wording wording, Evidence evidence, Occasion occasion) {
+        if (findings.isEmpty() || findings.getFirst().severity() != Severity.ERROR) {
+            return Optional.empty();
+        }
+        List<Finding> fallbacks = occasion.isReplayed ? sim.fallbacks(test) : List.of();
+        Facts facts = new Facts(findings, run, wording.run(), evidence, wording.abort(), test, level, fallbacks);
+        return Advice.on(findings.getFirst(), facts.collect());
+    }
+
+    /** Returns the steps of a scenario that has passed. Empty for any other run, and for a long scenario. */
+    private Optional<Traced> tracePassingScenario(RunResult run, Run recorded) {
+        if (!run.test().hasPlan() || run.ending() != Status.VALID) {
+            return Optional.empty();
+        }
+        boolean isReplayed = run.operations() <= MAX_REPLAYED_REQUESTS;
+        Optional<SourceLocator> locator = isReplayed ? Optional.of(locatorFor(run, recorded)) : Optional.empty();
+        List<String> raftNodes = RaftCheck.couldReadMessages(run) ? run.test().settings().nodes() : List.of();
+        Traced traced = explainAlone(Finding.of(Code.SCENARIO_PASSES), recorded, raftNodes, locator);
+        if (traced.explanation.trace().steps().isEmpty()) {
+            return Optional.empty();
+        }
+        if (isReplayed) {
+            return Optional.of(traced);
+        }
+        String reason = "this scenario passes, and has more than " + MAX_REPLAYED_REQUESTS + " requests";
+        Finding noLines = Finding.of(Code.NO_SOURCE_LINES).with("reason", reason);
+        return Optional.of(new Traced(traced.explanation, List.of(noLines)));
+    }
+
+    private SourceLocator locatorFor(RunResult run, Run recorded) {
+        return new SourceLocator(sim, requestFor(run), recorded);
+    }
+
+    private Request requestFor(RunResult run) {
+        return test.withOptions(run.test());
+    }
+
+    // ---- runs that are not in the store ----
+
+    /**
+     * Explains one finding that needs no diagnosis, such as the failure of a user's JUnit test, with its trace.
+     *
+     * @param raftNodes the nodes whose Raft state the trace shows
+     * @param locator   empty if the trace goes without source lines
+     */
+    public static Traced explainAlone(
+            Finding finding, Run recorded, List<String> raftNodes, Optional<SourceLocator> locator) {
+        Function<Replay, Trace> tracer = Tracer.of(recorded, finding, Optional.empty(), raftNodes);
+        Evidence evidence =
+                locator.isPresent()
+                        ? locator.get().locate(finding, List.of(), tracer)
+                        : Evidence.withoutReplay(tracer.apply(Replay.NONE));
+        Explanations explained = Wording.withoutSources(recorded).explainAll(List.of(finding), evidence, List.of());
+        return new Traced(explained.ranked().getFirst(), evidence.notes(/* areLinesExpected= */ false));
+    }
+
+    /** Explains only the incidents, such as logged exceptions, of a run that no checker can judge, as in JUnit. */
+    public static Explanations explainIncidents(RunResult run, Run recorded, Supplier<SourceFiles> sources) {
+        List<Finding> incidents = new Diagnosis(run, recorded, Optional.empty()).incidents();
+        return new Wording(recorded, Optional.empty(), sources).explainAll(incidents, Evidence.NONE, List.of());
+    }
+
+    /** Explains the violations of a run from its history alone. Without the journal, they have no trace. */
+    public static Explanations explainViolations(RunResult run) {
+        Run recorded = new Run(run.history(), run.test().newWorkload()::accesses, NO_JOURNAL, /* isScenario= */ false);
+        List<Finding> violations = new ViolationFindings(recorded, run.cause().shownBy(run.verdicts())).create();
+        return Wording.withoutSources(recorded).explainAll(violations, Evidence.NONE, List.of());
+    }
+}

@@ -1,0 +1,214 @@
+package bench.report.explain.advice;
+
+import module java.base;
+
+import bench.base.text.Times;
+import bench.check.Stats;
+import bench.check.Violation;
+import bench.check.liveness.Starvation;
+import bench.engine.Engine.Request;
+import bench.finding.Code;
+import bench.finding.Detail;
+import bench.finding.Finding;
+import bench.finding.NodeError;
+import bench.history.Event;
+import bench.history.FaultType.Property;
+import bench.history.Op;
+import bench.history.OpError;
+import bench.node.NodeFailure;
+import bench.node.threads.NodeStdin;
+import bench.report.explain.Evidence;
+import bench.report.explain.Retries;
+import bench.report.explain.Run;
+import bench.report.explain.ViolationDetail;
+import bench.report.explain.log.Abort;
+import bench.report.explain.log.RunawayExplainer;
+import bench.report.explain.trace.Flow;
+import bench.report.explain.trace.Trace;
+import bench.run.TestOption;
+import bench.run.TestOptions;
+import bench.run.result.Judge;
+import bench.run.result.RunResult;
+
+/**
+ * Lists the facts about a run's first error by which {@link Advice} chooses its row. A fact is a keyword such as {@code
+ * timed-out}. Some facts have a value, which a row can use in its sentences.
+ *
+ * @param findings  all findings of the run, of which the first is the error
+ * @param abort     how a node has aborted the run, if one has
+ * @param test      the program, and the options of the whole test, of which the run may be a part without faults
+ * @param level     the level that the test is for; empty for a plain test
+ * @param fallbacks the notes which say that the test ran in a weaker way
+ */
+public record Facts(
+        List<Finding> findings,
+        RunResult result,
+        Run run,
+        Evidence evidence,
+        Optional<Abort> abort,
+        Request test,
+        Optional<String> level,
+        List<Finding> fallbacks) {
+
+    /** The error code with which a store refuses a compare-and-set. */
+    private static final String PRECONDITION_FAILED = "22";
+
+    /** The facts that hold, with their values. */
+    private record Sheet(Map<String, Object> values) {
+
+        void addIf(boolean holds, String fact) {
+            if (holds) {
+                values.put(fact, true);
+            }
+        }
+
+        /** Adds the name of a constant as a fact, such as {@code not-sent} for {@code NOT_SENT}. */
+        void add(Enum<?> fact) {
+            values.put(Finding.nameOf(fact), true);
+        }
+
+        void add(String fact, Optional<?> value) {
+            value.ifPresent(present -> values.put(fact, present));
+        }
+    }
+
+    /** Returns the facts that hold, each with its value, or with {@code true} if it has none. */
+    public Map<String, Object> collect() {
+        Finding error = findings.getFirst();
+        Sheet facts = new Sheet(new HashMap<>());
+        addFactsOfTest(facts);
+        facts.addIf(error.nodes().size() == 1, "one-node");
+        if (result.test().has(TestOption.BULK_INPUT)) {
+            addBulkReads(facts);
+        }
+
+        switch (error.detail()) {
+            case ViolationDetail detail when detail.failedOp().isPresent() -> addFailedRequest(facts, detail);
+            case ViolationDetail detail -> addWrongAnswerOrLimit(facts, detail);
+            case NodeFailure failure -> addAbort(facts, failure);
+            default -> addMishaps(facts);
+        }
+        failedOperation(error)
+                .flatMap(failed -> OverdueRequest.of(failed, run))
+                .ifPresent(overdue -> addWaitForPeer(facts, overdue));
+        return facts.values;
+    }
+
+    private void addFactsOfTest(Sheet facts) {
+        TestOptions options = test.options();
+        facts.add("level", level);
+        facts.add("workload", Optional.of(options.workload()));
+        facts.addIf(test.usesHelper(), "helper");
+        facts.addIf(result.upstream().isPresent(), "upstream");
+        facts.addIf(killsNodes(options), "kills");
+
+        // The parity check has found a problem that the program does not have in-process.
+        facts.addIf(
+                fallbacks.stream().anyMatch(note -> note.detail() == Detail.Plain.FAILS_ONLY_AS_PROCESS),
+                "only-as-process");
+    }
+
+    private static boolean killsNodes(TestOptions options) {
+        if (options.hasPlan()) {
+            return options.plan().faults().stream().anyMatch(change -> change.fault().has(Property.LOSES_MEMORY));
+        }
+        return options.killsNodes();
+    }
+
+    /** Adds the first read of stdin that got several lines, and the first that ended inside a line. */
+    private void addBulkReads(Sheet facts) {
+        run.replay((nanos, event) -> {
+            if (event instanceof Event.Log log && log.line().startsWith(NodeStdin.BULK_READ_PREFIX)) {
+                String read = log.line().substring(NodeStdin.BULK_READ_PREFIX.length());
+                String description = "%s, at %s s, %s".formatted(log.node(), Times.exact(nanos), read);
+                facts.values.putIfAbsent("bulk-read", description);
+                if (read.endsWith(NodeStdin.SPLIT_READ_SUFFIX)) {
+                    facts.values.putIfAbsent("split-read", description);
+                }
+            }
+        });
+    }
+
+    private void addAbort(Sheet facts, NodeFailure failure) {
+        NodeError error = failure.mistake();
+        boolean isUnanswered =
+                error.type() == NodeError.Type.NO_ANSWER || error.type() == NodeError.Type.NO_ANSWER_AFTER_REQUEST;
+        facts.addIf(isUnanswered && error.values().getFirst().equals("init"), "no-init");
+        if (abort.orElseThrow() instanceof RunawayExplainer runaway) {
+            facts.add(runaway.loop());
+        }
+    }
+
+    /** Adds what went wrong in the steps of the trace, such as {@code dropped}. */
+    private void addMishaps(Sheet facts) {
+        for (Trace.Step step : evidence.trace().steps()) {
+            step.flow().flatMap(Flow::mishap).ifPresent(facts::add);
+        }
+    }
+
+    /** A request can fail for many reasons, so the mishaps in its trace do not count. Only its own retries do. */
+    private void addFailedRequest(Sheet facts, ViolationDetail detail) {
+        Op failed = detail.failedOp().orElseThrow();
+        facts.addIf(hasTimedOut(failed), "timed-out");
+        facts.addIf(detail.refusedCommit().isPresent(), "refused-commit");
+
+        // A compare-and-set was refused again and again, although no other operation competed with it.
+        Optional<Retries> refusedCas = detail.retries().filter(retries -> retries.error().equals(PRECONDITION_FAILED));
+        facts.addIf(refusedCas.isPresent() && refusedCas.get().rivals() == 0, "endless-cas");
+
+        if (detail.violation().anomaly().equals(Stats.NEVER_SUCCEEDED)) {
+            // Every request of the kind was made during a fault.
+            facts.addIf(Starvation.isCausedByFaults(run.history, failed.f()), "starved");
+
+            // The node has said that it does not support this kind of request, and gets the others right.
+            boolean isOnlyFlaw = detail.areAnswersCorrect() && run.history.clientOps().anyMatch(Op::isOk);
+            if (isOnlyFlaw && failed.error().isNotSupported()) {
+                facts.add("unsupported", Optional.of(failed.f()));
+            }
+        }
+    }
+
+    /** Whether the client or the node has given up on a request. */
+    static boolean hasTimedOut(Op failed) {
+        boolean hasNodeGivenUp = failed.error() instanceof OpError.Reply(int code, _) && code == OpError.TIMED_OUT;
+        return hasNodeGivenUp || failed.error() instanceof OpError.Timeout;
+    }
+
+    private void addWrongAnswerOrLimit(Sheet facts, ViolationDetail detail) {
+        Violation violation = detail.violation();
+        addMishaps(facts);
+        detail.missedValueProgress().ifPresent(facts::add);
+        facts.addIf(detail.isStaleRead(), "stale-read");
+        facts.addIf(detail.needsOtherNodes(), "between-nodes");
+        facts.addIf(detail.refusedCommit().isPresent(), "refused-commit");
+
+        // In the quiet run, the value of an operation is the whole reply. Its type is a fact, such as read_ok.
+        if (!violation.operations().isEmpty() && violation.operations().getLast().value() instanceof Map<?, ?> reply) {
+            facts.addIf(String.valueOf(reply.get("type")).endsWith("_ok"), String.valueOf(reply.get("type")));
+        }
+        if (violation.anomaly().equals(Judge.LIMITS)) {
+            boolean isTraffic = violation.values().contains(Judge.MSGS_PER_OP);
+            facts.addIf(isTraffic, "msgs-per-op");
+            facts.addIf(!isTraffic, "latency");
+        }
+    }
+
+    /** Returns the completion of the operation that has failed. After a timeout or a deadlock, a later finding has it. */
+    private Optional<Op> failedOperation(Finding error) {
+        boolean isCause = error.is(Code.UNCAUGHT_TIMEOUT) || error.is(Code.DEADLOCK);
+        List<Finding> candidates = isCause ? findings : List.of(error);
+        return candidates.stream()
+                .flatMap(finding -> finding.detail(ViolationDetail.class).flatMap(ViolationDetail::failedOp).stream())
+                .findFirst();
+    }
+
+    /** Adds the peer for which a request was waiting when it timed out, and the type of that request. */
+    private void addWaitForPeer(Sheet facts, OverdueRequest overdue) {
+        facts.addIf(overdue.request().type().equals("broadcast"), "overdue-broadcast");
+        if (test.usesHelper()) {
+            facts.add("awaited-peer", overdue.awaitedPeer(evidence.turns()));
+        } else {
+            facts.add("unconfirmed-peer", overdue.unconfirmedPeer());
+        }
+    }
+}
