@@ -41,15 +41,17 @@ final class DetailPolicy {
     /** Returns the detail for a turn that begins now. This may count the turn against the {@link StateBudget}. */
     Detail chooseDetail(Trigger trigger, long nowNanos) {
         boolean isOnTrail = plan.isOnTrail(nowNanos);
-        if (!mattersToTrace(trigger, nowNanos) && !isOnTrail) {
+        boolean mattersToTrace = mattersToTrace(trigger, nowNanos);
+        if (!mattersToTrace && !isOnTrail) {
             return Detail.NONE;
         }
         if (handlesMainMessage(trigger, nowNanos)) {
             return Detail.EACH_LINE; // even if the budget admits no more turns
         }
 
+        // A turn that is only on the trail has no step, so a user misses nothing if it is refused.
         StateBudget budget = plan.stateBudget();
-        boolean isAdmitted = budget.admitTurn();
+        boolean isAdmitted = mattersToTrace ? budget.admitTurn() : !budget.isSpent();
         if (isAdmitted) {
             return Detail.EACH_LINE;
         }

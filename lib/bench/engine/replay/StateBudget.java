@@ -57,9 +57,13 @@ public final class StateBudget {
         return copiedValues;
     }
 
+    boolean isSpent() {
+        return copiedValues > maxValues || totalWork.isRunningShort();
+    }
+
     /** Returns whether the state may be copied during a turn that is not essential, and remembers a refusal. */
     boolean admitTurn() {
-        boolean isSpent = copiedValues > maxValues || totalWork.isRunningShort();
+        boolean isSpent = isSpent();
         if (isSpent) {
             hasRefused = true;
         }

@@ -17,17 +17,17 @@ class LastScreenTest {
 
     private static List<Block> steps(int first, int last, int failing) {
         return IntStream.rangeClosed(first, last)
-                .mapToObj(number -> block(number, number == failing ? Role.FAILURE : Role.CAUSE))
+                .mapToObj(number -> number == failing ? block(number, Role.FAILURE, 0) : block(number, Role.CAUSE, 2))
                 .toList();
     }
 
-    private static Block block(int number, Role role) {
+    private static Block block(int number, Role role, int rank) {
         Trace.Step step =
                 new Trace.Step(
                         new Trace.Place(number, 0, "", List.of()),
                         Trace.Kind.MESSAGE,
                         role,
-                        Trace.Rank.of(role),
+                        rank,
                         new Trace.Wording("A → n0", "read", "", ""),
                         new Trace.Execution(Optional.empty(), List.of(), Map.of(), List.of(), Map.of()),
                         Optional.empty());
@@ -80,9 +80,17 @@ class LastScreenTest {
 
     @Test
     void otherwiseTheFailingStepIsCopiedBelowTheHead() {
-        List<String> excerpt = joined(List.of(List.of("  The last steps up to the failure:"), text(17, 20)));
+        List<String> excerpt = joined(List.of(List.of("  The steps that matter most:"), text(17, 20)));
         List<String> trace = joined(List.of(List.of("  The trace from its start:"), text(1, 4)));
         assertEquals(joined(List.of(HEAD, excerpt, GAP, trace)), window(steps(1, 40, 20)));
+    }
+
+    @Test
+    void soIsAStepThatHasLostTheValue() {
+        List<Block> steps = new ArrayList<>(steps(1, 40, 40));
+        steps.set(11, block(12, Role.CAUSE, 0));
+        List<String> excerpt = joined(List.of(List.of("  The steps that matter most:"), text(12, 12), text(38, 40)));
+        assertEquals(excerpt, window(steps).subList(HEAD.size(), HEAD.size() + excerpt.size()));
     }
 
     @Test

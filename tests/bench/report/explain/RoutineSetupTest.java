@@ -1,79 +1,66 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.finding.Code;
-import bench.finding.Finding;
-import bench.finding.Frame;
-import bench.report.explain.Explanation;
-import bench.report.explain.trace.Trace;
-import bench.report.explain.trace.Trace.Kind;
-import bench.report.explain.trace.Trace.Role;
-import bench.report.explain.trace.Trace.Step;
+import bench.check.Verdict;
+import bench.check.Violation;
+import bench.history.History;
 import bench.report.explain.trace.print.ExplanationLayout;
 import org.junit.jupiter.api.Test;
 
-/** Which rows of init and topology the brief layout of a made-up failure has. Step N executes line 10 N. */
+/** Which steps of init and topology the brief layout of a {@link WrittenRun} has. */
 class RoutineSetupTest {
 
-    private final List<Step> steps = new ArrayList<>();
-    private final List<Trace.Code> code = new ArrayList<>();
+    private final WrittenRun run = new WrittenRun();
+    private int requestCount;
 
     @Test
     void routineStepsAreLeftOutAndTheOthersKeepTheirNumbers() {
-        add(Kind.SETUP, Role.CONTEXT, "init", "ok");
-        add(Kind.SETUP, Role.CAUSE, "topology", "ok");
-        add(Kind.MESSAGE, Role.FAILURE, "read", "ok");
-        assertEquals(List.of("✗ 3  0.000  n0  read ⇒ ok"), stepRows());
-        assertFalse(layout().isAbridged());
+        request("init", "\"type\":\"init_ok\"");
+        request("topology", "\"type\":\"topology_ok\"");
+        ExplanationLayout layout = layOutFailure();
+        assertEquals(List.of(1, 4), printedSteps(layout));
+        assertFalse(layout.isAbridged());
     }
 
     @Test
-    void aStepThatFailedIsProofOrChangedAFieldStays() {
-        add(Kind.SETUP, Role.CONTEXT, "init", "error 13");
-        add(Kind.SETUP, Role.CONTEXT, "topology", "");
-        add(Kind.SETUP, Role.PROOF, "topology", "ok");
-        add(Kind.SETUP, Role.CONTEXT, "topology", "ok", "n0.peers: +n1");
-        add(Kind.MESSAGE, Role.FAILURE, "read", "ok");
-        assertEquals(steps.size(), stepRows().size());
+    void aStepThatFailedOrGotAnUnusualReplyStays() {
+        request("init", "\"type\":\"error\",\"code\":13");
+        request("topology", "\"type\":\"topology_ok\",\"peers\":2");
+        run.add("@0.3 c9 > n0 {\"type\":\"topology\",\"msg_id\":3}");
+        assertEquals(List.of(1, 2, 3, 4, 5), printedSteps(layOutFailure()));
     }
 
     @Test
     void theSetupAfterARestartStays() {
-        add(Kind.SETUP, Role.CONTEXT, "init", "ok");
-        add(Kind.FAULT, Role.CAUSE, "restarts", "");
-        add(Kind.SETUP, Role.CONTEXT, "topology", "ok");
-        add(Kind.MESSAGE, Role.FAILURE, "read", "ok");
-        assertEquals(List.of("  2  0.000  n0  restarts", "  3  0.000  n0  topology ⇒ ok"), stepRows().subList(0, 2));
+        request("init", "\"type\":\"init_ok\"");
+        run.add("@0.15 n0 STARTED");
+        request("topology", "\"type\":\"topology_ok\"");
+        assertEquals(List.of(1, 3, 4, 5), printedSteps(layOutFailure()));
     }
 
-    @Test
-    void theListingKeepsALineOfTheSetupThatAssignsAUsedVariable() {
-        add(Kind.SETUP, Role.CONTEXT, "topology", "ok");
-        add(Kind.MESSAGE, Role.FAILURE, "read", "ok");
-        List<String> table = layout().table(100).rows();
-        assertTrue(table.stream().anyMatch(row -> row.endsWith("10 | peers = topology(peers);")), table::toString);
+    /** Adds a request of the bench and its reply. The first is sent at 0.1 s, the second at 0.2 s. */
+    private void request(String type, String reply) {
+        int id = ++requestCount;
+        run.add("@0.%d c9 > n0 {\"type\":\"%s\",\"msg_id\":%d}".formatted(id, type, id));
+        run.add("@0.%d n0 > c9 {%s,\"in_reply_to\":%d}".formatted(id, reply, id));
     }
 
-    private void add(Kind kind, Role role, String text, String reply, String... changes) {
-        Frame line = new Frame("node.java", 10 * (steps.size() + 1));
-        code.add(new Trace.Code(line.file(), line.line(), "peers = " + text + "(peers);"));
-
-        Trace.Place place = new Trace.Place(steps.size(), 0, "", List.of());
-        Trace.Wording wording = new Trace.Wording("n0", text, reply, "");
-        Trace.Execution execution =
-                new Trace.Execution(Optional.empty(), List.of(changes), Map.of(), List.of(line), Map.of());
-        steps.add(new Step(place, kind, role, Trace.Rank.of(role), wording, execution, Optional.empty()));
+    /** Lays out the failure of an operation, whose start is the first step, and whose end is the last. */
+    private ExplanationLayout layOutFailure() {
+        run.add("1 fail(11) write x=1");
+        History history = run.history();
+        Violation failed =
+                new Violation(
+                        "failed-requests", List.of(), List.of(history.ops().getLast()), _ -> List.of("It fails."));
+        Map<String, Verdict> verdicts = Map.of("workload", Verdict.of(Map.of(), List.of(failed)));
+        return ExplanationLayout.ofFailureInBrief(new Explainer(history, run::replay).leading(verdicts));
     }
 
-    private ExplanationLayout layout() {
-        Trace trace = new Trace(steps, steps.size(), Trace.Extent.WHOLE, code, Map.of(), Trace.Coverage.SENDS);
-        Explanation failure = Explainer.madeUp(Finding.of(Code.FAILED_TEST), "title", List.of(), trace);
-        return ExplanationLayout.ofFailureInBrief(failure);
-    }
-
-    private List<String> stepRows() {
-        return layout().table(100).rows().stream().takeWhile(row -> !row.isBlank()).toList();
+    private static List<Integer> printedSteps(ExplanationLayout layout) {
+        return layout.table(100).blocks().stream()
+                .flatMap(block -> block.step().stream())
+                .map(step -> layout.explanation().trace().steps().indexOf(step) + 1)
+                .toList();
     }
 }

@@ -77,8 +77,8 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
             // A lost write in a large run may take two replays: only the first shows which steps have stored and lost
             // the write, and the second then records the lines of those steps.
             Trace trace = first.trace();
-            boolean hasFoundFurtherSteps = trace.extent() == Trace.Extent.SELECTION && trace.namesStoringSteps();
-            return first.gap().isPresent() && hasFoundFurtherSteps ? replay(target, trace) : first;
+            boolean mayLackLines = trace.extent() == Trace.Extent.SELECTION || first.gap().isPresent();
+            return trace.namesStoringSteps() && mayLackLines ? replay(target, trace) : first;
         }
     }
 

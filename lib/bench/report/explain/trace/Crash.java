@@ -16,18 +16,17 @@ import bench.report.explain.trace.timeline.Entry;
 public record Crash(String node, long nanos, boolean isLogged) {
 
     /**
-     * Returns the index of the step with the logged exception, or else of the last step up to the time of the crash.
-     * Empty if all steps come later.
+     * Returns the step with the logged exception, or else the last step up to the time of the crash. Empty if all steps
+     * come later.
      */
-    OptionalInt indexAmong(List<Fold> steps) {
-        OptionalInt lastBeforeCrash = OptionalInt.empty();
-        for (int i = 0; i < steps.size(); i++) {
-            Fold step = steps.get(i);
+    Optional<Fold> stepAmong(List<Fold> steps) {
+        Optional<Fold> lastBeforeCrash = Optional.empty();
+        for (Fold step : steps) {
             if (isLogged && step.entries().stream().anyMatch(this::isLoggedException)) {
-                return OptionalInt.of(i);
+                return Optional.of(step);
             }
             if (step.first().nanos() <= nanos) {
-                lastBeforeCrash = OptionalInt.of(i);
+                lastBeforeCrash = Optional.of(step);
             }
         }
         return lastBeforeCrash;

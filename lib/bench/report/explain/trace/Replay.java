@@ -16,7 +16,7 @@ public interface Replay {
     /** The empty recording, for a run that has not been replayed or cannot be. */
     Replay NONE = new Replay() {};
 
-    /** Returns the turns of all nodes, in the order of time. A turn is what a task does from waking until it waits. */
+    /** Returns the turns of all nodes, in the order of time. */
     default List<Turn> turns() {
         return List.of();
     }

@@ -174,35 +174,10 @@ public record Trace(
     }
 
     /**
-     * The scale of a step's importance, on which 0 is the most important. If there is no room for all steps, those with
-     * the highest numbers are left out first.
-     */
-    public static final class Rank {
-        /**
-         * The distance between the ranks of two neighbouring roles. A step loses one rank for each similar step before
-         * it, so the first context step of a kind ranks like a cause with this many similar steps before it.
-         */
-        public static final int PER_ROLE = 4;
-
-        /** The rank of a step that the sentences of a {@link Trail} name. */
-        public static final int TRAIL = of(Role.PROOF) - 1;
-
-        /** The rank of the fault that is nearest to the proof. A trace needs all steps up to this rank. */
-        public static final int ESSENTIAL = of(Role.PROOF) + 1;
-
-        private Rank() {}
-
-        /** Returns the rank of an ordinary step with this role. */
-        public static int of(Role role) {
-            return role.ordinal() * PER_ROLE;
-        }
-    }
-
-    /**
      * One event of the run, possibly together with its reply and its repetitions. A message is placed where it arrived,
      * or where it was lost. In the stored JSON, the fields of the unwrapped components belong to the step itself.
      *
-     * @param rank see {@link Rank}
+     * @param rank the step's distance to the proof. If there is no room for all steps, the farthest are left out
      * @param flow empty in the traces of releases up to 11, whose steps have only the wording's actors and outcome
      */
     public record Step(

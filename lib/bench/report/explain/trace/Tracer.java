@@ -10,15 +10,12 @@ import bench.node.NodeFailure;
 import bench.report.explain.Run;
 import bench.report.explain.log.Abort;
 import bench.report.explain.trace.Trace.Extent;
-import bench.report.explain.trace.choose.Choice;
 import bench.report.explain.trace.choose.ProofEvents;
-import bench.report.explain.trace.choose.Slice;
-import bench.report.explain.trace.choose.WriteRoute;
+import bench.report.explain.trace.choose.Selection;
 import bench.report.explain.trace.choose.WriteTrail;
 import bench.report.explain.trace.describe.StepBuilder;
 import bench.report.explain.trace.fold.Fold;
 import bench.report.explain.trace.fold.Folding;
-import bench.report.explain.trace.fold.Ranking;
 import bench.report.explain.trace.timeline.Timeline;
 import bench.report.explain.trace.timeline.TurnEntries;
 
@@ -31,17 +28,11 @@ import bench.report.explain.trace.timeline.TurnEntries;
  * results.
  */
 public final class Tracer {
-    private final List<String> nodes;
+    private final Run run;
     private final Timeline timeline;
 
     /** The events that the finding names as its evidence. */
     private final ProofEvents proof;
-
-    /** The events of the journal that bear on the proof. */
-    private final Slice slice;
-
-    /** Present if the failure is a read that has missed an earlier write. */
-    private final Optional<WriteRoute> route;
 
     /**
      * Returns the function that makes a finding's trace from what a replay has recorded. A finding that has caused a
@@ -73,14 +64,12 @@ public final class Tracer {
     }
 
     private Tracer(Run run, Finding finding) {
-        this.nodes = run.nodes();
+        this.run = run;
 
         List<Op> invocations = ProofEvents.invocationsOf(run, finding);
         this.timeline =
                 new Timeline(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding), Journal.NOBODY);
         this.proof = new ProofEvents(timeline, finding, invocations);
-        this.slice = proof.isPassingScenario() ? Slice.ofPass(timeline) : Slice.ofFailure(timeline, proof);
-        this.route = WriteRoute.find(run, proof, slice);
     }
 
     /**
@@ -102,17 +91,19 @@ public final class Tracer {
      * @param crash present if the failure that the trace is to explain is a crash
      */
     private Trace buildTrace(Replay replay, Optional<Crash> crash) {
-        TurnEntries turnEntries = TurnEntries.of(timeline, replay);
-        Choice choice = Choice.of(timeline, proof, slice, route, turnEntries);
-        Ranking ranking = Ranking.of(choice, Folding.foldEvents(choice));
-        List<Fold> folds = ranking.foldsToStore();
-        Extent extent = extentOf(folds);
+        TurnEntries turnEntries = new TurnEntries(timeline, replay);
+        Selection selection = Selection.of(run, timeline, proof, turnEntries);
+        List<Fold> allFolds = Folding.foldEvents(selection);
+        Optional<Fold> crashFold = crash.flatMap(moment -> moment.stepAmong(allFolds));
+        SequencedMap<Fold, Integer> ranks = selection.rank(allFolds, crashFold);
+        List<Fold> folds = List.copyOf(ranks.keySet());
+        Extent extent = extentOf(selection, folds);
 
-        StepBuilder builder = new StepBuilder(choice, folds, nodes, replay);
-        List<Trace.Step> steps = folds.stream().map(fold -> builder.buildStep(fold, ranking.rankOf(fold))).toList();
+        StepBuilder builder = new StepBuilder(selection, folds, run.nodes(), replay);
+        List<Trace.Step> steps = folds.stream().map(fold -> builder.buildStep(fold, ranks.get(fold))).toList();
         List<Trace.Code> listing = replay.code(steps.stream().flatMap(Trace.Step::allLines).toList());
-        OptionalInt crashStep = crash.isPresent() ? crash.get().indexAmong(folds) : OptionalInt.empty();
-        Optional<Trace.Trail> trail = choice.trail.map(writeTrail -> describe(writeTrail, folds, extent));
+        OptionalInt crashStep = crashFold.stream().mapToInt(folds::indexOf).findFirst();
+        Optional<Trace.Trail> trail = selection.trail.map(writeTrail -> describe(writeTrail, folds, extent));
 
         return new Trace(
                 steps,
@@ -126,8 +117,8 @@ public final class Tracer {
                 crashStep);
     }
 
-    private Extent extentOf(List<Fold> steps) {
-        if (!slice.coversWholeRun) {
+    private static Extent extentOf(Selection selection, List<Fold> steps) {
+        if (!selection.coversWholeRun) {
             return Extent.SELECTION;
         }
         return steps.size() <= Trace.MAX_WHOLE_STEPS ? Extent.WHOLE : Extent.LONG;

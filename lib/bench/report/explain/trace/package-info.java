@@ -7,11 +7,14 @@
  *
  * <ol>
  * <li>{@code timeline} puts the events of the journal, and what a replay has recorded, into one order.
- * <li>{@code choose} takes the events that bear on the proof, which is what the checker has named as evidence.
- * <li>{@code fold} groups these events into steps, and ranks the steps by importance.
+ * <li>{@code choose} selects the events by their distance to the proof: what the checker has named as evidence.
+ * <li>{@code fold} groups these events into steps, of which the nearest are kept.
  * <li>{@code describe} gives each step its text and its source lines.
  * <li>{@code print} lays a trace out as text.
  * </ol>
+ *
+ * <p>These packages share a few terms. A <i>task</i> is a handler, a timer or a thread of a node. A <i>turn</i> is what
+ * a task does from waking until it waits, ends or is stalled. Turns are not in the journal; only a replay records them.
  *
  * <p>Do not add a heuristic to these packages for the sake of a single bug. If a trace misses a cause, let the checker
  * name more of its proof, or let the shrinker remove more of the run.

@@ -8,11 +8,12 @@ import bench.finding.Finding;
 import bench.finding.Frame;
 import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Trace.Coverage;
 import bench.report.explain.trace.Trace.Kind;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.Trace.Step;
+import bench.report.explain.trace.Trace;
+import bench.report.explain.trace.choose.Selection;
 import bench.report.explain.trace.print.CodeExcerpts;
 import bench.report.explain.trace.print.ExplanationLayout;
 import org.junit.jupiter.api.Test;
@@ -24,14 +25,19 @@ class TraceTableTest {
 
     private final List<Step> steps = new ArrayList<>();
 
+    /** Adds a step whose distance to the proof follows from its role. */
     private void add(Kind kind, Role role, String text, int... lines) {
+        addRanked(kind, role, role.ordinal(), text, lines);
+    }
+
+    private void addRanked(Kind kind, Role role, int rank, String text, int... lines) {
         List<Frame> executed = IntStream.of(lines).mapToObj(line -> new Frame("a.py", line)).toList();
         steps.add(
                 new Step(
                         new Trace.Place(steps.size(), 0, "", List.of(1L)),
                         kind,
                         role,
-                        Trace.Rank.of(role),
+                        rank,
                         new Trace.Wording("n0", text, "ok", ""),
                         new Trace.Execution(Optional.empty(), List.of(), Map.of(), executed, Map.of()),
                         Optional.empty()));
@@ -79,6 +85,15 @@ class TraceTableTest {
     }
 
     @Test
+    void aBriefListingKeepsALineOfTheRoutineSetupThatAssignsAUsedVariable() {
+        addRanked(Kind.SETUP, Role.CONTEXT, Selection.ROUTINE, "topology", 1);
+        add(Kind.MESSAGE, Role.FAILURE, "read", 20);
+        String rows = text(ExplanationLayout.ofFailureInBrief(explanation(Coverage.SENDS)).table(80).rows());
+        assertFalse(rows.contains("topology"), rows);
+        assertTrue(rows.contains(" 1 | v1 = f(v1)"), rows);
+    }
+
+    @Test
     void aMessageWithoutAHandlerShowsTheSetup() {
         add(Kind.SETUP, Role.CONTEXT, "init", 5);
         add(Kind.MESSAGE, Role.FAILURE, "read");
@@ -106,23 +121,24 @@ class TraceTableTest {
     }
 
     @Test
-    void aLargeTraceKeepsItsFailingStepAndSaysWhereTheRestIs() {
+    void aLargeTraceKeepsItsFailingStepAndMarksWhatIsLeftOut() {
         add(Kind.MESSAGE, Role.FAILURE, "read");
         IntStream.range(0, 100).forEach(_ -> add(Kind.MESSAGE, Role.PROOF, "write"));
         List<String> rows = failure(Coverage.EXECUTED);
         assertTrue(rows.getFirst().startsWith("✗"), text(rows));
-        assertEquals("  (80 steps of a run with 9 messages; the report has the rest)", rows.getLast());
+        assertEquals("    ⋮  21 steps left out", rows.get(1));
+        assertEquals(81, rows.size());
         assertEquals(101, ExplanationLayout.withAllSteps(explanation(Coverage.EXECUTED)).table(80).rows().size());
     }
 
     @Test
-    void aLongFailureHasItsProofItsFaultsAndTheLastTenStepsWithTheirCode() {
-        add(Kind.MESSAGE, Role.CONTEXT, "early", IntStream.rangeClosed(100, 199).toArray());
+    void aLongFailureHasItsNearestStepsWithTheirCode() {
+        addRanked(Kind.MESSAGE, Role.CONTEXT, 100, "early", IntStream.rangeClosed(100, 199).toArray());
         add(Kind.MESSAGE, Role.PROOF, "write", 20);
-        add(Kind.MESSAGE, Role.CAUSE, "vote");
-        add(Kind.MESSAGE, Role.CAUSE, "vote");
+        addRanked(Kind.MESSAGE, Role.CAUSE, 9, "vote");
+        addRanked(Kind.MESSAGE, Role.CAUSE, 9, "vote");
         add(Kind.FAULT, Role.CONTEXT, "kill");
-        add(Kind.LOG, Role.CONTEXT, "needs several rows ".repeat(10));
+        addRanked(Kind.LOG, Role.CONTEXT, 9, "needs several rows ".repeat(10));
         IntStream.range(0, 8).forEach(_ -> add(Kind.MESSAGE, Role.CONTEXT, "append"));
         add(Kind.LOG, Role.CONTEXT, "logs");
         add(Kind.PERIODIC, Role.CONTEXT, "beats");

@@ -12,7 +12,9 @@ import bench.report.explain.Run;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
+import bench.report.explain.trace.timeline.Owner;
 import bench.report.explain.trace.timeline.Timeline;
+import bench.report.explain.trace.timeline.WaitGraph;
 import bench.run.result.Judge;
 import bench.workload.model.QuietRun;
 
@@ -58,6 +60,12 @@ public final class ProofEvents {
     /** The bench's final requests that prove the finding. It has none unless the finding {@link #showsAtEnd}. */
     final Audit audit;
 
+    /**
+     * The position in the journal of the last event that matters. It is -1 if the timeline has no event of the proof,
+     * and {@link Long#MAX_VALUE} for a scenario that passes.
+     */
+    final long endPosition;
+
     private final Timeline timeline;
     private final Finding finding;
 
@@ -85,6 +93,7 @@ public final class ProofEvents {
             skipTriesAfter(operations.getFirst());
             labelLastTry("another try; all later ones fail, too");
         }
+        this.endPosition = findEndPosition();
     }
 
     /**
@@ -137,19 +146,61 @@ public final class ProofEvents {
 
     /** Returns the events that the finding points to, in order. */
     private List<Entry> findNamed() {
-        NamedEventFinder finder = new NamedEventFinder(timeline, finding);
         Set<Entry> events = new HashSet<>();
         if (violatingTurn.isPresent()) {
-            events.addAll(finder.eventsForTurn(violatingTurn.get()));
+            events.addAll(eventsForTurn(violatingTurn.get()));
         } else {
             operations.forEach(operation -> events.addAll(exchangeOf(operation)));
-            events.addAll(finder.messages());
+            List<MessageEntry> messages =
+                    finding.messages().stream().flatMap(id -> timeline.message(id).stream()).toList();
+            events.addAll(messages);
             if (invocations.isEmpty()) {
-                events.addAll(finder.setupErrors());
-                finder.findNodeEvent().ifPresent(events::add);
+                Stream<MessageEntry> setupReplies =
+                        messages.stream().filter(Entry::isSetup).flatMap(message -> message.reply().stream());
+                setupReplies.filter(Entry::isError).forEach(events::add);
+                findNodeEvent().ifPresent(events::add);
             }
         }
         return timeline.entries.stream().filter(events::contains).toList();
+    }
+
+    /**
+     * Returns the event that stands for a turn: the message that woke the node, or else the first message that the node
+     * sent in the turn, or else the last one that it sent before. The set is empty if there is none of these.
+     */
+    private Set<Entry> eventsForTurn(Violation.NodeTurn turn) {
+        for (Entry entry : timeline.entries) {
+            if (entry.isPartOf(turn)) {
+                return Set.of(entry);
+            }
+        }
+        for (Entry entry : timeline.entries.reversed()) {
+            if (entry instanceof MessageEntry && entry.src.equals(turn.node()) && entry.nanos() <= turn.nanos()) {
+                return Set.of(entry);
+            }
+        }
+        return Set.of();
+    }
+
+    /** Returns the crash of the finding's first node, or what that node did at the time of the finding. */
+    private Optional<Entry> findNodeEvent() {
+        // Several events can have the same time. Prefer any other event to a message, and then prefer errors.
+        Comparator<Entry> messagesLast = Comparator.comparing(MessageEntry.class::isInstance);
+        Comparator<Entry> errorsFirst = Comparator.comparing(entry -> !entry.isError());
+        return timeline.entries.stream()
+                .filter(this::matchesNodeAndMoment)
+                .min(messagesLast.thenComparing(errorsFirst));
+    }
+
+    private boolean matchesNodeAndMoment(Entry entry) {
+        if (finding.nodes().isEmpty() || !entry.src.equals(finding.nodes().getFirst())) {
+            return false;
+        }
+        if (finding.kind() == Finding.Kind.BREAKDOWN) {
+            // Only a node that crashes or goes deaf has a reason for its change.
+            return entry instanceof Entry.NodeChange change && change.event.why() != null;
+        }
+        return finding.nanos().equals(OptionalLong.of(entry.begin.nanos()));
     }
 
     /**
@@ -188,13 +239,34 @@ public final class ProofEvents {
     }
 
     /** Whether an event serves a skipped try of a repeated request, or a request that the {@link Audit} omits. */
-    public boolean isLeftOut(Entry entry) {
+    boolean isLeftOut(Entry entry) {
         return entry.owner.belongsToAnyOf(skippedTries) || audit.servesUnchosenRequest(entry);
     }
 
-    /** Returns the request of an operation and its outcome: see {@link OperationExchange}. */
+    /**
+     * Returns the request of an operation, followed by its reply, or by the operation's end if no reply came in time.
+     * If the timeline has no messages of the operation, returns its invocation and its completion.
+     */
     List<Entry> exchangeOf(Op operation) {
-        return OperationExchange.eventsOf(operation, entriesByOperation.get(operation));
+        List<Entry> entries = entriesByOperation.get(operation);
+        List<Entry> startAndEnd = entries.stream().filter(Entry.Operation.class::isInstance).toList();
+        List<MessageEntry> requests = MessageEntry.messagesIn(entries).filter(Entry::isClientRequest).toList();
+        if (requests.isEmpty()) {
+            return startAndEnd;
+        }
+
+        Entry.Operation end = (Entry.Operation) startAndEnd.getLast();
+        MessageEntry request = end.op.isOk() ? requestNamedLike(operation, requests) : requests.getLast();
+        boolean isAnswered = request.reply().isPresent() && !end.isTimeout();
+        return List.of(request, isAnswered ? request.reply().get() : end);
+    }
+
+    /** An operation may send several requests. Returns the first whose type is the operation's name, or the last. */
+    private static MessageEntry requestNamedLike(Op operation, List<MessageEntry> requests) {
+        return requests.stream()
+                .filter(request -> request.type().equals(operation.f()))
+                .findFirst()
+                .orElse(requests.getLast());
     }
 
     /** Returns the last event of the proof. The proof must have {@link #namedEvents} events. */
@@ -209,9 +281,12 @@ public final class ProofEvents {
 
     /**
      * Returns the events in which the failure shows. Empty for a {@link #violatingTurn}, whose failing event
-     * {@link Choice} marks once the replay's turns are known.
+     * {@link Selection} marks once the replay's turns are known.
      */
-    List<? extends Entry> failingEvents() {
+    public List<? extends Entry> failingEvents() {
+        if (namedEvents.isEmpty()) {
+            return List.of();
+        }
         if (showsAtEnd) {
             // This selects the audit's replies, which have no reply themselves, and its unanswered requests.
             return audit.messages.stream().filter(message -> message.reply().isEmpty()).toList();
@@ -228,8 +303,13 @@ public final class ProofEvents {
         return Message.isClient(last.dest) ? last.src : last.dest;
     }
 
-    /** Returns the position in the journal at which the trace ends. The proof must have {@link #namedEvents} events. */
-    long endPosition() {
+    private long findEndPosition() {
+        if (isPassingScenario()) {
+            return Long.MAX_VALUE;
+        }
+        if (namedEvents.isEmpty()) {
+            return -1;
+        }
         if (violatingTurn.isPresent()) {
             return timeline.positionAt(violatingTurn.get().nanos() + 1);
         }
@@ -247,7 +327,20 @@ public final class ProofEvents {
             // After an exception, the trace still shows what the client got.
             return Math.max(last.position(), replyToClient.get().position());
         }
-        return last.position();
+
+        // The failure is certain once it shows, even if another operation of the proof times out or fails later.
+        Entry failure = lastEvent();
+        return namedEvents.stream()
+                .filter(event -> event == failure || (event instanceof MessageEntry && !event.isError()))
+                .mapToLong(Entry::position)
+                .max()
+                .orElseThrow();
+    }
+
+    /** Whether an event happens before the failure, and is not {@linkplain #isLeftOut left out}. */
+    public boolean precedesFailure(Entry entry) {
+        boolean followsBrokenInvariant = violatingTurn.isPresent() && entry.nanos() >= violatingTurn.get().nanos();
+        return entry.position() <= endPosition && !followsBrokenInvariant && !isLeftOut(entry);
     }
 
     /** Returns the last event in which a node takes part, or the given event if that comes later. */
@@ -256,5 +349,42 @@ public final class ProofEvents {
                 .filter(entry -> entry == atLeast || List.of(entry.src, entry.dest).contains(node))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Returns the invocations of the operations in which the failure shows. */
+    public List<Op> failingOperations() {
+        return failingEvents().stream().flatMap(event -> event.owner.operation().stream()).toList();
+    }
+
+    /** Returns the deadlocks that hold up a failed request. Only a replay shows them, but they count as proof. */
+    List<Entry> deadlocksAmong(List<Entry> entries) {
+        Map<Entry, WaitGraph.Chain> waits = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            if (entry instanceof Entry.Replayed replayed && replayed.activity instanceof Entry.Waits(var chain)) {
+                waits.put(entry, chain);
+            }
+        }
+        return waits.keySet().stream()
+                .filter(entry -> waits.get(entry).isCycle() && blocksFailedRequest(waits.get(entry), waits))
+                .toList();
+    }
+
+    /** Whether the handler of a failed request is a part of this deadlock, or waits for one of its locks. */
+    private boolean blocksFailedRequest(WaitGraph.Chain deadlock, Map<Entry, WaitGraph.Chain> waits) {
+        if (deadlock.links().stream().anyMatch(link -> hasFailed(timeline.ownerOf(link.task().origin())))) {
+            return true;
+        }
+        Predicate<Entry> waitsForDeadlock = entry -> waits.get(entry).links().contains(deadlock.first());
+        return deadlock.hasOnlyLocks()
+                && waits.keySet().stream().filter(waitsForDeadlock).anyMatch(entry -> hasFailed(entry.owner));
+    }
+
+    /** Whether the finding is about this request, and the request got an error or no reply. */
+    private boolean hasFailed(Owner request) {
+        if (!request.belongsToAnyOf(invocations) && !request.belongsToAnyOf(failingOperations())) {
+            return false;
+        }
+        Optional<MessageEntry> reply = timeline.message(request.request()).flatMap(Entry::reply);
+        return reply.isEmpty() || reply.get().isError();
     }
 }

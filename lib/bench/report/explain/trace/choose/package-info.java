@@ -1,9 +1,8 @@
 /**
- * The second phase of making a trace: chooses the events that bear on a finding, and gives each a role, such as proof,
- * cause or context.
+ * The second phase of making a trace: chooses the events that bear on a finding.
  *
- * <p>A small run keeps every event up to its failure. A large run keeps the events that the finding names, those that
- * recorded links lead to from there, and the faults that were active meanwhile. {@code Slice} applies this rule to the
- * journal, and {@code Choice} to what a replay has recorded.
+ * <p>{@code ProofEvents} finds the proof on the timeline, and {@code WriteTrail} what became of a missed write.
+ * {@code Selection} measures how far every other event is from these. That distance alone decides which steps are
+ * stored and printed, so read {@code Selection} to find out why a step is in a trace.
  */
 package bench.report.explain.trace.choose;

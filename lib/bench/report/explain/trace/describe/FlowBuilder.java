@@ -128,8 +128,7 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, ClientNames names, Step
         }
 
         for (Fold step : stepsInFlight) {
-            Stream<Entry> events = Stream.concat(step.entries().stream(), step.reply().stream());
-            if (!step.isSummary() && events.anyMatch(event -> couldHaveInfluenced(event, message))) {
+            if (!step.isSummary() && step.eventsAndReply().anyMatch(event -> couldHaveInfluenced(event, message))) {
                 return numberOf(step);
             }
         }

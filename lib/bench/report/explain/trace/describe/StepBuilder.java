@@ -10,8 +10,7 @@ import bench.report.explain.trace.Trace.Execution;
 import bench.report.explain.trace.Trace.Place;
 import bench.report.explain.trace.Trace.Step;
 import bench.report.explain.trace.Trace.Wording;
-import bench.report.explain.trace.choose.Choice;
-import bench.report.explain.trace.choose.WriteRoute;
+import bench.report.explain.trace.choose.Selection;
 import bench.report.explain.trace.choose.WriteTrail;
 import bench.report.explain.trace.fold.Fold;
 import bench.report.explain.trace.timeline.Entry;
@@ -35,17 +34,18 @@ public final class StepBuilder {
     private final FlowBuilder flows;
 
     /** @param folds all folds of the trace, in order */
-    public StepBuilder(Choice choice, List<Fold> folds, List<String> nodes, Replay replay) {
+    public StepBuilder(Selection selection, List<Fold> folds, List<String> nodes, Replay replay) {
         List<Entry> shownEvents = folds.stream().filter(fold -> !fold.isSummary()).map(Fold::first).toList();
-        List<Object> valuesOfFinding = choice.route.map(WriteRoute::writtenValueAsList).orElse(choice.proof.values);
-        Timeline timeline = choice.timeline;
+        List<Object> valuesOfFinding =
+                selection.trail.map(WriteTrail::writtenValueAsList).orElse(selection.proof.values);
+        Timeline timeline = selection.timeline;
 
         this.nodeCount = nodes.size();
-        this.trail = choice.trail;
-        this.clients = ClientNames.assign(nodes, timeline, choice.proof.invocations, shownEvents);
-        this.lines = new StepLines(replay, choice.turnEntries);
+        this.trail = selection.trail;
+        this.clients = ClientNames.assign(nodes, timeline, selection.proof.invocations, shownEvents);
+        this.lines = new StepLines(replay, selection.turnEntries);
         this.text = new StepText(nodes, valuesOfFinding, timeline, clients);
-        StepRemarks remarks = new StepRemarks(timeline, choice.turnEntries, lines, choice.proof.tryLabels);
+        StepRemarks remarks = new StepRemarks(timeline, selection.turnEntries, lines, selection.proof.tryLabels);
         this.flows = new FlowBuilder(folds, nodes, clients, remarks);
     }
 

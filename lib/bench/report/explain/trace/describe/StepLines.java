@@ -18,8 +18,6 @@ import bench.report.explain.trace.timeline.WaitGraph;
 /**
  * Finds the source lines of each step of a trace: all lines that the step has executed, for the listing of the code,
  * and the one main line that is printed beside the step.
- *
- * <p>The lines come from a replay, which records turns. A turn is what a task does from waking until it waits.
  */
 record StepLines(Replay replay, TurnEntries turnEntries) {
 
@@ -27,7 +25,7 @@ record StepLines(Replay replay, TurnEntries turnEntries) {
     List<Frame> allLines(Fold step) {
         Entry first = step.first();
         List<Frame> lines = new ArrayList<>(stackOf(first));
-        step.turns().forEach(turn -> lines.addAll(turn.lines()));
+        lines.addAll(step.executedLines());
         lines.addAll(turnEntries.furtherLinesOf(first));
 
         if (step.reply().isPresent()) {

@@ -4,6 +4,8 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.check.Phrases;
+import bench.engine.replay.Turn;
+import bench.history.Cause;
 import bench.history.Op;
 import bench.report.explain.trace.fold.Fold;
 import bench.report.explain.trace.timeline.Entry;
@@ -90,7 +92,18 @@ final class StepText {
         return switch (entry) {
             case MessageEntry message -> message.type();
             case Entry.Log _ -> "a log line";
-            default -> "a timer";
+            case Entry.Replayed replayed -> typeOf(replayed.activity);
+            case Entry.Operation _ -> "a client's timeout";
+            case Entry.Fault _, Entry.NodeChange _, Entry.PowerLoss _ -> "a fault";
+        };
+    }
+
+    private static String typeOf(Entry.Activity activity) {
+        return switch (activity) {
+            case Entry.Runs(Turn turn) when turn.timeout().isPresent() -> "a timeout";
+            case Entry.Runs(Turn turn) -> turn.cause() == Cause.TIMER ? "a timer" : "a task that goes on";
+            case Entry.Waits _ -> "a wait";
+            case Entry.Stalls _ -> "a stall";
         };
     }
 

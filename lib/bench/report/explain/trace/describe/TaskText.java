@@ -33,7 +33,7 @@ record TaskText(Timeline timeline, ClientNames clients) {
         };
     }
 
-    /** Describes a turn, which is what a task does from waking until it waits, by what has woken the task. */
+    /** Describes a turn by what has woken the task. */
     private String describeTurn(Turn turn) {
         if (turn.timeout().isPresent()) {
             return "timeout: " + turn.timeout().get().text();

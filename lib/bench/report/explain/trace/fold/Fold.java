@@ -4,10 +4,11 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.engine.replay.FieldPath;
 import bench.engine.replay.Snapshot;
-import bench.engine.replay.Turn;
 import bench.engine.replay.Turn.Effect;
-import bench.report.explain.trace.Trace;
+import bench.engine.replay.Turn;
+import bench.finding.Frame;
 import bench.report.explain.trace.Trace.Role;
+import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.TurnEntries;
@@ -85,14 +86,19 @@ public final class Fold {
         return includesReplies ? entry.reply() : Optional.empty();
     }
 
-    /** Whether one of the fold's events, or the reply to its first event, is among these. */
-    boolean containsAny(Collection<Entry> events) {
-        return Stream.concat(entries.stream(), reply().stream()).anyMatch(events::contains);
+    /** Returns the fold's events, and the reply to the first if that is included. */
+    public Stream<Entry> eventsAndReply() {
+        return Stream.concat(entries.stream(), reply().stream());
+    }
+
+    /** Returns the source lines of the {@link #turns}. */
+    public List<Frame> executedLines() {
+        return turns().stream().flatMap(turn -> turn.lines().stream()).toList();
     }
 
     /**
      * Returns what the nodes did in this step: the turn that handled the first event at each receiver, and the turn
-     * that handled its included reply. A turn is what a task does from waking until it waits. A summary has none.
+     * that handled its included reply. A summary has none.
      */
     public List<Turn> turns() {
         if (isSummary()) {

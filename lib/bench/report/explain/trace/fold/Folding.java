@@ -3,9 +3,8 @@ package bench.report.explain.trace.fold;
 import module java.base;
 import bench.history.Op;
 import bench.report.explain.trace.Trace.Role;
-import bench.report.explain.trace.choose.Choice;
 import bench.report.explain.trace.choose.ProofEvents;
-import bench.report.explain.trace.choose.Slice;
+import bench.report.explain.trace.choose.Selection;
 import bench.report.explain.trace.timeline.Entry;
 
 /**
@@ -31,9 +30,8 @@ public final class Folding {
      */
     private static final int MAX_OPERATIONS_OF_SHORT_PROOF = 8;
 
-    private final Choice choice;
+    private final Selection selection;
     private final ProofEvents proof;
-    private final Slice slice;
 
     /** Equal for the firings of one timer on one node. */
     private record TimerOnNode(String node, String content) {}
@@ -41,20 +39,20 @@ public final class Folding {
     /** Equal for the timers of different nodes that do the same, equally often. */
     private record TimerWithCount(String content, int firings) {}
 
-    private Folding(Choice choice) {
-        this.choice = choice;
-        this.proof = choice.proof;
-        this.slice = choice.slice;
+    private Folding(Selection selection) {
+        this.selection = selection;
+        this.proof = selection.proof;
     }
 
-    /** Returns the folds. Summaries and the folds of idle timers come last, and not in the order of the run. */
-    public static List<Fold> foldEvents(Choice choice) {
-        return new Folding(choice).fold();
+    /** Returns the folds in the order of the run. */
+    public static List<Fold> foldEvents(Selection selection) {
+        return new Folding(selection)
+                .fold().stream().sorted(Comparator.comparing(Fold::first, Entry.IN_ORDER)).toList();
     }
 
     private List<Fold> fold() {
-        List<Fold> folds = foldEqualEvents(choice.roles());
-        if (!slice.coversWholeRun) {
+        List<Fold> folds = foldEqualEvents(selection.roles());
+        if (!selection.coversWholeRun) {
             return folds;
         }
 
@@ -64,28 +62,24 @@ public final class Folding {
         if (!proof.isPassingScenario()) {
             folds.addAll(foldIdleTimers(positionOfLastChange(folds)));
         }
-        return RepeatFolder.collapse(folds, operationsWithOwnSteps(), choice.turnEntries);
+        return RepeatFolder.collapse(folds, operationsWithOwnSteps(), selection.turnEntries);
     }
 
     private List<Fold> foldEqualEvents(Map<Entry, Role> roles) {
-        return FoldBuilder.fold(choice.timeline, choice.entries(), roles, choice.turnEntries);
+        return FoldBuilder.fold(selection.timeline, selection.entries(), roles, selection.turnEntries);
     }
 
     /** Folds the run again, and this time sums up the events that show nothing new. */
     private List<Fold> foldWithPeriodicSteps() {
-        Set<Entry> periodic =
-                PeriodicEvents.find(choice.entries(), choice.turnEntries, this::needsOwnStep, stuckSincePosition());
-        Map<Entry, Role> remainingRoles = new HashMap<>(choice.roles());
-        periodic.forEach(remainingRoles::remove);
+        PeriodicEvents periodic =
+                new PeriodicEvents(
+                        selection.entries(), selection.turnEntries, selection::needsOwnStep, stuckSincePosition());
+        Map<Entry, Role> remainingRoles = selection.roles();
+        periodic.events.forEach(remainingRoles::remove);
 
         List<Fold> folds = foldEqualEvents(remainingRoles);
-        folds.addAll(PeriodicSummaries.summarize(periodic, folds, choice.turnEntries));
+        folds.addAll(periodic.summarize(folds));
         return folds;
-    }
-
-    private boolean needsOwnStep(Entry entry) {
-        boolean isProof = slice.hasRoleAtLeast(entry, Role.PROOF) || choice.roles().get(entry) == Role.FAILURE;
-        return isProof || choice.missedWriteEvents.contains(entry) || slice.essentialEvents.contains(entry);
     }
 
     /**
@@ -93,12 +87,12 @@ public final class Folding {
      * The round of messages that follows shows why the cluster does not recover. Otherwise returns -1.
      */
     private long stuckSincePosition() {
-        if (slice.entriesWithRoleAtLeast(Role.FAILURE).noneMatch(Folding::isErrorOrMissingReply)) {
+        if (proof.failingEvents().stream().noneMatch(Folding::isErrorOrMissingReply)) {
             return -1;
         }
 
         long lastFaultEnd = -1;
-        for (Entry entry : slice.entries) {
+        for (Entry entry : selection.entries()) {
             if (entry instanceof Entry.Fault fault && fault.end().isPresent()) {
                 lastFaultEnd = Math.max(lastFaultEnd, fault.end().get().position());
             }
@@ -115,17 +109,17 @@ public final class Folding {
     private Set<Op> operationsWithOwnSteps() {
         Set<Op> operations = new HashSet<>();
         if (proof.isPassingScenario()) {
-            operations.addAll(RepeatFolder.operationsWithNewReplies(choice.entries()));
+            operations.addAll(RepeatFolder.operationsWithNewReplies(selection.entries()));
         } else {
-            operations.addAll(choice.failingOperations);
+            operations.addAll(proof.failingOperations());
         }
         if (proof.invocations.size() <= MAX_OPERATIONS_OF_SHORT_PROOF) {
             operations.addAll(proof.invocations);
         }
 
-        Stream<Entry> scenarioFaults = slice.essentialEvents.stream().filter(Entry::isInjected);
-        Stream.concat(choice.missedWriteEvents.stream(), scenarioFaults)
-                .forEach(entry -> entry.owner.operation().ifPresent(operations::add));
+        List<Entry> keyEvents = new ArrayList<>(selection.scenarioFaults);
+        selection.trail.ifPresent(trail -> keyEvents.addAll(trail.events()));
+        keyEvents.forEach(entry -> entry.owner.operation().ifPresent(operations::add));
         return operations;
     }
 
@@ -154,8 +148,8 @@ public final class Folding {
     /** Returns folds of the timers that did nothing between a position and the failure. */
     private List<Fold> foldIdleTimers(long afterPosition) {
         Map<TimerOnNode, List<Entry>> firingsByTimer = new LinkedHashMap<>();
-        for (Entry firing : choice.turnEntries.idleTimers) {
-            if (firing.position() > afterPosition && precedesFailure(firing)) {
+        for (Entry firing : selection.turnEntries.idleTimers) {
+            if (firing.position() > afterPosition && proof.precedesFailure(firing)) {
                 TimerOnNode timer = new TimerOnNode(firing.dest, firing.repetitionKey());
                 firingsByTimer.computeIfAbsent(timer, _ -> new ArrayList<>()).add(firing);
             }
@@ -164,20 +158,10 @@ public final class Folding {
         Map<TimerWithCount, Fold> folds = new LinkedHashMap<>();
         firingsByTimer.forEach((timer, firings) -> {
             TimerWithCount key = new TimerWithCount(timer.content, firings.size());
-            Fold fold = folds.computeIfAbsent(key, _ -> Fold.withoutReplies(Fold.Form.NEW, choice.turnEntries));
+            Fold fold = folds.computeIfAbsent(key, _ -> Fold.withoutReplies(Fold.Form.NEW, selection.turnEntries));
             fold.entries.addAll(firings);
         });
         folds.values().forEach(fold -> fold.entries.sort(Entry.IN_ORDER));
         return List.copyOf(folds.values());
-    }
-
-    private boolean precedesFailure(Entry entry) {
-        if (entry.position() > slice.endPosition || proof.isLeftOut(entry)) {
-            return false;
-        }
-        boolean followsFailingRead = choice.route.isPresent() && choice.route.get().comesTooLate(entry);
-        boolean followsBrokenInvariant =
-                proof.violatingTurn.isPresent() && entry.nanos() >= proof.violatingTurn.get().nanos();
-        return !followsFailingRead && !followsBrokenInvariant;
     }
 }

@@ -101,7 +101,7 @@ final class RepeatFolder {
         for (Fold step : stepsByOperation.get(operation)) {
             shapes.add(step.first().shape());
             step.reply().map(Entry::shape).ifPresent(shapes::add);
-            step.turns().forEach(turn -> lines.addAll(turn.lines()));
+            lines.addAll(step.executedLines());
             step.effects().forEach(effect -> changedFields.add(effect.subject().fields()));
         }
         return new Behaviour(shapes, lines, changedFields);

@@ -3,6 +3,6 @@
  *
  * <p>Events share a step only if a reader learns nothing from seeing them apart, and no step may appear above its
  * cause. Typically, a step shows a message with its reply, and counts its repetitions. {@code Folding} applies this
- * rule, and {@code Ranking} decides which steps are left out first if there are still too many.
+ * rule.
  */
 package bench.report.explain.trace.fold;

@@ -27,6 +27,9 @@ final class CodeListing {
     /** How many neighbours on either side of an executed line are shown. */
     private static final int CONTEXT_LINES = 1;
 
+    /** A label with more step numbers would push the code to the right, so it names only the first and the last. */
+    private static final int MAX_STEPS_IN_LABEL = 3;
+
     private final Trace trace;
     private final List<Step> printedSteps;
 
@@ -47,9 +50,7 @@ final class CodeListing {
         this.markedLines = findingExcerpts.stream().map(SourceExcerpt::frame).toList();
         this.hasOnlySends = trace.coverage() == Coverage.SENDS;
         this.knownCode = KnownCode.of(trace, findingExcerpts);
-
-        Map<Frame, String> labels = LineLabels.of(trace.steps(), this.printedSteps, markedLines);
-        this.excerpts = new CodeExcerpts(knownCode.lines(), labels, columns);
+        this.excerpts = new CodeExcerpts(knownCode.lines(), labels(), columns);
         this.mainLines = findMainLines();
     }
 
@@ -171,5 +172,40 @@ final class CodeListing {
 
     private static Stream<Frame> linesOf(List<Step> steps) {
         return steps.stream().flatMap(Step::allLines);
+    }
+
+    /**
+     * Returns the label of each line: the numbers of the printed steps that have executed it. A line that only hidden
+     * steps have executed names those, or it would look as if it had not run.
+     */
+    private Map<Frame, String> labels() {
+        Map<Frame, String> labels = labelsFrom(trace.steps());
+        labels.putAll(labelsFrom(printedSteps));
+        for (Frame line : Set.copyOf(markedLines)) {
+            labels.put(line, labels.containsKey(line) ? "> " + labels.get(line) : ">");
+        }
+        return labels;
+    }
+
+    /** Labels the lines of some steps. A step is numbered by its place among all steps. */
+    private Map<Frame, String> labelsFrom(List<Step> steps) {
+        Map<Frame, SortedSet<Integer>> stepNumbersByLine = new HashMap<>();
+        for (Step step : steps) {
+            int number = trace.steps().indexOf(step) + 1;
+            for (Frame line : step.allLines().toList()) {
+                stepNumbersByLine.computeIfAbsent(line, _ -> new TreeSet<>()).add(number);
+            }
+        }
+
+        Map<Frame, String> labels = new HashMap<>();
+        stepNumbersByLine.forEach((line, numbers) -> labels.put(line, labelFor(numbers)));
+        return labels;
+    }
+
+    private static String labelFor(SortedSet<Integer> stepNumbers) {
+        if (stepNumbers.size() > MAX_STEPS_IN_LABEL) {
+            return stepNumbers.first() + ",…," + stepNumbers.last();
+        }
+        return stepNumbers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

@@ -4,7 +4,9 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.trace.Trace.Step;
 import bench.report.explain.trace.Trace;
+import bench.report.explain.trace.choose.Selection;
 
 /**
  * Decides how much of a finding's explanation is printed, and lays it out as text. An explanation has a title, details,
@@ -24,43 +26,50 @@ public final class ExplanationLayout {
     private final boolean hasListing;
 
     /** @param maxListingLines a longer listing is left out as a whole */
-    private ExplanationLayout(Explanation explanation, StepSelection selection, int maxListingLines) {
+    private ExplanationLayout(Explanation explanation, Set<Step> selected, Set<Step> skipped, int maxListingLines) {
         this.explanation = explanation;
-        this.table = new TableBuilder(explanation.trace(), explanation.sourceBesideTrace(), selection);
+        this.table = new TableBuilder(explanation.trace(), explanation.sourceBesideTrace(), selected, skipped);
         this.hasListing =
-                !selection.steps().isEmpty() && table.listing(TableBuilder.REFERENCE_COLUMNS).size() <= maxListingLines;
+                !selected.isEmpty() && table.listing(TableBuilder.REFERENCE_COLUMNS).size() <= maxListingLines;
     }
 
-    /** Lays out a failure with its most important steps. If that is too long, keeps only the steps around the proof. */
+    /** Lays out all steps of a small run if they fit, and otherwise the steps that are nearest to the proof. */
     public static ExplanationLayout ofFailure(Explanation failure) {
-        Trace trace = failure.trace();
-        ExplanationLayout usual = new ExplanationLayout(failure, StepSelection.byRank(trace), UNLIMITED);
-        if (usual.lineCount() <= MAX_LINES) {
-            return usual;
+        if (failure.trace().extent() == Trace.Extent.WHOLE) {
+            ExplanationLayout whole = unabridged(failure);
+            if (whole.lineCount() <= MAX_LINES) {
+                return whole;
+            }
         }
-        return new ExplanationLayout(failure, StepSelection.aroundProof(trace), MAX_LINES);
+        return new ExplanationLayout(failure, Selection.nearestSteps(failure.trace()), Set.of(), MAX_LINES);
     }
 
     /** Lays out a failure like {@link #ofFailure}, but without the routine steps of init and topology. */
     public static ExplanationLayout ofFailureInBrief(Explanation failure) {
         ExplanationLayout usual = ofFailure(failure);
-        StepSelection selection = usual.table.selection().skippingRoutineSetup(failure.trace());
-        return new ExplanationLayout(failure, selection, usual.hasListing ? UNLIMITED : MAX_LINES);
+        Set<Step> routine =
+                failure.trace().steps().stream()
+                        .filter(step -> step.rank() == Selection.ROUTINE)
+                        .collect(Collectors.toSet());
+        Set<Step> remaining = new HashSet<>(usual.table.selected());
+        remaining.removeAll(routine);
+        return remaining.isEmpty() ? usual : new ExplanationLayout(failure, remaining, routine, MAX_LINES);
     }
 
-    /** Lays out a scenario that passes with its most important steps. It has no proof to narrow them down. */
+    /** Lays out a scenario that passes. No proof narrows its steps down, so it gets as many as a whole trace. */
     public static ExplanationLayout ofPass(Explanation pass) {
-        return new ExplanationLayout(pass, StepSelection.byRank(pass.trace()), MAX_LINES);
+        Set<Step> steps = pass.trace().stepsByRank().stream().limit(Trace.MAX_WHOLE_STEPS).collect(Collectors.toSet());
+        return new ExplanationLayout(pass, steps, Set.of(), MAX_LINES);
     }
 
     /** Lays out all steps, and their listing unless that is too long. */
     public static ExplanationLayout withAllSteps(Explanation failure) {
-        return new ExplanationLayout(failure, StepSelection.all(failure.trace()), MAX_LINES);
+        return new ExplanationLayout(failure, Set.copyOf(failure.trace().steps()), Set.of(), MAX_LINES);
     }
 
     /** Lays out all steps, and their listing however long it is. */
     public static ExplanationLayout unabridged(Explanation explanation) {
-        return new ExplanationLayout(explanation, StepSelection.all(explanation.trace()), UNLIMITED);
+        return new ExplanationLayout(explanation, Set.copyOf(explanation.trace().steps()), Set.of(), UNLIMITED);
     }
 
     public Explanation explanation() {

@@ -15,8 +15,10 @@ import bench.report.explain.trace.print.TraceTable.Block;
  * have executed.
  *
  * @param findingExcerpts the source lines that the finding itself points to, which the listing marks with {@code >}
+ * @param selected        the printed steps. They keep their numbers, so the numbering can have gaps
+ * @param skipped         unselected steps that no reader would miss. They make no gap, and the trace counts as whole
  */
-record TableBuilder(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelection selection) {
+record TableBuilder(Trace trace, List<SourceExcerpt> findingExcerpts, Set<Step> selected, Set<Step> skipped) {
 
     /**
      * The width at which rows are counted in order to decide what is printed. It is that of output to a pipe, and does
@@ -25,11 +27,20 @@ record TableBuilder(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelect
     static final int REFERENCE_COLUMNS = 100;
 
     boolean hasAllSteps() {
-        return trace.steps().stream().noneMatch(selection::leavesGapAt);
+        return trace.steps().stream().noneMatch(this::leavesGapAt);
+    }
+
+    private boolean leavesGapAt(Step step) {
+        return !selected.contains(step) && !skipped.contains(step);
+    }
+
+    /** Whether each gap gets a row such as {@code 12 steps left out}. A large run has gaps between all its steps. */
+    private boolean marksGaps() {
+        return trace.extent() != Extent.SELECTION;
     }
 
     List<String> listing(int columns) {
-        return new CodeListing(trace, selection.steps(), findingExcerpts, columns).render();
+        return new CodeListing(trace, selected, findingExcerpts, columns).render();
     }
 
     /**
@@ -37,7 +48,7 @@ record TableBuilder(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelect
      * the steps directly, so that it stays with them if the listing is moved. A pass ends with it.
      */
     TraceTable render(int columns, boolean withListing) {
-        if (selection.steps().isEmpty()) {
+        if (selected.isEmpty()) {
             return new TraceTable(List.of(), List.of());
         }
         List<String> raftState = RaftRows.render(trace, columns);
@@ -62,10 +73,10 @@ record TableBuilder(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelect
         List<Block> rows = new ArrayList<>();
         int stepsInGap = 0;
         for (Step step : trace.steps()) {
-            if (selection.skipped().contains(step)) {
+            if (skipped.contains(step)) {
                 continue;
             }
-            if (selection.leavesGapAt(step) && !gapFillers.contains(step)) {
+            if (leavesGapAt(step) && !gapFillers.contains(step)) {
                 stepsInGap++;
                 continue;
             }
@@ -80,7 +91,7 @@ record TableBuilder(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelect
         }
         addGapRow(rows, fullLayout, stepsInGap);
 
-        if (omitsEventsSilently()) {
+        if (!marksGaps()) {
             rows.add(Block.note(RowBreaker.wrap(noteOnOmittedEvents(), columns)));
         }
         return rows;
@@ -98,18 +109,13 @@ record TableBuilder(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelect
     }
 
     private void addGapRow(List<Block> rows, StepRows layout, int stepsInGap) {
-        if (selection.marksGaps() && stepsInGap > 0) {
+        if (marksGaps() && stepsInGap > 0) {
             rows.add(Block.note(List.of(layout.gapRow(stepsInGap))));
         }
     }
 
-    /** Whether the table shows only a part of the run, and no row for a gap tells the reader so. */
-    private boolean omitsEventsSilently() {
-        return hasAllSteps() ? trace.extent() == Extent.SELECTION : !selection.marksGaps();
-    }
-
     private String noteOnOmittedEvents() {
-        String steps = Nouns.count(selection.steps().size(), "step");
+        String steps = Nouns.count(selected.size(), "step");
         String messages = Nouns.count(trace.messageCount(), "message");
         return "  (%s of a run with %s; the report has the rest)".formatted(steps, messages);
     }
@@ -119,7 +125,7 @@ record TableBuilder(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelect
      * no lines to the listing.
      */
     private Set<Step> stepsInPlaceOfGaps() {
-        if (!selection.marksGaps()) {
+        if (!marksGaps()) {
             return Set.of();
         }
         StepRows layout = compactLayout(REFERENCE_COLUMNS);
@@ -136,6 +142,6 @@ record TableBuilder(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelect
 
     /** Whether there is a step with this index, and it is left out. */
     private boolean isInGap(int index) {
-        return index >= 0 && index < trace.steps().size() && selection.leavesGapAt(trace.steps().get(index));
+        return index >= 0 && index < trace.steps().size() && leavesGapAt(trace.steps().get(index));
     }
 }

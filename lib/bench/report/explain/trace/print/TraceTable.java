@@ -19,6 +19,11 @@ public record TraceTable(List<Block> blocks, List<String> appendix) {
             return new Block(Optional.empty(), rows);
         }
 
+        /** Returns the rank of the block's step. A note has none. */
+        int rank() {
+            return step.orElseThrow().rank();
+        }
+
         boolean isFailure() {
             return step.isPresent() && step.get().role() == Role.FAILURE;
         }

@@ -2,9 +2,9 @@
  * Lays out a stored trace as text. A console gets at most a few screens, and a file gets everything:
  *
  * <ul>
- * <li>A failure of more than 100 lines prints only its proof, its faults and its last steps: see {@code StepSelection}.
+ * <li>A large run, or a failure of more than 100 lines, prints only the steps that are nearest to its proof.
  * <li>The source code of the steps, a {@code CodeListing}, is printed whole, or not at all if it exceeds 100 lines.
- * <li>A brief failure, as in {@code watch}, also skips the steps of the {@code RoutineSetup}.
+ * <li>A brief failure, as in {@code watch}, also skips the routine steps of init and topology.
  * <li>If steps or code are left out, a {@code TraceFile} has the whole trace.
  * </ul>
  *

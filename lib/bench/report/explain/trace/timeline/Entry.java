@@ -26,6 +26,9 @@ public abstract sealed class Entry
                 Entry.Operation,
                 Entry.Replayed {
 
+    /** Enough causes to get from a reply through a leader and its quorum back to the request. */
+    private static final int MAX_CAUSES = 6;
+
     /** The order in which entries took effect. At the same position, replayed entries precede the journal's event. */
     public static final Comparator<Entry> IN_ORDER =
             Comparator.comparingLong(Entry::position)
@@ -118,6 +121,21 @@ public abstract sealed class Entry
         return Optional.empty();
     }
 
+    /**
+     * Returns this event, the message that caused it, the cause of that message, and so on, up to a limit. The cause of
+     * a reply that a timer has sent is its request.
+     */
+    public final List<Entry> causalChain() {
+        List<Entry> chain = new ArrayList<>();
+        Optional<? extends Entry> next = Optional.of(this);
+        while (next.isPresent() && chain.size() < MAX_CAUSES) {
+            Entry event = next.get();
+            chain.add(event);
+            next = event.cause().isEmpty() && event instanceof MessageEntry message ? message.request : event.cause();
+        }
+        return chain;
+    }
+
     /** Returns the reply to a request, or the init that follows a restart. Either may share this event's step. */
     public Optional<MessageEntry> reply() {
         return Optional.empty();
@@ -165,10 +183,7 @@ public abstract sealed class Entry
         return isFault();
     }
 
-    /**
-     * Whether this is the message that woke a node for the given turn, the turn itself, or a message sent in it. A turn
-     * is what a node does from waking until it waits.
-     */
+    /** Whether this is the message that woke a node for the given turn, the turn itself, or a message sent in it. */
     public final boolean isPartOf(Violation.NodeTurn turn) {
         boolean arrivesAtNode =
                 this instanceof MessageEntry message && message.hasArrived() && dest.equals(turn.node());

@@ -9,8 +9,6 @@ import bench.history.Cause;
  * Statistics on when each source line was executed in a replay. They tell the lines that are specific to one type of
  * message from those that run for every message.
  *
- * <p>The statistics count turns. A turn is what a handler, a timer or a thread does from waking until it waits.
- *
  * @param dispatchLines the lines with which the program takes any message, such as its loop over stdin
  * @param startupLines  the lines that the program executes before it gets init
  * @param messageTypes  by line, the types of message for which the line was executed, apart from init

@@ -8,8 +8,7 @@ import bench.node.stack.Wait;
 
 /**
  * A short pause that the simulator has injected into a Java thread, with what the node's other threads did meanwhile.
- * A run has many such stalls, and the methods here judge whether a stall is worth a step in a trace. A turn is what a
- * thread does from waking until it waits or is stalled.
+ * A run has many such stalls, and the methods here judge whether a stall is worth a step in a trace.
  *
  * @param before    what the thread did up to the stall
  * @param meanwhile the turns of the node's other threads during the stall

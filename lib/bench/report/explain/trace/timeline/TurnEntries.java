@@ -3,13 +3,13 @@ package bench.report.explain.trace.timeline;
 import module java.base;
 import bench.engine.replay.Turn;
 import bench.finding.Frame;
+import bench.history.Cause;
 import bench.node.stack.Task;
 import bench.node.stack.Wait;
 import bench.report.explain.trace.Replay;
 
 /**
- * Connects the turns of a replay with the entries of a {@link Timeline}. A turn is what a task (a handler, a timer or a
- * thread) does from waking until it waits or ends.
+ * Connects the turns of a replay with the entries of a {@link Timeline}.
  *
  * <p>A turn that handles an arriving message is attached to the entry of that message. Other turns, such as those of
  * timers, have no event in the journal. They get entries of their own, and so do waits and stalls.
@@ -26,32 +26,58 @@ public final class TurnEntries {
     private final Timeline timeline;
     private final TurnPlaces places;
 
-    private final TurnLinks links;
+    /** By message, the turn in which its receiver handled it on arrival. */
+    private final Map<MessageEntry, Turn> deliveries = new HashMap<>();
+
+    /** By message or log entry, the turn that sent or logged it. */
+    private final Map<Entry, Turn> producers = new HashMap<>();
+
+    /** In order, the turns that neither handle a message which has just arrived nor start their node. */
+    private final List<Turn> unattachedTurns = new ArrayList<>();
 
     /** By entry, the source lines that belong to it besides those of its own turn. */
     private final Map<Entry, Set<Frame>> furtherLines = new HashMap<>();
 
-    private TurnEntries(Timeline timeline, TurnPlaces places, TurnLinks links, LineUse lineUse) {
-        this.timeline = timeline;
-        this.places = places;
-        this.links = links;
-        this.lineUse = lineUse;
-    }
-
     /** Connects the turns of a replay with a timeline, and makes the entries that only the replay shows. */
-    public static TurnEntries of(Timeline timeline, Replay replay) {
+    public TurnEntries(Timeline timeline, Replay replay) {
+        // A replay may go on after the timeline has ended. Its later turns have no place, so nothing may use them.
         List<Turn> recordedTurns = replay.turns().stream().filter(turn -> !timeline.isCutOff(turn.nanos())).toList();
-        TurnPlaces places = TurnPlaces.find(timeline, recordedTurns);
+        this.timeline = timeline;
+        this.places = TurnPlaces.find(timeline, recordedTurns);
 
         // What a node does in a row, at one moment and for one reason, counts as a single turn.
         List<Turn> turns = Turn.mergeConsecutive(Turn.withoutQueueing(recordedTurns), Turn::attribution);
-        TurnLinks links = TurnLinks.find(turns, places);
-        LineUse lineUse = LineUse.of(turns, links.deliveries, replay.hasOwnLoop());
+        turns.forEach(this::attach);
+        this.lineUse = LineUse.of(turns, deliveries, replay.hasOwnLoop());
 
-        TurnEntries entries = new TurnEntries(timeline, places, links, lineUse);
-        links.unattached.forEach(entries::addUnattachedTurn);
-        new WaitsAndStalls(replay, places, lineUse.dispatchLines()).chooseEntries().forEach(entries::addWaitOrStall);
-        return entries;
+        unattachedTurns.forEach(this::addUnattachedTurn);
+        new WaitsAndStalls(recordedTurns, replay.stalls(), places, lineUse.dispatchLines())
+                .chooseEntries()
+                .forEach(this::addWaitOrStall);
+    }
+
+    private void attach(Turn turn) {
+        places.outputOf(turn).forEach(entry -> producers.put(entry, turn));
+
+        Optional<MessageEntry> delivered = places.messageDeliveredIn(turn);
+        if (delivered.isPresent() && handles(turn, delivered.get())) {
+            deliveries.merge(delivered.get(), turn, Turn::followedBy);
+        } else if (turn.cause() != Cause.START) {
+            unattachedTurns.add(turn);
+        }
+    }
+
+    /**
+     * Whether a turn handles the message that woke its node. That is not so if the message's real handler has only
+     * woken the task of this turn, for example by releasing a lock.
+     */
+    private boolean handles(Turn turn, MessageEntry message) {
+        Turn firstHandler = deliveries.get(message);
+        if (firstHandler == null || firstHandler.attribution().equals(turn.attribution())) {
+            return true;
+        }
+        boolean isReply = message.request.isPresent();
+        return isReply && places.ownerOf(turn).equals(message.owner);
     }
 
     /** Whether the replay has recorded which lines were executed. */
@@ -64,7 +90,7 @@ public final class TurnEntries {
         if (entry instanceof Entry.Replayed replayed && replayed.activity instanceof Entry.Runs(Turn turn)) {
             return Optional.of(turn);
         }
-        return Optional.ofNullable(links.deliveries.get(entry));
+        return Optional.ofNullable(deliveries.get(entry));
     }
 
     /** Returns what the {@linkplain #turnAt turn at an entry} has changed. Empty if there is no such turn. */
@@ -79,7 +105,7 @@ public final class TurnEntries {
 
     /** Returns the turn in which a message was sent, or a line was logged. */
     public Optional<Turn> turnThatProduced(Entry entry) {
-        return Optional.ofNullable(links.producers.get(entry));
+        return Optional.ofNullable(producers.get(entry));
     }
 
     /**

@@ -7,7 +7,6 @@ import bench.report.index.Moment;
 
 /**
  * Finds the place of each turn of a replay among the entries of a {@link Timeline}, and makes entries at those places.
- * A turn is what a handler, a timer or a thread does from waking until it waits.
  *
  * <p>A turn has a time, but no position in the journal, and many events can have the same time. So a turn is placed
  * just before its output, which is what it sends and logs. A turn without output is placed after the message that

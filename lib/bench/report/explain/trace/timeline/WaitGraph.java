@@ -10,9 +10,8 @@ import bench.node.stack.Wait;
 /**
  * The wait-for graph of a replay: which task waits for which other task, across all nodes. A cycle in it is a deadlock.
  *
- * <p>A task is a handler, a timer or a thread. It can wait for the holder of a lock, for the handler of a request that
- * it has sent, or for the tasks that it has forked. The graph is fed the turns of the replay in order. A turn is what a
- * task does until it waits or ends, so a waiting task is represented by its last turn.
+ * <p>A task can wait for the holder of a lock, for the handler of a request that it has sent, or for the tasks that it
+ * has forked. The graph is fed the turns of the replay in order, and a waiting task is represented by its last turn.
  */
 public final class WaitGraph {
     /** The limit of a chain. Enough for a cycle through five nodes, with a lock, a fork and a call on each. */

@@ -7,18 +7,18 @@ import bench.history.Cause;
 import bench.node.stack.Stall;
 import bench.node.stack.Task;
 import bench.node.stack.Wait;
-import bench.report.explain.trace.Replay;
 
 /**
  * Chooses the waits and stalls of a replay that are worth a step in a trace, and makes entries of them.
  *
  * <p>A wait is the program's own doing, such as taking a lock. A stall is a short pause that the simulator injects into
  * a thread or a goroutine, to provoke a race. A run has many of both, and most of them explain nothing. Either ends a
- * turn, which is what a task does from waking until it is held up again.
+ * turn.
  *
+ * @param turns         the turns that have a place, in the order of time
  * @param dispatchLines the lines with which the program takes any message, such as its loop over stdin
  */
-record WaitsAndStalls(Replay replay, TurnPlaces places, Set<Frame> dispatchLines) {
+record WaitsAndStalls(List<Turn> turns, List<Stall> stallsOfGoroutines, TurnPlaces places, Set<Frame> dispatchLines) {
 
     /** Shrinking usually leaves at most this many stalls, and then the failure needs each of them. */
     private static final int MAX_STALLS_OF_SHRUNK_RUN = 4;
@@ -35,7 +35,7 @@ record WaitsAndStalls(Replay replay, TurnPlaces places, Set<Frame> dispatchLines
         WaitGraph waitGraph = new WaitGraph();
         Map<NodeTask, Set<Frame>> linesByTask = new HashMap<>();
 
-        for (Turn turn : replay.turns()) {
+        for (Turn turn : turns) {
             waitGraph.add(turn);
             NodeTask task = new NodeTask(turn.node(), turn.task());
             Set<Frame> linesSoFar = linesByTask.computeIfAbsent(task, _ -> new LinkedHashSet<>());
@@ -74,8 +74,8 @@ record WaitsAndStalls(Replay replay, TurnPlaces places, Set<Frame> dispatchLines
     /** Returns the stalls of Java threads that are worth a step, by the turn that each stall ends. */
     private Map<Turn, Stall> threadStalls() {
         List<ThreadStall> stalls = new ArrayList<>();
-        for (int i = 0; i < replay.turns().size(); i++) {
-            ThreadStall.following(replay.turns(), i).ifPresent(stalls::add);
+        for (int i = 0; i < turns.size(); i++) {
+            ThreadStall.following(turns, i).ifPresent(stalls::add);
         }
 
         boolean isShrunk = stalls.size() <= MAX_STALLS_OF_SHRUNK_RUN;
@@ -91,12 +91,12 @@ record WaitsAndStalls(Replay replay, TurnPlaces places, Set<Frame> dispatchLines
     /** Returns the stalls of goroutines in the user's code during which their node has taken a turn. */
     private List<Stall> goroutineStalls() {
         Map<String, NavigableSet<Long>> turnTimesByNode = new HashMap<>();
-        for (Turn turn : replay.turns()) {
+        for (Turn turn : turns) {
             turnTimesByNode.computeIfAbsent(turn.node(), _ -> new TreeSet<>()).add(turn.nanos());
         }
 
         List<Stall> chosen = new ArrayList<>();
-        for (Stall stall : replay.stalls()) {
+        for (Stall stall : stallsOfGoroutines) {
             if (stall.stack().isEmpty() || !turnTimesByNode.containsKey(stall.node())) {
                 continue;
             }
