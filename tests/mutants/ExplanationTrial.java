@@ -1,9 +1,8 @@
 import module java.base;
 import bench.base.Context;
 import bench.base.io.FileTree;
-import bench.base.shell.Arguments;
 import bench.check.Status;
-import bench.cli.print.TestPrinter;
+import bench.cli.print.ResultPage;
 import bench.course.Catalogue;
 import bench.course.Solution;
 import bench.engine.Engine.Request;
@@ -20,11 +19,14 @@ import bench.search.RecordedRun;
 import bench.search.shrink.DeliveryTimes;
 import bench.search.shrink.Evidence;
 import bench.search.shrink.ShrinkResult;
+import bench.verify.Counterexample;
+import bench.verify.ShownRun;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.verify.TestState;
 import bench.verify.plan.TestPlan;
 
 /**
@@ -92,20 +94,26 @@ final class ExplanationTrial {
     private Optional<Screen> explain(String level, Path classes) throws IOException, InterruptedException {
         printed.reset();
         Original original = original(level);
-        Observer observer = new Observer(new TestPrinter(context, "", false));
-        TestResult result =
+        LocalDateTime began = LocalDateTime.now();
+        Observer observer = new Observer();
+        TestState test =
                 service.runPlan(withClasses(original.plan, FileTree.children(classes).toList()), observer)
                         .orElseThrow();
+        TestResult result = test.result();
         if (!result.ending().isFailure()) {
             return Optional.empty();
         }
-        observer.printer.printVerdict(result);
+        List<String> why = List.of("maelstrom", "why");
+        ResultPage page = ResultPage.of(context, test, new ResultPage.Invocation(began, why, Optional.empty()));
+        page.summary().print(context.out());
         int start = output().length();
-        observer.printer.printExplanation(result, new Arguments(List.of("maelstrom", "why")));
+        page.explanation().then(page.commands()).print(context.out());
         long millis = Duration.ofNanos(System.nanoTime() - observer.verdictNanos.orElseThrow()).toMillis();
         String screen = output().substring(start);
 
         RunResult run = result.run().orElseThrow();
+        Optional<ShrinkResult> shrunk =
+                result.deciding().flatMap(ShownRun::counterexample).flatMap(Counterexample::shrunk);
         List<Trace.Step> steps =
                 numbers(STEP, screen).stream()
                         .map(number -> result.findings().firstTrace().steps().get(number - 1))
@@ -119,8 +127,8 @@ final class ExplanationTrial {
                         original.numbersOf(unmutated.linesOfStepsLike(steps, run)),
                         original.numbersOf(unmutated.lines()),
                         numbers(LISTED_LINE, screen),
-                        operations(run, observer.shrunk),
-                        observer.shrunk.isPresent(),
+                        operations(run, shrunk),
+                        shrunk.isPresent(),
                         !unmutated.result().ending().isFailure(),
                         millis,
                         new TraceOracle(run.store().orElseThrow().recording()::replay)
@@ -200,26 +208,17 @@ final class ExplanationTrial {
         return run.history().invocations().filter(op -> !op.isFinal()).count() - Math.max(0, tries - 1);
     }
 
-    /** Prints a test, and notes when it first says that the node has failed. */
+    /** Notes when a test first finds that the node has failed. */
     private static final class Observer implements TestListener {
-        private final TestPrinter printer;
         private OptionalLong verdictNanos = OptionalLong.empty();
-        private Optional<ShrinkResult> shrunk = Optional.empty();
-
-        Observer(TestPrinter printer) {
-            this.printer = printer;
-        }
 
         @Override
         public void on(TestEvent event) {
-            printer.on(event);
             boolean isVerdict =
                     event instanceof TestEvent.RunEnded ended && ended.report().run().ending() != Status.VALID
-                            || event instanceof TestEvent.Searched searched && searched.result().showsBug();
+                            || event instanceof TestEvent.FoundFailure;
             if (isVerdict && verdictNanos.isEmpty()) {
                 verdictNanos = OptionalLong.of(System.nanoTime());
-            } else if (event instanceof TestEvent.Shrunk last) {
-                shrunk = last.counterexample().shrunk();
             }
         }
     }

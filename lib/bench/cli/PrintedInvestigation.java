@@ -2,18 +2,16 @@ package bench.cli;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.os.ShutdownHook;
-import bench.check.Status;
-import bench.cli.print.CounterexamplePrinter;
-import bench.cli.print.FindingPrinter;
-import bench.cli.print.FooterPrinter;
-import bench.cli.print.InterruptPrinter;
-import bench.cli.print.Summary;
-import bench.cli.print.progress.ProgressPrinter;
+import bench.cli.course.Levels;
+import bench.cli.print.Block;
+import bench.cli.print.Block.Extent;
+import bench.cli.print.CounterexampleSection;
+import bench.cli.print.Page;
+import bench.cli.print.RunSection;
+import bench.cli.print.progress.TestMonitor;
 import bench.cli.print.series.WhyPrinter;
 import bench.course.LevelCommand;
 import bench.course.Progress;
-import bench.course.ProgressFiles;
 import bench.report.RunReport;
 import bench.report.StoredRun;
 import bench.report.explain.Explanations;
@@ -24,6 +22,7 @@ import bench.search.RecordedRun;
 import bench.verify.Counterexample;
 import bench.verify.SavedScenario;
 import bench.verify.TestEvent;
+import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
@@ -37,31 +36,25 @@ import bench.verify.steps.Investigation;
  */
 public final class PrintedInvestigation {
 
+    private final TestService service;
+    private final TestPlan plan;
     private final Context context;
     private final TestSpec spec;
-    private final Investigation investigation;
-    private final ProgressPrinter progressPrinter;
-    private final InterruptPrinter interruptPrinter;
-    private final CounterexamplePrinter counterexamplePrinter;
-    private final FindingPrinter findingPrinter;
 
-    /** Guarded by this object's lock, because the signal arrives on another thread than the events. */
-    private boolean isInterrupted;
+    /** For the work that is too short to show its progress. */
+    private final Investigation investigation;
 
     private interface Work<T> {
-        T run() throws IOException, InterruptedException;
+        T run(Investigation monitored) throws IOException, InterruptedException;
     }
 
     /** @param plan the test whose options select the run */
     public PrintedInvestigation(TestService service, TestPlan plan) {
+        this.service = service;
+        this.plan = plan;
         this.context = service.engines().context();
         this.spec = plan.spec();
-        this.progressPrinter = new ProgressPrinter(context);
-        this.interruptPrinter = new InterruptPrinter(context);
-        this.counterexamplePrinter = new CounterexamplePrinter(context);
-        this.findingPrinter = new FindingPrinter(context.out());
-        this.investigation = service.investigate(plan, this::onEvent);
-        interruptPrinter.on(new TestEvent.Built(plan)); // the node was built before this printer existed
+        this.investigation = service.investigate(plan, TestListener.NONE);
     }
 
     /**
@@ -73,20 +66,19 @@ public final class PrintedInvestigation {
     public boolean saveScenario(Optional<Path> folder) throws IOException, InterruptedException {
         RecordedRun run = investigation.recordRun();
         if (run.result().cause().isValid()) {
-            counterexamplePrinter.printNotReproducible(Status.INVALID, run.result().cause());
+            CounterexampleSection.notReproducible("invalid", run.result().cause()).print(context.out());
             return false;
         }
         Work<SavedScenario> saving =
-                () ->
+                monitored ->
                         folder.isPresent()
-                                ? investigation.addScenario(run, folder.get())
-                                : investigation.storeWithScenario(run);
+                                ? monitored.addScenario(run, folder.get())
+                                : monitored.storeWithScenario(run);
         SavedScenario saved = interruptibly(run, saving);
 
         Explanations findings = saved.counterexample().replay().findings();
-        printScenario(saved);
-        printFiles(saved);
-        printFooter(saved, findingPrinter.print(findings));
+        Page errors = Page.builder().problems(findings, Extent.USUAL).build();
+        describeScenario(saved).then(describeFiles(saved, errors)).print(context.out());
         return !findings.errors().isEmpty();
     }
 
@@ -101,21 +93,20 @@ public final class PrintedInvestigation {
         int simVersion = SimVersion.ofStored(spec.options());
         if (stored.isPresent() && simVersion != SimVersion.CURRENT && !stored.get().failsLike(run.result())) {
             WhyPrinter.printSimulatorHasChanged(context.out(), simVersion);
-            findingPrinter.printWithFullTrace(stored.get().findings());
+            Page.builder().problems(stored.get().findings(), Extent.UNABRIDGED).print(context.out());
             return investigation.finalResult(stored.get().ending().orElseThrow(), Optional.empty());
         }
 
         Reason cause = run.result().cause();
         printVerdict(run.result());
         Optional<RunReport> storedReport = Optional.empty();
-        if (cause.isOnlyLimits()) {
-            findingPrinter.printProfile(investigation.explainWithoutStoring(run).replay());
-        } else if (!cause.isValid() && spec.options().isQuietRun()) {
-            // A quiet run has no faults and one request at a time, so its schedule is not to blame. The run is not
-            // stored, so there is no folder for a trace file, and the whole trace is printed.
-            findingPrinter.printWithFullTrace(investigation.explainWithoutStoring(run).replay().findings());
+        if (cause.isOnlyLimits() || (!cause.isValid() && spec.options().isQuietRun())) {
+            // No single step exceeds a limit, and a quiet run has no schedule to blame. The run is not stored, so there
+            // is no folder for a trace file, and the whole trace is printed.
+            RunReport replay = investigation.explainWithoutStoring(run).replay();
+            new RunSection(context, replay).errors(replay.findings(), Extent.UNABRIDGED).print(context.out());
         } else if (!cause.isValid()) {
-            Investigation.Why why = interruptibly(run, () -> investigation.explainWhy(run));
+            Investigation.Why why = interruptibly(run, monitored -> monitored.explainWhy(run));
             printWhy(why, /* isStored= */ stored.isPresent());
             storedReport = Optional.of(why.saved().counterexample().replay());
         }
@@ -131,7 +122,7 @@ public final class PrintedInvestigation {
     private void printVerdict(RunResult replay) throws IOException {
         boolean testsOnlyElections = spec.options().checksRaft() && replay.operations() == 0;
         if (testsOnlyElections && replay.cause().isValid()) {
-            Progress progress = new ProgressFiles(context.folder(), new Summary(context)::note).read();
+            Progress progress = Levels.progress(context).read();
             Optional<LevelCommand> level = LevelCommand.forElections(context, spec.options().workload(), progress);
             if (level.isPresent()) {
                 WhyPrinter.printElectionsNotJudged(context.out(), level.get().arguments(spec, List.of()));
@@ -149,57 +140,48 @@ public final class PrintedInvestigation {
         SavedScenario saved = why.saved();
         boolean isNewScenario = !spec.options().hasPlan();
         if (isNewScenario) {
-            printScenario(saved);
+            describeScenario(saved).print(context.out());
         }
         WhyPrinter.printAnswer(context.out(), why.step());
-        printFiles(saved);
 
         Explanations findings = saved.counterexample().replay().findings();
+        Page.Builder errors = Page.builder();
         if (why.step().isFound()) {
-            printFooter(saved, findingPrinter.printFirstWithAllSteps(findings));
+            findings.shownProblems().stream()
+                    .findFirst()
+                    .ifPresent(first -> errors.add(new Block.Problems(List.of(first), Extent.ALL_STEPS)));
         } else if (isNewScenario || !isStored) {
-            printFooter(saved, findingPrinter.print(findings));
+            errors.problems(findings, Extent.USUAL);
         }
+        describeFiles(saved, errors.build()).print(context.out());
     }
 
-    private void printScenario(SavedScenario saved) {
+    /** Returns how much the run has shrunk, its scenario, and the caveats and notes of its replay. */
+    private Page describeScenario(SavedScenario saved) {
         Counterexample counterexample = saved.counterexample();
-        counterexample.shrunk().ifPresent(counterexamplePrinter::printShrinkSummary);
-        counterexamplePrinter.printScenario(
-                saved.scenario(), counterexample.original().cause(), counterexample.replay());
-        counterexample.race().ifPresent(counterexamplePrinter::printRace);
+        Page.Builder page = Page.builder();
+        counterexample.shrunk().ifPresent(shrunk -> page.add(CounterexampleSection.sizes(shrunk)));
+        page.add(CounterexampleSection.scenario(saved.scenario()));
+        counterexample.replay().findings().otherNotes().forEach(note -> page.note(note.title()));
+        return page.add(CounterexampleSection.caveats(counterexample, spec)).build();
     }
 
-    private void printFiles(SavedScenario saved) {
-        counterexamplePrinter.printScenarioFile(saved.file(), spec.bin());
-        saved.report().ifPresent(report -> context.out().println("Report      " + context.shown(report)));
-    }
+    /** Returns the files of a scenario, its errors, and the command that replays it. */
+    private Page describeFiles(SavedScenario saved, Page errors) {
+        Page.Builder page = Page.builder().verbatim("Scenario", context.shown(saved.file()));
+        saved.report().ifPresent(report -> page.verbatim("Report", context.shown(report)));
 
-    private void printFooter(SavedScenario saved, FindingPrinter.Printed errors) {
-        String replayLine = counterexamplePrinter.replayLine(saved.file(), spec.bin());
-        new FooterPrinter(context, saved::traceFile).printAfter(errors, Optional.of(replayLine));
+        String command = CounterexampleSection.replayCommand(context, saved.file(), spec);
+        Page replay = Page.builder().verbatim("Replay", command).build();
+        return page.add(errors).add(errors.footer(saved::traceFile, replay, context)).build();
     }
 
     /** Does the work. If a signal arrives meanwhile, this prints the smallest failure so far, and never returns. */
     private <T> T interruptibly(RecordedRun failed, Work<T> work) throws IOException, InterruptedException {
-        interruptPrinter.onSimulatedRun(failed.result());
-        try (ShutdownHook _ = ShutdownHook.onSignal(this::interrupt)) {
-            T result = work.run();
-            ShutdownHook.haltIfEnding();
-            return result;
+        try (TestMonitor monitor = TestMonitor.onConsole(context, /* preface= */ "")) {
+            monitor.on(new TestEvent.Built(plan)); // the node was built before the monitor existed
+            monitor.on(new TestEvent.FoundFailure(failed.result()));
+            return work.run(service.investigate(plan, monitor));
         }
-    }
-
-    private synchronized void onEvent(TestEvent event) {
-        if (!isInterrupted) {
-            interruptPrinter.on(event);
-            progressPrinter.on(event);
-        }
-    }
-
-    private synchronized void interrupt() {
-        isInterrupted = true;
-        progressPrinter.clear();
-        interruptPrinter.print();
     }
 }

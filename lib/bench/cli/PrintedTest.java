@@ -2,25 +2,21 @@ package bench.cli;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.shell.Arguments;
-import bench.cli.print.CounterexamplePrinter;
-import bench.cli.print.TestPrinter;
-import bench.run.result.Judge;
+import bench.base.term.TerminalStream;
+import bench.cli.print.Page;
+import bench.cli.print.ResultPage;
+import bench.cli.print.progress.TestMonitor;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.verify.TestState;
 import bench.verify.plan.TestPlan;
 
 /**
  * Runs one test, and prints it on the console: its progress, its verdict, and for a failure the trace or the shrunk
  * scenario.
- *
- * @param whyCommand      the {@code maelstrom why} command that explains a run of this test, without a seed
- * @param expectedVerdict the verdict that the test's scenario expects; empty if there is no such scenario
- * @param isWatched       whether the test is part of a watch session, which prints its keys below the result
  */
-public record PrintedTest(
-        TestService service, TestSpec spec, Arguments whyCommand, Optional<String> expectedVerdict, boolean isWatched) {
+public record PrintedTest(TestService service, TestSpec spec, ResultPage.Invocation invocation) {
 
     /** Receives the result before {@code --shrink} begins, because the user may not wait for shrinking to end. */
     public interface Publisher {
@@ -34,33 +30,36 @@ public record PrintedTest(
      */
     public TestResult run(String preface, Publisher publisher) throws IOException, InterruptedException {
         Context context = service.engines().context();
-        TestPrinter printer = new TestPrinter(context, preface, isWatched);
-        TestResult result = printer.runAndPrint(service, spec);
-        publisher.publish(result);
+        TestState test;
+        try (TestMonitor monitor = TestMonitor.onConsole(context, preface)) {
+            test = service.runToEnd(spec, monitor);
+        }
 
-        if (expectedVerdict.isPresent()) {
-            CounterexamplePrinter scenarioPrinter = new CounterexamplePrinter(context);
-            scenarioPrinter.printExpectation(expectedVerdict.get(), result.run().orElseThrow().reason());
-        }
-        if (spec.asksForShrink() && !result.isValid()) {
-            shrinkAndPrint(result, printer);
+        ResultPage page = ResultPage.of(context, test, invocation);
+        page.summary().print(context.out());
+        publisher.publish(test.result());
+
+        if (spec.asksForShrink() && !test.result().isValid()) {
+            shrinkAndPrint(test, page.explanation().unabridged());
         } else {
-            printer.printExplanation(result, whyCommand);
+            page.explanation().then(page.commands()).print(context.out());
         }
-        return result;
+        page.nextStep().print(context.out());
+        return test.result();
     }
 
     /** Shrinks the failing run, and prints the errors of the shrunk run, or else those of the whole run. */
-    private void shrinkAndPrint(TestResult result, TestPrinter printer) throws IOException, InterruptedException {
-        if (Judge.exceedsOnlyLimits(result.results())) {
-            printer.printPendingErrors(); // only the whole run has a profile that explains its cost
+    private void shrinkAndPrint(TestState test, Page errorsOfWholeRun) throws IOException, InterruptedException {
+        TerminalStream out = service.engines().context().out();
+        TestResult result = test.result();
+        if (result.exceedsOnlyLimits()) {
+            errorsOfWholeRun.print(out); // only the whole run has a profile that explains its cost
         }
 
-        TestPlan failingPlan = printer.plan().withOptions(result.run().orElseThrow().test());
+        TestPlan failingPlan = test.plan().withOptions(result.run().orElseThrow().test());
         boolean shrunkRunFails = new PrintedInvestigation(service, failingPlan).saveScenario(result.store());
-        if (!shrunkRunFails) {
-            printer.printPendingErrors();
+        if (!shrunkRunFails && !result.exceedsOnlyLimits()) {
+            errorsOfWholeRun.print(out);
         }
-        printer.printNextStep(result);
     }
 }

@@ -1,7 +1,6 @@
 package bench.verify;
 
 import module java.base;
-import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Finding.Severity;
 import bench.search.RecordedRun;
@@ -61,13 +60,6 @@ public record SearchResult(
     public SearchResult withSavedFailureFinding(Finding finding) {
         List<Finding> extended = Stream.concat(remembered.stream(), Stream.of(finding)).distinct().toList();
         return new SearchResult(seed, counts, swarm, races, evidence, extended, failure);
-    }
-
-    /** Returns a copy without the findings that call a saved failure fixed. They mislead if the test still fails. */
-    public SearchResult withoutFixedFindings() {
-        List<Finding> notFixed =
-                remembered.stream().filter(finding -> !finding.is(Code.REMEMBERED_FAILURE_FIXED)).toList();
-        return new SearchResult(seed, counts, swarm, races, evidence, notFixed, failure);
     }
 
     public SearchResult withFailure(RecordedRun run) {

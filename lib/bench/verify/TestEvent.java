@@ -5,14 +5,13 @@ import bench.engine.Engine;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.report.RunReport;
-import bench.report.explain.Explanations;
 import bench.run.result.RunResult;
 import bench.search.shrink.ShrinkResult;
 import bench.verify.plan.TestPlan;
 
 /**
- * Something that happens during a test. A test prints nothing itself: it sends these events to a {@link TestListener},
- * which may print them.
+ * Something that happens during a test. Events serve only to show progress, logs and early notices. All that the end
+ * of a test shows is in its last {@link TestState}.
  */
 public sealed interface TestEvent {
 
@@ -22,12 +21,8 @@ public sealed interface TestEvent {
     /** An official run begins, or a failing quiet run is repeated so that the user can see it. */
     record RunBegan(Engine engine, Engine.Request request) implements TestEvent {}
 
-    /**
-     * A run has been checked and explained.
-     *
-     * @param getsShrunk whether the run will be shrunk, so that a {@link Shrunk} with the explanation follows
-     */
-    record RunEnded(Engine engine, RunReport report, boolean getsShrunk) implements TestEvent {}
+    /** An official run or a repeated quiet run has been checked and explained. */
+    record RunEnded(Engine engine, RunReport report) implements TestEvent {}
 
     /** A run has added an event to its journal. Sent only if the test has a logging flag, such as for stderr. */
     record Recorded(long nanos, Event event) implements TestEvent {}
@@ -36,22 +31,16 @@ public sealed interface TestEvent {
     record UpstreamOutput(byte[] bytes) implements TestEvent {}
 
     /** In the quiet run with which a level begins, all replies have matched the workload's model. */
-    record ModelMatched(long requests) implements TestEvent {}
+    record ModelMatched(RunResult quietRun) implements TestEvent {}
 
-    /** The quiet run has warnings, but does not fail the test. */
-    record Warned(Explanations warnings) implements TestEvent {}
-
-    /** The search for failures has ended. */
-    record Searched(SearchResult result) implements TestEvent {}
+    /** A randomized run or the replay of a saved failure has failed. The run has yet to be shrunk and explained. */
+    record FoundFailure(RunResult run) implements TestEvent {}
 
     /** Shrinking of a failing run begins. If the test saves failures, it has saved this one already. */
     record ShrinkingBegan(RunResult original) implements TestEvent {}
 
     /** Shrinking has found a failing run that is smaller than all before it. */
     record FoundSmaller(ShrinkResult soFar, RunResult run) implements TestEvent {}
-
-    /** Shrinking has ended, and the counterexample has been replayed and explained. */
-    record Shrunk(Counterexample counterexample) implements TestEvent {}
 
     /** There is a finding that belongs to no single run, such as a fallback to a slower engine. */
     record Noticed(Finding finding) implements TestEvent {}
@@ -62,8 +51,6 @@ public sealed interface TestEvent {
         REPETITION,
         /** The last run has not tested what its level is about, for example because no partition separated nodes. */
         INCONCLUSIVE,
-        /** The last run has overloaded the simulator, and a run without faults shows why. */
-        WITHOUT_FAULTS,
         /** The simulator gave up, so the run is repeated in real time. */
         REAL_TIME,
         /** The nodes behave differently in-process, so the test begins again with separate processes. */
@@ -72,24 +59,23 @@ public sealed interface TestEvent {
         SERIAL
     }
 
-    /** Says what the test is busy with, for a progress indicator. Each such event replaces the one before it. */
-    sealed interface Progress extends TestEvent {}
+    // The remaining events say what the test is busy with. Each of them replaces the one before it.
 
     /** A run has entered this phase. */
-    record Running(String phase) implements Progress {}
+    record Running(String phase) implements TestEvent {}
 
     /** A run has its verdict, and is being explained. For a long run, it takes a while until {@link RunEnded}. */
-    record Explaining(RunResult run) implements Progress {}
+    record Explaining(RunResult run) implements TestEvent {}
 
     /** The official run has passed, and its cost is being profiled before the search goes on. */
-    record Profiling() implements Progress {}
+    record Profiling() implements TestEvent {}
 
     /**
      * The randomized runs are in progress.
      *
      * @param runs how many of them have got a verdict
      */
-    record Searching(long runs) implements Progress {}
+    record Searching(long runs) implements TestEvent {}
 
     /**
      * A failing run is being shrunk.
@@ -97,8 +83,8 @@ public sealed interface TestEvent {
      * @param operations how many operations the smallest failing run so far has
      * @param runs       how many candidates have been tried, including the current one
      */
-    record Shrinking(RunResult original, long operations, int runs) implements Progress {}
+    record Shrinking(RunResult original, long operations, int runs) implements TestEvent {}
 
-    /** The work that the last progress event announced has ended. */
-    record Idle() implements Progress {}
+    /** The work that the last of these events announced has ended. */
+    record Idle() implements TestEvent {}
 }

@@ -2,7 +2,6 @@ package bench.verify;
 
 import module java.base;
 import bench.check.Status;
-import bench.engine.Engine;
 import bench.engine.EngineKind;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -15,6 +14,7 @@ import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
 import bench.run.result.Figures;
+import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.run.storage.Store;
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -35,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param bytesPerOperation the size of the official run's server messages, per operation; 0 if there is no such run
  * @param search   present if the test's plan has randomized runs
  * @param cases    how often each anomaly occurred, if the engine can tell
- * @param runs     the runs themselves, as far as they are still in memory
+ * @param deciding the deciding run itself. It is not serialized, so a result from another process lacks it
  * @param wholeRun the result of the failing official or quiet run, if this result shows a smaller run in its place
  */
 public record TestResult(
@@ -51,7 +51,7 @@ public record TestResult(
         double bytesPerOperation,
         Optional<Search> search,
         Map<String, Integer> cases,
-        @JsonIgnore RetainedRuns runs,
+        @JsonIgnore Optional<ShownRun> deciding,
         Optional<TestResult> wholeRun) {
 
     /** The seed of a test's search, and how many randomized runs have ended. */
@@ -72,7 +72,7 @@ public record TestResult(
                 /* bytesPerOperation= */ 0,
                 Optional.empty(),
                 Map.of(),
-                RetainedRuns.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -80,18 +80,20 @@ public record TestResult(
      * Returns the result of a test that this run decides. {@link #withTimeAndSearch} adds the time and the search
      * later.
      */
-    public static TestResult of(TestSpec spec, Engine engine, RunReport report) {
+    public static TestResult of(TestSpec spec, ShownRun deciding) {
+        RunReport report = deciding.report();
         RunResult run = report.run();
         EdnMap results = report.results();
+        String engine = deciding.engine().name();
         TestResult verdict =
-                new TestResult(spec.name(), spec.bin(), engine.name(), run.ending(), report.findings(), Duration.ZERO);
+                new TestResult(spec.name(), spec.bin(), engine, run.ending(), report.findings(), Duration.ZERO);
         return verdict.copyWith(draft -> {
             draft.store = run.store().map(Store::folder);
             draft.results = results;
             draft.figures = Figures.of(results);
             draft.bytesPerOperation = report.recorded().bytesPerOperation();
             draft.cases = run.anomalyCounts();
-            draft.runs = RetainedRuns.of(Optional.of(report), Optional.empty());
+            draft.deciding = Optional.of(deciding);
         });
     }
 
@@ -154,13 +156,8 @@ public record TestResult(
         return copyWith(draft -> draft.wholeRun = Optional.of(whole));
     }
 
-    public TestResult with(RetainedRuns newRuns) {
-        return copyWith(draft -> draft.runs = newRuns);
-    }
-
-    /** Records that this search has found the failure, provided that the search shows a bug. */
-    public TestResult withFinder(SearchResult finder) {
-        return with(runs.withFinder(finder));
+    TestResult decidedBy(ShownRun run) {
+        return copyWith(draft -> draft.deciding = Optional.of(run));
     }
 
     /** Adds what is known only at the end of the test: how long it took, and how many randomized runs it made. */
@@ -176,16 +173,16 @@ public record TestResult(
         return copyWith(draft -> {
             draft.test = otherTest;
             draft.time = Duration.ZERO;
-            draft.runs = RetainedRuns.NONE;
+            draft.deciding = Optional.empty();
         });
     }
 
-    /** Gives the test and the program the names that a table uses for them, and drops the runs in memory. */
+    /** Gives the test and the program the names that a table uses for them, and drops the run in memory. */
     public TestResult renamed(String testName, String programName) {
         return copyWith(draft -> {
             draft.test = testName;
             draft.program = programName;
-            draft.runs = RetainedRuns.NONE;
+            draft.deciding = Optional.empty();
         });
     }
 
@@ -206,7 +203,7 @@ public record TestResult(
         return lines.isEmpty() ? List.of("The test ended as " + ending + ".") : Collections.unmodifiableList(lines);
     }
 
-    /** Serializes this result for another process of the same bench, without {@link #results} and {@link #runs}. */
+    /** Serializes this result for another process of the same bench, without {@link #results} and {@link #deciding}. */
     public String toJson() {
         return JsonMapper.shared().writeValueAsString(this);
     }
@@ -219,14 +216,14 @@ public record TestResult(
     private TestResult withStoredResults() {
         return copyWith(draft -> {
             draft.results = store.map(folder -> new StoredRun(folder).readableResults()).orElse(EdnMap.NONE);
-            draft.runs = RetainedRuns.NONE;
+            draft.deciding = Optional.empty();
             draft.wholeRun = wholeRun.map(TestResult::withStoredResults);
         });
     }
 
     /** Returns the deciding run, if it is in memory. */
     public Optional<RunResult> run() {
-        return runs.deciding().map(RunReport::run);
+        return deciding.map(shown -> shown.report().run());
     }
 
     /** Returns the HTML report of the deciding run, if that file exists. */
@@ -290,16 +287,23 @@ public record TestResult(
 
     /** Whether the deciding run has no wrong answer, but too many messages or too much latency. */
     public boolean exceedsOnlyLimits() {
-        return run().filter(deciding -> deciding.cause().isOnlyLimits()).isPresent();
+        return run().filter(run -> run.cause().isOnlyLimits()).isPresent();
+    }
+
+    /** Whether any error is a missed limit on messages or latency. That includes a run that was stopped at one. */
+    public boolean hasMissedLimit() {
+        return findings.errors().stream()
+                .map(Explanation::finding)
+                .anyMatch(error -> error.code().equals(Judge.LIMITS) || error.is(Code.FLOOD));
     }
 
     /** Whether a node has exited before the first operation of the deciding run. */
     public boolean hasFailedToStart() {
-        Optional<RunResult> deciding = run();
-        if (deciding.isEmpty() || deciding.get().operations() > 0) {
+        Optional<RunResult> run = run();
+        if (run.isEmpty() || run.get().operations() > 0) {
             return false;
         }
-        return deciding.get().failure().flatMap(NodeFailure::exit).isPresent();
+        return run.get().failure().flatMap(NodeFailure::exit).isPresent();
     }
 
     public boolean ranOn(EngineKind kind) {
@@ -322,7 +326,7 @@ public record TestResult(
                 draft.bytesPerOperation,
                 draft.search,
                 draft.cases,
-                draft.runs,
+                draft.deciding,
                 draft.wholeRun);
     }
 
@@ -339,7 +343,7 @@ public record TestResult(
         double bytesPerOperation = bytesPerOperation();
         Optional<Search> search = search();
         Map<String, Integer> cases = cases();
-        RetainedRuns runs = runs();
+        Optional<ShownRun> deciding = deciding();
         Optional<TestResult> wholeRun = wholeRun();
     }
 }

@@ -2,11 +2,9 @@ package bench.verify;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.UsageException;
 import bench.engine.Engine.Request;
 import bench.engine.Engines;
 import bench.history.Journal;
-import bench.program.BuildException;
 import bench.program.BuildMemo;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -48,11 +46,16 @@ public record TestService(Engines engines, int cores) {
         this(engines, engines.context().processors());
     }
 
+    /** Runs a whole test, and returns its result. */
+    public TestResult run(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
+        return runToEnd(spec, listener).result();
+    }
+
     /**
-     * Runs a whole test. Restarts the test with separate processes if the program behaves differently in-process, and
+     * Runs a whole test, and returns its last state. Restarts the test with separate processes if the program behaves differently in-process, and
      * with one run at a time if a run fails only in parallel with others.
      */
-    public TestResult run(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
+    public TestState runToEnd(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
         TestPlan plan = Planner.plan(engines, spec, listener);
         ParityGate parity = ParityGate.begin(engines.sim(), plan);
         PlanRunner.Ending ending;
@@ -61,15 +64,15 @@ public record TestService(Engines engines, int cores) {
         }
 
         return switch (ending) {
-            case PlanRunner.Finished(TestResult result) -> result;
+            case PlanRunner.Finished(TestState state) -> state;
             case PlanRunner.NeedsProcesses _ -> {
                 listener.on(TestEvent.Restart.PROCESSES);
-                yield run(parity.specForProcesses(spec), listener);
+                yield runToEnd(parity.specForProcesses(spec), listener);
             }
             case PlanRunner.NeedsSerialRuns _ -> {
                 listener.on(TestEvent.Restart.SERIAL);
                 TestService onOneCore = new TestService(engines, 1);
-                yield onOneCore.run(spec, listener);
+                yield onOneCore.runToEnd(spec, listener);
             }
         };
     }
@@ -125,10 +128,10 @@ public record TestService(Engines engines, int cores) {
      * Runs the steps of a plan once, without a parity check. Returns empty if there is no verdict, because a run has
      * failed only in parallel with others.
      */
-    public Optional<TestResult> runPlan(TestPlan plan, TestListener listener) throws IOException, InterruptedException {
+    public Optional<TestState> runPlan(TestPlan plan, TestListener listener) throws IOException, InterruptedException {
         ParityGate noCheck = ParityGate.withoutCheck(engines.sim(), plan);
         PlanRunner.Ending ending = new PlanRunner(engines, plan, listener, noCheck, cores).run();
-        return ending instanceof PlanRunner.Finished(TestResult result) ? Optional.of(result) : Optional.empty();
+        return ending instanceof PlanRunner.Finished(TestState state) ? Optional.of(state) : Optional.empty();
     }
 
     /** Returns the tools to replay, shrink and explain the single run that the plan's options describe. */

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.base.Context;
 import bench.check.Status;
-import bench.cli.print.progress.VerdictSoFar;
+import bench.cli.print.progress.TestMonitor;
+import bench.cli.print.progress.TestUpdate;
 import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.engine.RunFlag;
@@ -22,6 +23,7 @@ import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
+import bench.verify.TestState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,21 +52,20 @@ class TestServiceTest {
 
     @Test
     void aCorrectNodePassesTheOfficialRunAndTheSearch() throws Exception {
-        TestResult result = service.run(CORRECT, events::add);
+        TestState test = service.runToEnd(CORRECT, TestListener.NONE);
+        TestResult result = test.result();
         assertEquals(Status.VALID, result.ending());
         assertEquals(Optional.of(new TestResult.Search(1, 2)), result.search());
-        assertEquals(2, ((TestEvent.Searched) events.getLast()).result().counts().ended());
+        assertEquals(2, test.search().counts().ended());
     }
 
     @Test
     void thePassIsKnownWhileItsRunIsProfiled() throws Exception {
-        service.run(CORRECT, events::add);
-        VerdictSoFar verdictSoFar = VerdictSoFar.BEFORE_OFFICIAL_RUN;
-        for (TestEvent event : events.subList(0, events.indexOf(new TestEvent.Profiling()))) {
-            assertFalse(event instanceof TestEvent.RunEnded, "its summary may wait for the profile");
-            verdictSoFar = verdictSoFar.after(event);
-        }
-        assertEquals(VerdictSoFar.PASSED_OFFICIAL_RUN, verdictSoFar);
+        List<TestUpdate> updates = new ArrayList<>();
+        service.run(CORRECT, new TestMonitor(service.engines().context(), updates::add));
+
+        TestUpdate expected = new TestUpdate.StatusText("the official test passes; ", "profiling the run");
+        assertTrue(updates.contains(expected), updates::toString);
     }
 
     @Tag("slow")

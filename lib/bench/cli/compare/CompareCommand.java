@@ -8,7 +8,7 @@ import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.cli.Subcommand;
 import bench.cli.compare.Comparison.Judgement;
-import bench.cli.print.FindingPrinter;
+import bench.cli.print.Page;
 import bench.cli.test.TestCommand;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
@@ -153,10 +153,10 @@ public final class CompareCommand extends Subcommand {
         if (chosen.equals("sim") && !quickest.equals("sim")) {
             throw new BuildException(subject.name() + " cannot run on sim; without --engine, it runs on live");
         } else if (chosen.equals("sim")) {
-            new FindingPrinter(context().err()).printAlone(cli.engines.sim().fallbacks(request));
+            Page.builder().notices(cli.engines.sim().fallbacks(request)).print(context().err());
         } else if (engine == null) {
-            new FindingPrinter(context().err())
-                    .printAlone(List.of(Finding.of(Code.REAL_TIME).with("reason", refusal.orElseThrow())));
+            Finding realTime = Finding.of(Code.REAL_TIME).with("reason", refusal.orElseThrow());
+            Page.builder().notices(List.of(realTime)).print(context().err());
         }
         TestResult judged = test(subject, EngineKind.JEPSEN);
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();

@@ -2,6 +2,7 @@ package bench.cli.course;
 
 import module java.base;
 import bench.base.Context;
+import bench.cli.print.Page;
 import bench.course.Lesson;
 import bench.course.ProgressFiles;
 import bench.report.explain.Explanation;
@@ -39,7 +40,7 @@ public record HintPrinter(Context context) {
 
         boolean hasSeenAll = nextNumber >= hints.size();
         if (hasSeenAll) {
-            printGuidePath(lesson);
+            guidePath(lesson).print(context.out());
         }
     }
 
@@ -49,9 +50,9 @@ public record HintPrinter(Context context) {
         return dash + hint.indent(dash.length()).strip();
     }
 
-    /** Prints the path of the guide's chapter for a level. */
-    public void printGuidePath(Lesson lesson) {
-        context.out().println("Guide       " + context.shown(context.home().resolve(lesson.chapterPath())));
+    /** Returns the line with the path of the guide's chapter for a level. */
+    public Page guidePath(Lesson lesson) {
+        return Page.builder().verbatim("Guide", context.shown(context.home().resolve(lesson.chapterPath()))).build();
     }
 
     /** Prints where to find this project's own solution of a level. */

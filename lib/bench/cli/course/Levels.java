@@ -6,6 +6,7 @@ import bench.base.shell.Arguments;
 import bench.base.term.Pager;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
+import bench.cli.print.Page;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.course.Progress;
@@ -33,7 +34,7 @@ public final class Levels {
 
     /** The progress of the working directory, whose problems are printed as notes. */
     public static ProgressFiles progress(Context context) {
-        return new ProgressFiles(context.folder(), note -> context.out().println("Note        " + note));
+        return new ProgressFiles(context.folder(), note -> Page.builder().note(note).print(context.out()));
     }
 
     /** All of them, in at most 100 columns. Those who have finished fly.io's are done, whatever comes after. */

@@ -3,7 +3,6 @@ package bench.cli.main;
 import module java.base;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
-import bench.base.term.Tty;
 import bench.cli.print.progress.ActivityPrinter;
 import bench.search.pool.WorkerMessage;
 import bench.search.pool.WorkerMessage.Output;
@@ -23,24 +22,11 @@ record JobContexts(Context processContext, Consumer<WorkerMessage> sendToParent)
         STDERR
     }
 
-    /** Returns a context whose output is not formatted for a terminal. */
-    Context withoutTerminal() {
-        return forWindow(Optional.empty());
-    }
-
-    /**
-     * Returns a context for one job.
-     *
-     * @param window the size of the parent's terminal; empty if the output is not formatted for a terminal
-     */
-    Context forWindow(Optional<Tty.Size> window) {
-        boolean isTerminal = window.isPresent();
+    /** Returns a context for one job. Its output is not formatted for a terminal. */
+    Context newContext() {
         OutputStream stdout = forwardingStream(Channel.STDOUT);
-        OutputStream stderr = forwardingStream(Channel.STDERR);
-
-        TerminalStream unsized = TerminalStream.of(stdout, isTerminal, processContext.environment());
-        TerminalStream out = window.map(unsized::withWindowSize).orElse(unsized);
-        TerminalStream err = out.redirectedTo(stderr);
+        TerminalStream out = TerminalStream.of(stdout, /* isTerminal= */ false, processContext.environment());
+        TerminalStream err = out.redirectedTo(forwardingStream(Channel.STDERR));
         return new Context(
                 processContext.folder(),
                 processContext.environment(),

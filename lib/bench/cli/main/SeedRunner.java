@@ -61,7 +61,7 @@ final class SeedRunner {
 
     /** Builds the program of a series for the simulator. */
     private LoadedProgram load(SeedJob job, TestOptions options) throws IOException, InterruptedException {
-        TestService service = new TestService(jobContexts.withoutTerminal());
+        TestService service = new TestService(jobContexts.newContext());
         TestSpec spec =
                 TestSpec.of(job.program().bin(), options)
                         .withArgs(job.program().args())

@@ -6,7 +6,6 @@ import bench.base.os.BackgroundTask;
 import bench.base.os.ShutdownHook;
 import bench.check.Status;
 import bench.cli.watch.ReferenceJob;
-import bench.cli.watch.ScreenJob;
 import bench.cli.watch.WarmUp;
 import bench.cli.watch.WatchJob;
 import bench.node.jvm.AbandonedThreads;
@@ -149,14 +148,10 @@ public final class WorkerServer {
         return switch (job) {
             case WatchJob test -> {
                 warmUp.chooseLevelFor(test.spec());
-                yield test.run(jobContexts.forWindow(test.window())).toJson();
+                yield test.run(jobContexts.newContext(), this::send).toJson();
             }
-            case ScreenJob test -> {
-                warmUp.chooseLevelFor(test.spec());
-                yield test.run(jobContexts.withoutTerminal(), this::send).toJson();
-            }
-            case ReferenceJob reference -> reference.run(jobContexts.withoutTerminal());
-            case BatchTest test -> test.run(jobContexts.withoutTerminal(), BuildMemo.NONE, () -> {}).toJson();
+            case ReferenceJob reference -> reference.run(jobContexts.newContext());
+            case BatchTest test -> test.run(jobContexts.newContext(), BuildMemo.NONE, () -> {}).toJson();
             case SeedJob seed -> seedRunner.run(seed);
             default -> throw new IllegalArgumentException("unknown job: " + job);
         };

@@ -4,30 +4,43 @@ import module java.base;
 import bench.base.Context;
 import bench.course.Catalogue;
 import bench.course.LevelCommand;
-import bench.engine.EngineKind;
 import bench.finding.Code;
+import bench.program.ShellWords;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
 import bench.scenario.SeedText;
-import bench.verify.TestResult;
+import bench.verify.ShownRun;
 import bench.verify.TestSpec;
 
 /**
  * Writes the command that repeats the failure of a test with several runs. For example, if the official run of a level
  * has failed on the simulator, that is the level's {@code challenge} command with the {@code --seed} of that run.
  */
-record FailureCommand(Context context, TestSpec spec, TestResult result) {
+record FailureCommand(Context context, TestSpec spec, ShownRun failure) {
+
+    /**
+     * Returns the line with the command. The command needs no stored file, so it also works when it is copied from the
+     * log of a CI pipeline. If the run was stopped at its limit, a second line has the command for the whole run.
+     */
+    Page lines() throws IOException {
+        Page.Builder page = Page.builder().verbatim("Repeat", "maelstrom " + ShellWords.join(repeatArguments()));
+        if (failure.original().limitStop().isPresent()) {
+            page.verbatim("Whole run", spec.commandFor(failure.original().test()));
+        }
+        return page.build();
+    }
 
     /** Returns the arguments after {@code maelstrom} that repeat the failure: by its seed, if it was simulated. */
-    List<String> repeatArguments() throws IOException {
-        if (origin().searchHasFound(Code.MAP_RACE)) { // only a search runs the race detector
-            return commandArguments(spec.options(), List.of("--search-seed", origin().searchSeed()));
+    private List<String> repeatArguments() throws IOException {
+        if (failure.isFoundBySearchAs(Code.MAP_RACE)) { // only a search runs the race detector
+            return commandArguments(spec.options(), List.of("--search-seed", SeedText.of(spec.options().seed())));
         }
-        TestOptions options = origin().runBeforeElectionCheck().orElseGet(origin()::originalRun).test();
-        if (result.ranOn(EngineKind.SIM)) {
-            return commandArguments(options, List.of("--seed", SeedText.of(options.seed())));
+        RunResult run = failure.origin() instanceof ShownRun.Elections(RunResult before) ? before : failure.original();
+        if (failure.engine().isRepeatable()) {
+            return commandArguments(run.test(), List.of("--seed", SeedText.of(run.test().seed())));
         }
-        return commandArguments(options, List.of("--engine", result.engine()));
+        return commandArguments(run.test(), List.of("--engine", failure.engine().name()));
     }
 
     /**
@@ -37,8 +50,8 @@ record FailureCommand(Context context, TestSpec spec, TestResult result) {
      */
     private List<String> commandArguments(TestOptions options, List<String> runSelection) throws IOException {
         // Only a level tests the elections alone, and only a level stops a run at its limit on messages.
-        boolean hasTestedElections = origin().runBeforeElectionCheck().isPresent();
-        boolean wasStoppedAtLimit = origin().originalRun().limitStop().isPresent();
+        boolean hasTestedElections = failure.origin() instanceof ShownRun.Elections;
+        boolean wasStoppedAtLimit = failure.original().limitStop().isPresent();
         boolean needsLevel = hasTestedElections || wasStoppedAtLimit;
         if (needsLevel || isUnchangedLevel(options)) {
             Catalogue.Challenge level = Catalogue.require(spec.level().orElseThrow());
@@ -61,9 +74,5 @@ record FailureCommand(Context context, TestSpec spec, TestResult result) {
         return isRunOfLevel
                 && spec.options().required().equals(level.test().required())
                 && spec.args().equals(level.headerOf(context, spec.bin()).args());
-    }
-
-    private FailureOrigin origin() {
-        return new FailureOrigin(spec, result);
     }
 }

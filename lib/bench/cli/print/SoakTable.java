@@ -1,6 +1,7 @@
 package bench.cli.print;
 
 import module java.base;
+import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.base.text.Table;
 import bench.course.LevelSoak;
@@ -41,7 +42,7 @@ public final class SoakTable {
         }
     }
 
-    public void print(PrintStream out) {
+    public void print(TerminalStream out) {
         List<Column> columns = COLUMNS.stream().filter(column -> column.isAlwaysShown
                 || totals.values().stream().mapToLong(column.count).sum() > 0).toList();
         List<Table.Column> headings = new ArrayList<>(List.of(Table.Column.text("challenge")));
@@ -69,7 +70,7 @@ public final class SoakTable {
     }
 
     /** Each of these runs, with the command that repeats it. */
-    private void printFailures(PrintStream out, String heading, Tally total, List<Tally.Failure> failures) {
+    private void printFailures(TerminalStream out, String heading, Tally total, List<Tally.Failure> failures) {
         for (Tally.Failure failure : failures.stream().limit(MOST_NAMED).toList()) {
             out.println("\n" + heading + ", run " + failure.seed() + ": " + failure.describe());
             Optional.ofNullable(failure.test()) // earlier versions have not written it down
@@ -82,7 +83,7 @@ public final class SoakTable {
     }
 
     /** Each warning, with the command that repeats the first run that has it. */
-    private void printWarnings(PrintStream out, String title, Tally total) {
+    private void printWarnings(TerminalStream out, String title, Tally total) {
         Map<String, List<Long>> runs = total.warnings().keySet().stream()
                 .collect(Collectors.groupingBy(total.warnings()::get, LinkedHashMap::new, Collectors.toList()));
         runs.forEach((warning, some) -> {
@@ -101,10 +102,10 @@ public final class SoakTable {
     }
 
     /** Says how many runs are missing up to the end of the last piece, and returns that. */
-    public long printMissing(PrintStream out) {
+    public long printMissing(TerminalStream out) {
         totals.forEach((title, total) -> {
             if (total.unseen() > 0) {
-                out.println("\nMissing     " + Nouns.count(total.unseen(), "run") + " of " + title);
+                Page.builder().gap().fact("Missing", Nouns.count(total.unseen(), "run") + " of " + title).print(out);
             }
         });
         return totals.values().stream().mapToLong(Tally::unseen).sum();

@@ -6,6 +6,7 @@ import module java.base;
 import bench.base.io.FileTree;
 import bench.base.text.Nouns;
 import bench.cli.Subcommand;
+import bench.cli.print.Page;
 import bench.course.RunRetention;
 import bench.report.StoredRun;
 import bench.run.storage.OwnedRun;
@@ -50,14 +51,13 @@ public final class CleanCommand extends Subcommand {
         String deleted = describe(toDelete.stream().map(OwnedRun::folder).toList()); // measured while they exist
         toDelete.forEach(OwnedRun::delete);
 
-        PrintStream out = context().out();
-        out.println("Deleted     " + deleted);
         List<Path> remaining = newestFirst.stream().map(StoredRun::folder).filter(Files::exists).toList();
-        out.println("Kept        " + describe(remaining));
+        Page.Builder page = Page.builder().fact("Deleted", deleted).fact("Kept", describe(remaining));
         if (toDelete.size() < oldRuns.size()) {
             String spared = Nouns.count(oldRuns.size() - toDelete.size(), "old run");
-            out.println("Note        that includes " + spared + " with your own files, or with a level's best result");
+            page.note("that includes " + spared + " with your own files, or with a level's best result");
         }
+        page.print(context().out());
         return ExitCode.OK;
     }
 

@@ -6,10 +6,11 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.shell.Arguments;
+import bench.base.term.TerminalStream;
 import bench.cli.DebugLauncher;
 import bench.cli.RootCommand;
 import bench.cli.options.Validation;
-import bench.cli.print.FindingPrinter;
+import bench.cli.print.Page;
 import bench.run.SimVersion;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
@@ -85,8 +86,8 @@ final class CompletedCommand {
      * this method.
      */
     void printFallbacks(TestPlan plan) {
-        FindingPrinter printer = new FindingPrinter(input.flags.search.isShard() ? context.err() : context.out());
-        printer.printAlone(plan.engine().fallbacks(plan.request()));
+        TerminalStream out = input.flags.search.isShard() ? context.err() : context.out();
+        Page.builder().notices(plan.engine().fallbacks(plan.request())).print(out);
     }
 
     /** Returns the {@code maelstrom why} command that explains a run of this test, once a seed is added. */

@@ -7,7 +7,7 @@ import bench.check.Status;
 import bench.cli.PrintedInvestigation;
 import bench.cli.RootCommand;
 import bench.cli.options.HuntOptions;
-import bench.cli.print.FindingPrinter;
+import bench.cli.print.Page;
 import bench.cli.print.series.DeterminismPrinter;
 import bench.cli.print.series.ExhaustivePrinter;
 import bench.run.TestOptions;
@@ -81,7 +81,7 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Argum
      */
     static boolean printCoverage(SeriesPlanner planner, TerminalStream out) {
         SeriesPlanner.Coverage coverage = planner.measureRaftCoverage();
-        new FindingPrinter(out).printAlone(coverage.notes());
+        Page.builder().notices(coverage.notes()).print(out);
         coverage.complaint().ifPresent(why -> out.println(out.doubtful(out.fitted("? " + why, WRAP_INDENT))));
         return coverage.complaint().isEmpty();
     }

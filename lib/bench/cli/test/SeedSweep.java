@@ -9,7 +9,7 @@ import bench.check.Status;
 import bench.cli.PrintedInvestigation;
 import bench.cli.RootCommand;
 import bench.cli.options.HuntOptions;
-import bench.cli.print.FindingPrinter;
+import bench.cli.print.Page;
 import bench.cli.print.series.SweepPrinter;
 import bench.run.TestOptions;
 import bench.search.pool.SeedPool;
@@ -54,7 +54,7 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Argu
         TestOptions options = plan.spec().options();
         TestPlan sample = isScenario() ? plan : plan.withOptions(options.withSeed(seeds.first()));
         TerminalStream notesOut = searchOptions.isShard() ? cli.context.err() : cli.context.out();
-        new FindingPrinter(notesOut).printAlone(service().series(sample).measureRaftCoverage().notes());
+        Page.builder().notices(service().series(sample).measureRaftCoverage().notes()).print(notesOut);
     }
 
     private void investigateFirstFailure(SweepResult result) throws IOException, InterruptedException {
@@ -110,9 +110,7 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Argu
      * Prints the command of the first failure again, after its scenario and its trace have pushed it off the screen.
      */
     void reprintRepeatCommand(SweepResult result) {
-        cli.context.out().println();
-        boolean isShard = false;
-        new SweepPrinter(cli.context, isShard).printRepeatCommand(result.tally);
+        Page.builder().gap().add(SweepPrinter.repeatLine(result.tally)).print(cli.context.out());
     }
 
     private boolean isScenario() {

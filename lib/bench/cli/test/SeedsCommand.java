@@ -7,6 +7,7 @@ import bench.base.io.LenientText;
 import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.cli.Subcommand;
+import bench.cli.print.Page;
 import bench.cli.print.SoakTable;
 import bench.cli.print.series.SweepPrinter;
 import bench.run.result.Reason;
@@ -77,8 +78,8 @@ public final class SeedsCommand extends Subcommand {
         List<String> missing = IntStream.rangeClosed(1, any.shards()).filter(part -> !parts.containsKey(part))
                 .mapToObj(Integer::toString).toList();
         if (!missing.isEmpty()) {
-            context().out().println("Missing     " + (missing.size() == 1 ? "part " : "parts ")
-                    + String.join(", ", missing) + " of " + any.shards());
+            String numbers = (missing.size() == 1 ? "part " : "parts ") + String.join(", ", missing);
+            Page.builder().fact("Missing", numbers + " of " + any.shards()).print(context().out());
         }
         return status(sum.worst(), missing.isEmpty() && unseen == 0);
     }

@@ -8,7 +8,11 @@ import bench.base.UsageException;
 import bench.cli.PrintedTest;
 import bench.cli.course.Levels;
 import bench.cli.options.HuntOptions;
-import bench.cli.print.Summary;
+import bench.cli.print.Page;
+import bench.cli.print.PagePrinter;
+import bench.cli.print.ResultPage;
+import bench.cli.print.progress.UpdatePrinter;
+import bench.cli.watch.FinishedTest;
 import bench.cli.watch.RerunSession;
 import bench.cli.watch.WatchRunner;
 import bench.engine.EngineKind;
@@ -94,8 +98,7 @@ final class TestDispatcher {
      * @param preface text that is printed once the node is built
      */
     private int runSingleTest(TestSpec spec, String preface) throws IOException, InterruptedException {
-        boolean isWatched = false;
-        PrintedTest test = new PrintedTest(service, spec, command.whyCommand(), expectedVerdict(), isWatched);
+        PrintedTest test = new PrintedTest(service, spec, invocation());
         TestResult result = test.run(preface, beforeShrinking -> publish(spec, beforeShrinking));
         return result.ending().status();
     }
@@ -119,19 +122,25 @@ final class TestDispatcher {
     /**
      * Runs one test of a watch session. Its specification is built again, because its scenario may have been edited.
      */
-    private TestResult runWatched(WatchRunner runner, long seed) throws IOException, InterruptedException {
+    private FinishedTest runWatched(WatchRunner runner, long seed) throws IOException, InterruptedException {
         TestSpec spec = grading.apply(command.buildSpec(input.simOnlyOption()));
-        TestResult result = runner.run(spec.withSeed(seed), Optional.of(command.whyCommand()), expectedVerdict());
-        publish(spec, result);
-        return result;
+        FinishedTest test;
+        try (UpdatePrinter updates = new UpdatePrinter(context)) {
+            test = runner.run(spec.withSeed(seed), invocation(), updates);
+        }
+        test.page().details(PagePrinter.Medium.CONSOLE).print(context.out());
+        publish(spec, test.result());
+        return test;
     }
 
     /**
-     * Returns the verdict that the scenario expects, if there is one. Call this before the run: the scenario may be in
+     * Returns what the page of a test needs to know of this command. Call this before the run: the scenario may be in
      * {@code store/latest}, which points to another folder afterwards.
      */
-    private Optional<String> expectedVerdict() throws IOException {
-        return input.readUncheckedScenario().map(Scenario::expected).filter(verdict -> !verdict.isEmpty());
+    private ResultPage.Invocation invocation() throws IOException {
+        Optional<String> expectedVerdict =
+                input.readUncheckedScenario().map(Scenario::expected).filter(verdict -> !verdict.isEmpty());
+        return new ResultPage.Invocation(LocalDateTime.now(), command.whyCommand().all(), expectedVerdict);
     }
 
     /** Records a level's result in the user's progress, and hands the result to the browser and the result files. */
@@ -141,7 +150,8 @@ final class TestDispatcher {
             Levels.conclude(context, spec.level().get(), program, result);
         }
         if (input.hasOption(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
-            new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
+            String note = "--seed cannot replay a run on live, which uses real time; use --engine sim";
+            Page.builder().note(note).print(context.out());
         }
         input.flags.output.publish(context, result);
     }

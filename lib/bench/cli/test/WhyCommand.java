@@ -6,6 +6,7 @@ import bench.base.io.LenientText;
 import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.cli.Subcommand;
+import bench.cli.print.Page;
 import bench.cli.print.series.WhyPrinter;
 import bench.course.LevelHeader;
 import bench.program.ShellWords;
@@ -76,10 +77,10 @@ public final class WhyCommand extends Subcommand {
             if (run.isComplete() && run.ending().filter(Status.VALID::equals).isEmpty()) {
                 try {
                     String command = ShellWords.join(requireSimulated(run).command());
-                    context().out().println("Run         " + run.folder() + " (maelstrom " + command + ")");
+                    Page.builder().verbatim("Run", run.folder() + " (maelstrom " + command + ")").print(context().out());
                     return run;
                 } catch (LenientText.Unreadable e) {
-                    context().out().println("Note        " + context().shown(e.getMessage()) + "; this run is skipped");
+                    Page.builder().note(context().shown(e.getMessage()) + "; this run is skipped").print(context().out());
                 }
             }
         }

@@ -2,23 +2,18 @@ package bench.cli.watch;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.os.CommandLauncher;
 import bench.base.term.Pager;
 import bench.base.term.Screen;
 import bench.base.term.TerminalStream;
-import bench.base.term.Tty;
 import bench.base.text.Printable;
-import bench.cli.print.FindingPrinter;
-import bench.cli.print.FindingPrinter.Medium;
-import bench.cli.print.FindingPrinter.Printed;
-import bench.cli.watch.ScreenJob.FinishedTest;
-import bench.course.Lesson;
-import bench.course.Progress;
-import bench.engine.RunFlag;
-import bench.finding.Finding;
-import bench.search.pool.WorkerMessage;
+import bench.cli.print.Block;
+import bench.cli.print.Block.Tone;
+import bench.cli.print.Page;
+import bench.cli.print.PagePrinter.Medium;
+import bench.cli.print.progress.TestUpdate;
+import bench.cli.print.progress.UpdatePrinter;
+import bench.cli.watch.CourseState.Trigger;
 import bench.verify.TestResult;
-import bench.verify.TestSpec;
 
 /**
  * Shows {@code maelstrom watch} as ordinary output, in which each test appends its lines to the earlier ones. It is
@@ -39,33 +34,15 @@ final class AppendingView implements CourseView {
 
     private final Context context;
     private final TerminalStream out;
-    private final CoursePrinter printer;
-    private final WatchRunner runner;
+    private final CourseState state;
+    private final UpdatePrinter updates;
     private final Pager pager;
 
-    private Exercise exercise;
-    private Progress progress;
-
-    /** The reason for the latest test, which decides how much of it is printed. */
-    private Trigger trigger;
-
-    /**
-     * Receives the output of the latest test, and holds null if that test prints for itself. Each test gets its own
-     * reference, so that the thread of a cancelled test cannot overwrite the output of the next one.
-     */
-    private AtomicReference<FinishedTest> lastTest = new AtomicReference<>();
-
-    /** The latest result at this level. */
-    private Optional<TestResult> lastResult = Optional.empty();
-
-    /** Whether the latest save could not be tested at all, for example because it does not compile. */
-    private boolean isUntestable;
-
-    AppendingView(Context context, CommandLauncher launcher) {
+    AppendingView(Context context, CourseState state) {
         this.context = context;
         this.out = context.out();
-        this.printer = new CoursePrinter(out);
-        this.runner = new WatchRunner(context, launcher);
+        this.state = state;
+        this.updates = new UpdatePrinter(context);
         this.pager = new Pager(out);
     }
 
@@ -75,106 +52,53 @@ final class AppendingView implements CourseView {
     }
 
     @Override
-    public WatchRunner runner() {
-        return runner;
+    public boolean redraws() {
+        return false;
     }
 
     @Override
-    public Callable<TestResult> beginTest(Exercise tested, Callable<TestSpec> spec, Trigger newTrigger) {
-        exercise = tested;
-        trigger = newTrigger;
-        AtomicReference<FinishedTest> thisTest = new AtomicReference<>();
-        lastTest = thisTest;
-
-        if (trigger == Trigger.LEVEL_ENTERED) {
-            isUntestable = false;
-            lastResult = Optional.empty();
-            out.println("Edit " + tested.fileName() + ". Each save tests it.");
-            printer.printTestingNotice(tested.fileName());
-            return () -> runner.runWithProgressOnly(spec.call());
-        }
-
-        pager.clear();
-        return () -> {
-            TestSpec test = spec.call();
-            boolean printsLogs = test.flags().contains(RunFlag.LOG_STDERR); // a brief result has no logs
-            if (newTrigger == Trigger.RERUN_KEY || printsLogs) {
-                return runner.runWithDetails(test, tested.whyCommand());
-            }
-            printer.printTestingNotice(tested.fileName());
-            ScreenJob job = new ScreenJob(test, new Tty.Size(out.rows(), out.columns()));
-            return runner.run(job, update -> receive(update, thisTest));
-        };
-    }
-
-    /** Keeps the output of a finished test for {@link #endTest}, and prints a notice about a limit at once. */
-    private void receive(WorkerMessage.Update update, AtomicReference<FinishedTest> thisTest) {
-        if (update instanceof FinishedTest finished) {
-            thisTest.set(finished);
-        } else if (update instanceof ScreenJob.LimitNotice(String text)) {
-            out.println(text);
-        }
-    }
-
-    @Override
-    public void endTest(TestResult result, Optional<TestResult> previous) {
-        lastResult = Optional.of(result);
-        isUntestable = false;
-
-        if (result.isValid()) {
-            printPass(result, previous);
-        } else if (hasPrintedDetails()) {
-            previous.ifPresent(before -> ChangePrinter.printMetrics(out, before, result));
+    public void onTestBegan() {
+        if (state.trigger == Trigger.LEVEL_ENTERED) {
+            out.println("Edit " + state.exercise.fileName() + ". Each save tests it.");
         } else {
-            printFailure(result, previous);
+            pager.clear();
+        }
+        new SavePage(state, Medium.CONSOLE).testingNotice().print(out);
+    }
+
+    @Override
+    public void onUpdate(TestUpdate update) {
+        if (state.wantsDetails || !(update instanceof TestUpdate.Notice)) {
+            updates.accept(update);
         }
     }
 
-    /** Whether the latest test has printed its own output, with its metrics, warnings and notes. */
-    private boolean hasPrintedDetails() {
-        boolean hasPrintedOnlyProgress = trigger == Trigger.LEVEL_ENTERED;
-        boolean hasLeftPrintingToView = lastTest.get() != null;
-        return !hasPrintedOnlyProgress && !hasLeftPrintingToView;
-    }
+    /** Prints the result. A level's first test gets only its headline, so that the statement stays in view. */
+    @Override
+    public void onTestEnded() {
+        updates.clearStatus();
+        boolean isFirstTest = state.trigger == Trigger.LEVEL_ENTERED;
+        if (state.error.isPresent()) {
+            List<String> lines = state.error.get().lines().toList();
+            boolean showsOnlyFirstLine = isFirstTest && out.isTerminal() && lines.size() > 1;
+            out.println(out.bad(showsOnlyFirstLine ? lines.getFirst() + DETAILS_ADVICE : state.error.get()));
+            return;
+        }
 
-    /** Prints a failure in brief. A level's first test gets only its headline, so that the statement stays in view. */
-    private void printFailure(TestResult result, Optional<TestResult> previous) {
-        if (trigger == Trigger.LEVEL_ENTERED) {
-            result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
+        TestResult result = state.lastResult().orElseThrow();
+        Page.Builder page = Page.builder();
+        if (isFirstTest && !result.isValid()) {
             String headline = Printable.text(result.explanationLines().getFirst());
-            out.println(out.fitted(headline + DETAILS_ADVICE, CONTINUATION_INDENT));
+            page.fallbacks(result.findings());
+            page.add(new Block.Prose(Tone.PLAIN, headline + DETAILS_ADVICE, CONTINUATION_INDENT));
         } else {
-            FinishedTestPrinter testPrinter = new FinishedTestPrinter(out, Medium.CONSOLE);
-            Printed failure = testPrinter.printBriefFailure(lastTest.get(), result, previous);
-            testPrinter.offerAllSteps(failure);
+            page.add(new SavePage(state, Medium.CONSOLE).current());
         }
-        out.println(out.bad("✗ %s does not pass level %s yet.".formatted(exercise.fileName(), exercise.level())));
-    }
-
-    private void printPass(TestResult result, Optional<TestResult> previous) {
-        Lesson lesson = exercise.lesson();
-        PassPrinter passPrinter = new PassPrinter(out);
-        passPrinter.printVerdict(exercise, result);
-        passPrinter.printRemark(lesson);
-        if (!hasPrintedDetails()) {
-            double bytes = exercise.showsByteCost() ? result.bytesPerOperation() : 0;
-            Double ourBytes = null; // only the full screen measures our solution
-            passPrinter.printWarnings(result.findings());
-            passPrinter.printCost(result.figures(), bytes, ourBytes);
-            passPrinter.printComparisonWithEarlierLevels(exercise.level(), progress);
-            passPrinter.printBriefNotes(exercise, result.findings());
+        if (!result.isValid()) {
+            Exercise exercise = state.exercise;
+            page.line(Tone.BAD, "✗ %s does not pass level %s yet.".formatted(exercise.fileName(), exercise.level()));
         }
-        previous.ifPresent(before -> ChangePrinter.printMetrics(out, before, result));
-        passPrinter.printClosingQuestion(exercise, lesson);
-        printer.offerNextLevel(exercise);
-    }
-
-    @Override
-    public void showError(String text) {
-        isUntestable = true;
-        boolean showsOnlyFirstLine = out.isTerminal() && trigger == Trigger.LEVEL_ENTERED;
-        String shown = showsOnlyFirstLine ? text.replaceFirst("(?s)\n.+", DETAILS_ADVICE) : text;
-        out.println(out.bad(shown));
+        page.print(out);
     }
 
     @Override
@@ -185,14 +109,15 @@ final class AppendingView implements CourseView {
 
     @Override
     public void showAllSteps() {
-        if (isUntestable && lastResult.isPresent()) {
-            printer.printResultOutdated(exercise.fileName());
+        if (state.isResultOutdated()) {
+            new CoursePrinter(out).printResultOutdated(state.exercise.fileName());
         }
-        pager.show(pageOut -> new CoursePrinter(pageOut).printAllSteps(lastResult), PROMPT_ROWS);
+        pager.show(pageOut -> FinishedTest.allSteps(state.lastTest).print(pageOut, Medium.PAGER), PROMPT_ROWS);
     }
 
     @Override
     public boolean handleKey(char key) {
+        updates.clearStatus();
         if (key != ' ') {
             return false;
         }
@@ -200,28 +125,29 @@ final class AppendingView implements CourseView {
         return true;
     }
 
+    /** Removes the status line, which is all that a console can take back. */
     @Override
-    public void setProgress(Progress current) {
-        progress = current;
+    public void clearAnswers() {
+        updates.clearStatus();
     }
 
     @Override
     public void prompt() {
-        out.printf("Level %s, watching %s.%s%n", exercise.level(), exercise.fileName(), remarkIfPassed());
+        out.printf("Level %s, watching %s.%s%n", state.exercise.level(), state.exercise.fileName(), remarkIfPassed());
         out.println("Keys: h hint, w all steps, t task, l levels, p logs, o report, r details, q quit");
     }
 
     /** Returns what the prompt adds once some save has passed the level, and "" before that. */
     private String remarkIfPassed() {
-        if (!progress.passed().containsKey(exercise.level())) {
+        if (state.passOfLevel().isEmpty()) {
             return "";
         }
-        boolean failsNow = isUntestable || (lastResult.isPresent() && !lastResult.get().isValid());
+        boolean failsNow = state.error.isPresent() || state.lastResult().filter(last -> !last.isValid()).isPresent();
         return failsNow ? " This save fails; an earlier one passed." : " Passed: n next level, s our solution";
     }
 
     @Override
     public void close() {
-        runner.close();
+        updates.close();
     }
 }

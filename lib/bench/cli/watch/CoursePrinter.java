@@ -2,16 +2,10 @@ package bench.cli.watch;
 
 import module java.base;
 import bench.base.term.TerminalStream;
-import bench.cli.print.FindingPrinter;
-import bench.cli.print.ProfilePrinter;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.Lesson;
 import bench.course.Progress;
-import bench.report.cost.Profile;
-import bench.report.cost.ProfileFile;
-import bench.run.result.Judge;
-import bench.verify.TestResult;
 
 /** Prints the texts with which {@code maelstrom watch} guides a learner: statements, menus, and answers to keys. */
 record CoursePrinter(TerminalStream out) {
@@ -21,32 +15,13 @@ record CoursePrinter(TerminalStream out) {
         out.println(Lesson.of(exercise.level()).shortStatement(out.columns()));
     }
 
-    void printTestingNotice(String fileName) {
-        out.println(out.dim("Testing " + fileName + " …"));
-    }
-
-    /** Says how to go on after a level has been passed. */
-    void offerNextLevel(Exercise passed) {
-        if (passed.level().equals(Catalogue.LAST_OF_FLY_IO)) {
-            out.println("It was fly.io's last one.");
-        }
-
-        Optional<Challenge> next = passed.nextLevel();
-        if (next.isEmpty()) {
-            printNoNextLevel();
-            return;
-        }
-        String level = next.get().level();
-        out.printf("Press n for level %s, %s.%n", level, Lesson.of(level).title());
-    }
-
     /** Answers a save of a file that is not tested at the current level. */
     void printFileOfOtherLevel(Exercise saved) {
         out.printf("%s belongs to level %s. To go there, press l and type %<s.%n", saved.fileName(), saved.level());
     }
 
     void printNoNextLevel() {
-        out.println("This is the last level.");
+        out.println(SavePage.LAST_LEVEL);
     }
 
     /** Answers the key for the diff or for the full solution, at a level that has no such view. */
@@ -101,28 +76,6 @@ record CoursePrinter(TerminalStream out) {
                 d        how our solution differs from that of the previous level
                 f        the full solution, at 3e, 5c and 6c
                 """);
-    }
-
-    /**
-     * Prints the explanation of a failure with every step of its trace. For a test that has only exceeded a limit on
-     * messages or latency, it prints the profile of the run's cost instead.
-     *
-     * @param lastResult empty if no test has ended yet
-     */
-    void printAllSteps(Optional<TestResult> lastResult) {
-        if (lastResult.isEmpty() || lastResult.get().findings().problems().isEmpty()) {
-            out.println("There is no failure to show.");
-            return;
-        }
-
-        TestResult result = lastResult.get();
-        boolean isAboutCost = result.store().isPresent() && Judge.exceedsOnlyLimits(result.results());
-        Optional<Profile> profile = isAboutCost ? ProfileFile.read(result.store().get()) : Optional.empty();
-        if (profile.isPresent()) {
-            new ProfilePrinter(out, profile.get()).printFailure(result.findings());
-        } else {
-            new FindingPrinter(out, FindingPrinter.Medium.PAGER).printWithFullTrace(result.findings());
-        }
     }
 
     /** Prints all levels, with an arrow at the current one and a mark at those that are passed. */

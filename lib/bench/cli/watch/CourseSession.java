@@ -7,19 +7,24 @@ import bench.check.Status;
 import bench.cli.course.HintPrinter;
 import bench.cli.course.Levels;
 import bench.cli.course.NewCommand;
-import bench.cli.watch.CourseView.Trigger;
+import bench.cli.print.Page;
+import bench.cli.print.ResultPage;
+import bench.cli.print.progress.TestUpdate;
+import bench.cli.watch.CourseState.Trigger;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.Progress;
 import bench.course.ProgressFiles;
 import bench.course.RunRetention;
+import bench.course.Solution;
 import bench.engine.RunFlag;
 import bench.run.storage.Store;
 import bench.verify.TestResult;
+import bench.verify.TestSpec;
 
 /**
- * The controller of {@code maelstrom watch}. It knows the learner's current level, and decides what a save or a key
- * does there. A {@link CourseView} shows the results.
+ * The controller of {@code maelstrom watch}. It decides what a save or a key does, and changes the {@link
+ * CourseState}, which a {@link CourseView} shows.
  *
  * <p>All methods run on the thread of the {@link WatchLoop}. Tests run in the background, as tasks of that loop.
  */
@@ -27,7 +32,9 @@ final class CourseSession implements WatchLoop.Session {
 
     private final Context context;
     private final Set<RunFlag> flags;
+    private final CourseState state;
     private final CourseView view;
+    private final WatchRunner runner;
     private final WatchLoop loop;
     private final CoursePrinter printer;
     private final LevelMenu levelMenu;
@@ -38,33 +45,29 @@ final class CourseSession implements WatchLoop.Session {
     /** All tests use one seed, so that two results differ only because of the edit between them. */
     private final long seed;
 
-    /** The current level and its file. */
-    private Exercise exercise;
-
-    /** The latest result at the current level. */
-    private Optional<TestResult> lastResult = Optional.empty();
-
-    /** Whether the latest save could not be tested at all, so that {@link #lastResult} is of an earlier version. */
-    private boolean isUntestable;
-
-    /** Whether a test of the learner's file is running. A run of our solution does not count. */
-    private boolean isTesting;
-
     /** @param requestedLevel the level to begin with; empty to continue where the learner has stopped */
-    CourseSession(WatchLoop loop, CourseView view, Optional<Challenge> requestedLevel, Set<RunFlag> flags) {
+    CourseSession(
+            WatchLoop loop,
+            CourseState state,
+            CourseView view,
+            WatchRunner runner,
+            Optional<Challenge> requestedLevel,
+            Set<RunFlag> flags) {
         this.loop = loop;
+        this.state = state;
         this.view = view;
+        this.runner = runner;
         this.flags = flags;
         this.context = view.context();
         this.progressFiles = Levels.progress(context);
         this.printer = new CoursePrinter(context.out());
         this.levelMenu = new LevelMenu(printer, this::enterLevel);
-        this.solutionViewer = new SolutionViewer(loop, view, this::passOfCurrentLevel);
+        this.solutionViewer = new SolutionViewer(loop, state, view, runner);
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
 
         Challenge firstLevel = requestedLevel.or(this::lastTriedLevel).orElse(Catalogue.levels().getFirst());
         this.seed = firstLevel.test().seed();
-        this.exercise = Exercise.of(context, firstLevel);
+        state.enterLevel(Exercise.of(context, firstLevel));
     }
 
     private Optional<Challenge> lastTriedLevel() {
@@ -73,15 +76,13 @@ final class CourseSession implements WatchLoop.Session {
 
     @Override
     public void onStart() {
-        enterLevel(exercise.challenge());
+        enterLevel(state.exercise.challenge());
     }
 
     private void enterLevel(Challenge challenge) {
-        exercise = Exercise.of(context, challenge);
-        lastResult = Optional.empty();
-        isUntestable = false;
+        state.enterLevel(Exercise.of(context, challenge));
 
-        loop.watch(exercise::filesToWatch);
+        loop.watch(state.exercise::filesToWatch);
         updateProgress(before -> before.withLast(challenge.level()));
         showStatement();
         startTest(Trigger.LEVEL_ENTERED);
@@ -89,18 +90,21 @@ final class CourseSession implements WatchLoop.Session {
 
     private void updateProgress(UnaryOperator<Progress> change) {
         progressFiles.update(change);
-        view.setProgress(progressFiles.read());
+        state.progress = progressFiles.read();
     }
 
     @Override
     public void onSave(List<Path> files, String description) {
         List<Exercise> otherLevels =
-                exercise.exercisesWithOtherFiles().stream().filter(other -> files.contains(other.file())).toList();
+                state.exercise.exercisesWithOtherFiles().stream()
+                        .filter(other -> files.contains(other.file()))
+                        .toList();
         List<Path> filesOfOtherLevels = otherLevels.stream().map(Exercise::file).toList();
 
         if (filesOfOtherLevels.containsAll(files)) {
             suggestOtherLevel(otherLevels);
         } else {
+            view.clearAnswers();
             context.out().println("\n" + context.out().dim(description));
             startTest(Trigger.FILE_SAVED);
         }
@@ -119,16 +123,38 @@ final class CourseSession implements WatchLoop.Session {
 
     /** Cancels whatever is running, and tests the current level's file in the background. */
     private void startTest(Trigger trigger) {
-        Exercise tested = exercise;
-        isTesting = true;
         levelMenu.close();
-
         loop.cancelTasks();
-        Callable<TestResult> test = view.beginTest(tested, () -> tested.buildSpec(seed, flags), trigger);
-        loop.submit(test, result -> onTestResult(tested, result));
+
+        // The logs of a level's first test would push its statement out of view.
+        Set<RunFlag> testFlags = new HashSet<>(flags);
+        if (trigger == Trigger.LEVEL_ENTERED) {
+            testFlags.remove(RunFlag.LOG_STDERR);
+        }
+        boolean withDetails = trigger == Trigger.RERUN_KEY || testFlags.contains(RunFlag.LOG_STDERR);
+        state.beginTest(trigger, withDetails);
+        view.onTestBegan();
+
+        Exercise tested = state.exercise; // the task runs on another thread, while a key may change the level
+        loop.submit(() -> runTest(tested, testFlags), this::onTestResult);
     }
 
-    private void onTestResult(Exercise tested, TestResult result) {
+    /** Runs a test as a task of the loop, so that an error such as a missing file is reported as the test's error. */
+    private FinishedTest runTest(Exercise tested, Set<RunFlag> testFlags) throws IOException, InterruptedException {
+        TestSpec spec = tested.buildSpec(seed, testFlags);
+        ResultPage.Invocation invocation =
+                new ResultPage.Invocation(LocalDateTime.now(), tested.whyCommand().all(), Optional.empty());
+        return runner.run(spec, invocation, update -> loop.report(() -> onUpdate(update)));
+    }
+
+    private void onUpdate(TestUpdate update) {
+        state.apply(update);
+        view.onUpdate(update);
+    }
+
+    private void onTestResult(FinishedTest test) {
+        TestResult result = test.result();
+        Exercise tested = state.exercise;
         if (result.isValid()) {
             // The pass makes a hint obsolete, and also a message such as "Pass level 3a first".
             view.clearAnswerToKey();
@@ -138,10 +164,20 @@ final class CourseSession implements WatchLoop.Session {
             keepIfBest(result.store().get(), tested.level());
         }
 
-        view.endTest(result, lastResult);
-        lastResult = Optional.of(result);
-        isUntestable = false;
-        isTesting = false;
+        state.endTest(test);
+        view.onTestEnded();
+        if (result.isValid() && state.countedBytes() > 0 && view.redraws()) {
+            measureBytesOf(tested.lesson().solution());
+        }
+    }
+
+    /** Runs our solution in the background, so that the page of a pass can show its bytes beside the learner's. */
+    private void measureBytesOf(Solution solution) {
+        if (!state.referenceBytes.containsKey(solution)) {
+            loop.submit(
+                    () -> runner.measureSolution(solution),
+                    ours -> state.referenceBytes.put(solution, ours.bytesPerOperation()));
+        }
     }
 
     /** Protects a passing run from deletion, if it is the best one of its level. */
@@ -149,7 +185,7 @@ final class CourseSession implements WatchLoop.Session {
         try {
             retention.markPassed(run, level);
         } catch (IOException e) {
-            context.out().println("Note        this run cannot be kept: " + Store.reason(e));
+            Page.builder().note("this run cannot be kept: " + Store.reason(e)).print(context.out());
         }
     }
 
@@ -187,7 +223,7 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void showStatement() {
-        Exercise shown = exercise; // the view may print the page again after the level has changed
+        Exercise shown = state.exercise; // the view may print the page again after the level has changed
         view.show(out -> new CoursePrinter(out).printStatement(shown));
     }
 
@@ -197,10 +233,10 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void createStarterFile() {
-        Path file = context.resolve(exercise.fileName());
+        Path file = context.resolve(state.exercise.fileName());
         boolean isRaft = false;
         try {
-            NewCommand.create(context, file, exercise.challenge().workload(), isRaft);
+            NewCommand.create(context, file, state.exercise.challenge().workload(), isRaft);
         } catch (IOException | UsageException e) {
             context.err().println(e.getMessage());
         }
@@ -208,19 +244,19 @@ final class CourseSession implements WatchLoop.Session {
 
     private void openReport() {
         warnIfResultIsOutdated();
-        WatchLoop.openReport(context, lastResult);
+        WatchLoop.openReport(context, state.lastResult());
     }
 
     private void warnIfResultIsOutdated() {
-        if (isUntestable && lastResult.isPresent()) {
-            printer.printResultOutdated(exercise.fileName());
+        if (state.isResultOutdated()) {
+            printer.printResultOutdated(state.exercise.fileName());
         }
     }
 
     private void showHint() {
         context.out().println();
-        if (isUntestable) {
-            printer.printFixErrorFirst(exercise);
+        if (state.error.isPresent()) {
+            printer.printFixErrorFirst(state.exercise);
         } else {
             printAdviceAndNextHint();
         }
@@ -230,19 +266,20 @@ final class CourseSession implements WatchLoop.Session {
     /** Prints advice on the first error of the last test, if that test failed, and then the level's next hint. */
     private void printAdviceAndNextHint() {
         HintPrinter hints = new HintPrinter(context);
+        Optional<TestResult> lastResult = state.lastResult();
         if (lastResult.isPresent() && !lastResult.get().isValid()) {
             lastResult.get().findings().errors().stream().findFirst().ifPresent(hints::advice);
         }
 
-        hints.next(exercise.lesson(), progressFiles);
-        view.setProgress(progressFiles.read());
+        hints.next(state.exercise.lesson(), progressFiles);
+        state.progress = progressFiles.read();
         if (hasSeenAllHints()) {
             printer.offerSolution();
         }
     }
 
     private boolean hasSeenAllHints() {
-        return progressFiles.read().hasSeenAllHints(exercise.lesson());
+        return progressFiles.read().hasSeenAllHints(state.exercise.lesson());
     }
 
     private void showAllSteps() {
@@ -252,8 +289,8 @@ final class CourseSession implements WatchLoop.Session {
 
     private void showNodeLogs() {
         warnIfResultIsOutdated();
-        List<String> nodes = exercise.challenge().test().settings().nodes();
-        Optional<Path> run = lastResult.flatMap(TestResult::store);
+        List<String> nodes = state.exercise.challenge().test().settings().nodes();
+        Optional<Path> run = state.lastResult().flatMap(TestResult::store);
         if (run.isPresent()) {
             view.show(out -> new NodeLogPrinter(context.withStdout(out)).print(run.get(), nodes));
         } else {
@@ -264,38 +301,32 @@ final class CourseSession implements WatchLoop.Session {
 
     private void showLevelMenu() {
         Progress current = progressFiles.read();
-        view.show(out -> new CoursePrinter(out).printLevelMenu(exercise, current));
+        view.show(out -> new CoursePrinter(out).printLevelMenu(state.exercise, current));
         levelMenu.open();
     }
 
-    /** Returns the learner's latest pass of the current level, which may be from an earlier session. */
-    private Optional<Progress.Pass> passOfCurrentLevel() {
-        return Optional.ofNullable(progressFiles.read().passed().get(exercise.level()));
-    }
-
     private void enterNextLevel() {
-        if (passOfCurrentLevel().isPresent()) {
-            exercise.nextLevel().ifPresentOrElse(this::enterLevel, printer::printNoNextLevel);
+        if (state.passOfLevel().isPresent()) {
+            state.exercise.nextLevel().ifPresentOrElse(this::enterLevel, printer::printNoNextLevel);
         } else {
-            printer.printNextLevelLocked(exercise);
+            printer.printNextLevelLocked(state.exercise);
         }
     }
 
     /** Shows this project's solution, once the learner has passed the level or has seen all of its hints. */
     private void revealSolution(SolutionViewer.Form form) {
-        if (passOfCurrentLevel().isPresent() || hasSeenAllHints()) {
-            solutionViewer.show(exercise.lesson().solution(), form);
+        if (state.passOfLevel().isPresent() || hasSeenAllHints()) {
+            solutionViewer.show(state.exercise.lesson().solution(), form);
         } else {
-            printer.printSolutionLocked(exercise);
+            printer.printSolutionLocked(state.exercise);
         }
     }
 
     @Override
     public void onError(Status status, String text) {
-        if (isTesting) {
-            isUntestable = true;
-            isTesting = false;
-            view.showError(text);
+        if (state.isTesting) {
+            state.endTestWithError(text);
+            view.onTestEnded();
         } else {
             // The failed task was a run of our solution, which says nothing about the learner's file.
             context.out().println(context.out().bad(text));
@@ -304,7 +335,7 @@ final class CourseSession implements WatchLoop.Session {
 
     @Override
     public void onTaskEnded() {
-        retention.prune(lastResult.flatMap(TestResult::store));
+        retention.prune(state.lastResult().flatMap(TestResult::store));
     }
 
     @Override

@@ -6,12 +6,12 @@ import bench.base.term.Keys;
 import bench.base.term.Pager;
 import bench.base.text.Nouns;
 import bench.check.Status;
+import bench.cli.print.PagePrinter;
 import bench.engine.sim.JavaStandIn;
 import bench.engine.sim.StartScript;
 import bench.node.LaunchSpec;
 import bench.program.Program;
 import bench.program.discover.WatchedFiles;
-import bench.verify.TestResult;
 
 /** Implements {@code --watch}: runs one test again whenever one of its files is saved, and prints what has changed. */
 public final class RerunSession implements WatchLoop.Session {
@@ -33,12 +33,12 @@ public final class RerunSession implements WatchLoop.Session {
     /** The status of the latest attempt, which becomes the command's exit status. */
     private Status lastStatus = Status.BROKEN;
 
-    /** The latest result that had a verdict. It is from an earlier attempt if the latest one had none. */
-    private Optional<TestResult> lastVerdict = Optional.empty();
+    /** The latest test that had a verdict. It is from an earlier attempt if the latest one had none. */
+    private Optional<FinishedTest> lastVerdict = Optional.empty();
 
-    /** Builds and tests the program once. */
+    /** Builds and tests the program once, and prints the test. */
     public interface Attempt {
-        TestResult run(long seed) throws IOException, InterruptedException;
+        FinishedTest run(long seed) throws IOException, InterruptedException;
     }
 
     /** @param seed the seed of all runs, until the user asks for the next one */
@@ -78,11 +78,13 @@ public final class RerunSession implements WatchLoop.Session {
         loop.submit(() -> attempt.run(currentSeed), this::onResult);
     }
 
-    private void onResult(TestResult result) {
-        lastStatus = result.ending();
+    private void onResult(FinishedTest test) {
+        lastStatus = test.result().ending();
         if (lastStatus.isJudged()) {
-            lastVerdict.ifPresent(before -> ChangePrinter.printAnomaliesAndMetrics(context.out(), before, result));
-            lastVerdict = Optional.of(result);
+            if (lastVerdict.isPresent()) {
+                Changes.inAnomaliesAndMetrics(lastVerdict.get().result(), test.result()).print(context.out());
+            }
+            lastVerdict = Optional.of(test);
         }
     }
 
@@ -94,7 +96,10 @@ public final class RerunSession implements WatchLoop.Session {
                 seed++;
                 rerun();
             }
-            case 'w' -> pager.show(out -> new CoursePrinter(out).printAllSteps(lastVerdict), ROWS_BELOW_PAGE);
+            case 'w' ->
+                    pager.show(
+                            out -> FinishedTest.allSteps(lastVerdict).print(out, PagePrinter.Medium.PAGER),
+                            ROWS_BELOW_PAGE);
             case ' ' -> pager.printNextPage();
             case 'o' -> openReport();
             default -> {}
@@ -105,7 +110,7 @@ public final class RerunSession implements WatchLoop.Session {
         if (!lastStatus.isJudged() && lastVerdict.isPresent()) {
             context.out().println("This report is from an earlier run: the last one had no verdict.");
         }
-        WatchLoop.openReport(context, lastVerdict);
+        WatchLoop.openReport(context, lastVerdict.map(FinishedTest::result));
     }
 
     @Override

@@ -3,24 +3,17 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.ActivityListener;
 import bench.base.Context;
-import bench.base.os.CommandLauncher;
 import bench.base.term.Keys;
 import bench.base.term.Screen;
-import bench.base.term.TerminalStream;
-import bench.base.text.Printable;
-import bench.cli.print.FindingPrinter.Medium;
-import bench.cli.print.FindingPrinter.Printed;
-import bench.cli.watch.ScreenBars.State;
-import bench.cli.watch.ScreenJob.FinishedTest;
-import bench.course.Lesson;
-import bench.course.Progress;
-import bench.course.Solution;
-import bench.search.pool.WorkerMessage;
-import bench.verify.TestResult;
-import bench.verify.TestSpec;
+import bench.cli.print.Page;
+import bench.cli.print.PagePrinter.Medium;
+import bench.cli.watch.CourseState.Phase;
+import bench.cli.watch.CourseState.Trigger;
+import bench.course.Catalogue;
+import bench.course.Catalogue.Challenge;
 
 /**
- * The full-screen interface of {@code maelstrom watch}. It is redrawn from the fields of this class after every event,
+ * The full-screen interface of {@code maelstrom watch}. It is redrawn from the {@link CourseState} after every event,
  * and has these parts:
  *
  * <pre>
@@ -32,42 +25,16 @@ import bench.verify.TestSpec;
  */
 final class ScreenView implements CourseView {
 
-    private static final Screen.Page BLANK_PAGE = _ -> {};
-    private static final Screen.Page EMPTY_ROW = TerminalStream::println;
-
     private final Screen screen;
     private final WatchLoop loop;
     private final Context context;
-    private final WatchRunner runner;
-
-    /** The bytes per operation of this project's solutions. A solution is absent until it has been measured. */
-    private final Map<Solution, Double> referenceBytes = new ConcurrentHashMap<>();
+    private final CourseState state;
 
     /** Receives everything that is printed to {@link #context}. It is shown until the next key or save. */
     private final ByteArrayOutputStream answers = new ByteArrayOutputStream();
 
-    private Exercise exercise;
-    private Progress progress;
-
-    /** The reason for the latest test. */
-    private Trigger trigger;
-
-    private State state = State.TESTING;
-
-    /** What the running test is doing, for the top bar. */
-    private String activity = "";
-
-    /** The findings and the output of the latest finished test; null until there is one. */
-    private FinishedTest lastTest;
-
-    /** The page about the last save: its result, or what is known while its test is running. */
-    private Screen.Page latestSavePage = BLANK_PAGE;
-
-    /** A page that is shown instead of {@link #latestSavePage}, such as the level's statement. */
+    /** A page that is shown instead of that of the latest save, such as the level's statement. */
     private Optional<Screen.Page> chosenPage = Optional.empty();
-
-    /** The latest result, which stays in the terminal when the user quits. A new test does not clear it. */
-    private Screen.Page exitPage = BLANK_PAGE;
 
     /** Whether a failure is shown with all details, and with its trace in full. */
     private boolean showsAllSteps;
@@ -78,11 +45,11 @@ final class ScreenView implements CourseView {
     /** Whether a key has been pressed since the test began, so that {@link #answers} has the answer to that key. */
     private boolean hasAnsweredKey;
 
-    ScreenView(Context terminal, CommandLauncher launcher, Keys keys, WatchLoop loop) {
+    ScreenView(Context terminal, CourseState state, Keys keys, WatchLoop loop) {
         this.loop = loop;
+        this.state = state;
         this.screen = new Screen(terminal.out(), keys);
         this.context = terminal.withStdoutAndStderr(terminal.out().redirectedTo(answers)).with(ActivityListener.NONE);
-        this.runner = new WatchRunner(context, launcher);
         loop.afterEachEvent(this::draw);
     }
 
@@ -92,151 +59,30 @@ final class ScreenView implements CourseView {
     }
 
     @Override
-    public WatchRunner runner() {
-        return runner;
+    public boolean redraws() {
+        return true;
     }
 
     @Override
-    public Callable<TestResult> beginTest(Exercise tested, Callable<TestSpec> spec, Trigger newTrigger) {
-        if (newTrigger != Trigger.LEVEL_ENTERED) { // a new level's statement stays in view
+    public void onTestBegan() {
+        if (state.trigger != Trigger.LEVEL_ENTERED) { // a new level's statement stays in view
             answers.reset();
             chosenPage = Optional.empty();
         }
-        if (newTrigger == Trigger.RERUN_KEY && (state == State.PASSES || state == State.FAILS)) {
-            // The user has asked for details. Show those of the last test until the new test has ended.
-            latestSavePage = detailsPage(lastTest);
-        } else {
-            latestSavePage = out -> new CoursePrinter(out).printTestingNotice(tested.fileName());
-        }
-
-        exercise = tested;
-        trigger = newTrigger;
-        state = State.TESTING;
-        activity = "building " + tested.fileName();
         showsAllSteps = false;
         hasAnsweredKey = false;
-        return () -> runner.run(new ScreenJob(spec.call(), screen.size()), this::applyOnLoopThread);
-    }
-
-    private void applyOnLoopThread(WorkerMessage.Update update) {
-        loop.report(() -> apply(update));
-    }
-
-    /** Takes in what the worker reports during a test. The {@link FinishedTest} comes last, before the result. */
-    private void apply(WorkerMessage.Update update) {
-        if (update instanceof ScreenJob.Status(String text)) {
-            activity = text;
-        } else if (update instanceof ScreenJob.OverLimit(String text)) {
-            latestSavePage = out -> new FinishedTestPrinter(out, Medium.SCREEN).printText(text);
-            exitPage = latestSavePage;
-        } else if (update instanceof FinishedTest finished) {
-            lastTest = finished;
-        }
-    }
-
-    /** Returns a page with the findings and the whole output of a test. */
-    private Screen.Page detailsPage(FinishedTest test) {
-        return out -> {
-            FinishedTestPrinter printer = new FinishedTestPrinter(out, Medium.SCREEN);
-            if (showsAllSteps) {
-                printer.printDetailsWithAllSteps(test);
-            } else {
-                printer.printDetails(test);
-            }
-        };
     }
 
     @Override
-    public void endTest(TestResult result, Optional<TestResult> previous) {
-        if (result.isValid()) {
-            showPass(result, previous);
-        } else {
-            showFailure(result, previous);
+    public void onTestEnded() {
+        if (state.phase() != Phase.PASSES) {
+            needsScrollToTop = chosenPage.isEmpty();
+        } else if (state.trigger == Trigger.LEVEL_ENTERED && screen.isAtTop()) {
+            // If a level passes as soon as it is entered, say so above its statement, unless the user has scrolled
+            // down.
+            Page pass = Page.builder().add(new SavePage(state, Medium.SCREEN).current()).gap().build();
+            chosenPage = chosenPage.map(onScreen(pass)::then);
         }
-    }
-
-    /** Shows a failure in brief, until the user asks for details or for all steps. */
-    private void showFailure(TestResult result, Optional<TestResult> previous) {
-        FinishedTest test = lastTest; // the pages may be printed again after the next test has ended
-        boolean wantsDetails = trigger == Trigger.RERUN_KEY;
-        Screen.Page details = detailsPage(test).then(out -> printChanges(out, previous, result));
-        Screen.Page brief =
-                out -> {
-                    FinishedTestPrinter printer = new FinishedTestPrinter(out, Medium.SCREEN);
-                    Printed failure = printer.printBriefFailure(test, result, previous);
-                    printer.offerAllSteps(failure);
-                };
-        Screen.Page briefOrDetails =
-                out -> {
-                    // The choice is made at each redraw, because a key sets showsAllSteps after the test has ended.
-                    Screen.Page page = wantsDetails || showsAllSteps ? details : brief;
-                    page.print(out);
-                };
-
-        State outcome = result.ending().isFailure() ? State.FAILS : State.NO_VERDICT;
-        showOutcome(outcome, briefOrDetails);
-        needsScrollToTop = chosenPage.isEmpty();
-        if (!wantsDetails) {
-            // After the user has quit, the failure is read on a console, and no key can be offered.
-            exitPage = out -> new FinishedTestPrinter(out, Medium.CONSOLE).printBriefFailure(test, result, previous);
-        }
-    }
-
-    private void showPass(TestResult result, Optional<TestResult> previous) {
-        Lesson lesson = exercise.lesson();
-        double bytes = exercise.showsByteCost() ? result.bytesPerOperation() : 0;
-        Screen.Page summary = passSummaryPage(lesson, result, previous, bytes);
-        Exercise passed = exercise; // the page may be printed again after the level has changed
-        Screen.Page summaryWithOffer = summary.then(out -> new CoursePrinter(out).offerNextLevel(passed));
-        Screen.Page details = trigger == Trigger.RERUN_KEY ? EMPTY_ROW.then(detailsPage(lastTest)) : BLANK_PAGE;
-
-        showOutcome(State.PASSES, summaryWithOffer.then(details));
-        exitPage = summary.then(details); // after the user has quit, no key leads to the next level
-
-        // If a level passes as soon as it is entered, say so above its statement, unless the user has scrolled down.
-        if (trigger == Trigger.LEVEL_ENTERED && screen.isAtTop()) {
-            chosenPage = chosenPage.map(summaryWithOffer.then(EMPTY_ROW)::then);
-        }
-
-        // The summary compares the bytes with those of our solution as soon as these have been measured.
-        Solution solution = lesson.solution();
-        if (bytes > 0 && !referenceBytes.containsKey(solution)) {
-            loop.submit(
-                    () -> runner.measureSolution(solution),
-                    ours -> referenceBytes.put(solution, ours.bytesPerOperation()));
-        }
-    }
-
-    /** @param bytes the bytes per operation of the user's program; 0 if the level does not count them */
-    private Screen.Page passSummaryPage(Lesson lesson, TestResult result, Optional<TestResult> previous, double bytes) {
-        Exercise passed = exercise; // the page may be printed again after the level has changed
-        Solution solution = lesson.solution();
-        return out -> {
-            PassPrinter printer = new PassPrinter(out);
-            printer.printVerdict(passed, result);
-            printer.printRemark(lesson);
-            printer.printWarnings(result.findings());
-            printer.printCost(result.figures(), bytes, referenceBytes.get(solution));
-            printer.printComparisonWithEarlierLevels(passed.level(), progress);
-            printChanges(out, previous, result);
-            printer.printBriefNotes(passed, result.findings());
-            printer.printClosingQuestion(passed, lesson);
-        };
-    }
-
-    private static void printChanges(TerminalStream out, Optional<TestResult> previous, TestResult result) {
-        previous.ifPresent(before -> ChangePrinter.printMetrics(out, before, result));
-    }
-
-    @Override
-    public void showError(String text) {
-        showOutcome(State.UNTESTABLE, out -> out.println(Printable.lines(text)));
-    }
-
-    private void showOutcome(State outcome, Screen.Page page) {
-        state = outcome;
-        latestSavePage = page;
-        exitPage = page;
     }
 
     @Override
@@ -280,32 +126,107 @@ final class ScreenView implements CourseView {
         hasAnsweredKey = false;
     }
 
-    @Override
-    public void setProgress(Progress current) {
-        progress = current;
-    }
-
     /** Redraws the whole screen, and updates what stays in the terminal if the user quits now. */
     private void draw() {
         String answerText = answers.toString(StandardCharsets.UTF_8).strip();
         Screen.Page answerPage = out -> out.println(answerText + "\n");
-        screen.show(answerPage.then(chosenPage.orElse(latestSavePage)));
+        screen.show(answerPage.then(chosenPage.orElseGet(() -> onScreen(latestSave()))));
         if (needsScrollToTop) {
             screen.scrollToTop();
             needsScrollToTop = false;
         }
+        screen.setBars(topBar(), bottomBar(chosenPage.isPresent()));
 
-        ScreenBars bars = new ScreenBars(exercise, progress, state, trigger, activity);
-        screen.setBars(bars.topBar(loop, screen), bars.bottomBar(chosenPage.isPresent()));
+        Page afterQuitting = new SavePage(state, Medium.CONSOLE).afterQuitting();
+        screen.setFinalPage(Page.builder().add(afterQuitting).gap().line(exitLine()).build()::print);
+    }
 
-        String exitLine = bars.exitLine();
-        screen.setFinalPage(exitPage.then(out -> out.println("\n" + exitLine)));
+    private Page latestSave() {
+        SavePage page = new SavePage(state, Medium.SCREEN);
+        if (!showsAllSteps) {
+            return page.current();
+        }
+        boolean hasFailed = state.phase() == Phase.FAILS || state.phase() == Phase.NO_VERDICT;
+        return (hasFailed ? page.details() : page.current()).unabridged();
+    }
+
+    private static Screen.Page onScreen(Page page) {
+        return out -> page.print(out, Medium.SCREEN);
     }
 
     @Override
     public void close() {
-        try (runner) { // closes the runner even if closing the screen fails
-            screen.close();
+        screen.close();
+    }
+
+    // ---- the bars ----
+
+    /** Returns the top bar. The count of passed levels is left out if the line would be too long. */
+    private String topBar() {
+        String status = describeState();
+        if (loop.hasTask()) {
+            // The only task besides a test of the user's file is a run of our solution.
+            String otherTask = state.phase() == Phase.TESTING ? "" : "running our solution │ ";
+            status = loop.secondsOfTask() + " s │ " + otherTask + status;
         }
+
+        List<Challenge> course = state.exercise.challenge().isFlyIos() ? Catalogue.challenges() : Catalogue.levels();
+        long passedCount = course.stream().map(Challenge::level).filter(state.progress.passed()::containsKey).count();
+        String withCount =
+                "Level %s │ %d/%d done │ %s".formatted(state.exercise.level(), passedCount, course.size(), status);
+        return screen.fitsInBar(withCount) ? withCount : "Level %s │ %s".formatted(state.exercise.level(), status);
+    }
+
+    /**
+     * Returns the bottom bar, with the few keys that are most useful in the current state.
+     *
+     * @param isResultHidden whether another page, such as the level's statement, covers the result of the last save
+     */
+    private String bottomBar(boolean isResultHidden) {
+        return relevantKeys(isResultHidden) + "  q quit  ? keys";
+    }
+
+    private String relevantKeys(boolean isResultHidden) {
+        if (state.phase() == Phase.PASSES) {
+            return "n next  s solution  r details  " + (isResultHidden ? "w result" : "l levels");
+        }
+        String firstKey = isResultHidden ? "w result" : "o report";
+        return firstKey + "  h hint  t task  " + lastKeyBeforePass(isResultHidden);
+    }
+
+    private String lastKeyBeforePass(boolean isResultHidden) {
+        if (state.progress.hasSeenAllHints(state.exercise.lesson())) {
+            return "s solution";
+        }
+        boolean showsFailure = state.phase() == Phase.FAILS && !isResultHidden;
+        return showsFailure ? "r details" : "l levels";
+    }
+
+    /** Returns the last line that stays in the terminal if the user quits now. */
+    private String exitLine() {
+        String status =
+                state.phase() == Phase.TESTING
+                        ? "the last save has no verdict yet (" + state.status + ")"
+                        : describeState();
+        return "Level %s: %s".formatted(state.exercise.level(), status);
+    }
+
+    private String describeState() {
+        String file = state.exercise.fileName();
+        return switch (state.phase()) {
+            case TESTING -> state.status;
+            case PASSES -> "✓ " + file + " passes";
+            case FAILS -> "✗ " + file + " fails" + remarkOnFailure();
+            case NO_VERDICT -> "? the test of " + file + " has no verdict";
+            case UNTESTABLE -> "✗ " + file + " cannot be tested";
+        };
+    }
+
+    /** Returns what the top bar adds after "fails", which may be nothing. */
+    private String remarkOnFailure() {
+        if (state.passOfLevel().isPresent()) {
+            return " now; an earlier save passed";
+        }
+        return state.trigger == Trigger.LEVEL_ENTERED ? "; edit it and save" : "";
     }
 }

@@ -22,22 +22,22 @@ final class SolutionViewer {
     }
 
     private final WatchLoop loop;
+    private final CourseState state;
     private final CourseView view;
+    private final WatchRunner runner;
     private final Context context;
     private final SolutionPrinter solutionPrinter;
-
-    /** Gives the learner's latest pass of the current level. */
-    private final Supplier<Optional<Progress.Pass>> learnersPass;
 
     /** The solution that is on the screen and is still being measured, for a comparison with the learner's metrics. */
     private Optional<Solution> awaitingMetrics = Optional.empty();
 
-    SolutionViewer(WatchLoop loop, CourseView view, Supplier<Optional<Progress.Pass>> learnersPass) {
+    SolutionViewer(WatchLoop loop, CourseState state, CourseView view, WatchRunner runner) {
         this.loop = loop;
         this.view = view;
         this.context = view.context();
         this.solutionPrinter = new SolutionPrinter(context.out());
-        this.learnersPass = learnersPass;
+        this.state = state;
+        this.runner = runner;
     }
 
     /** Shows a solution. Its files are read at once, because a task would have to wait for a running test. */
@@ -67,7 +67,7 @@ final class SolutionViewer {
         view.show(out -> new SolutionPrinter(out).printSource(solution, source));
         solutionPrinter.offerOtherViews(solution);
 
-        Optional<Progress.Pass> pass = learnersPass.get();
+        Optional<Progress.Pass> pass = state.passOfLevel();
         if (pass.isPresent()) {
             compareMetrics(pass.get(), solution);
         } else {
@@ -85,7 +85,7 @@ final class SolutionViewer {
                         solutionPrinter.printComparison(pass, ours);
                     }
                 };
-        loop.submit(() -> view.runner().measureSolution(solution), printIfStillAwaited);
+        loop.submit(() -> runner.measureSolution(solution), printIfStillAwaited);
     }
 
     private void showDiff(Solution solution, String earlierLevel) throws IOException {

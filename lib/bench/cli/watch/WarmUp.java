@@ -9,10 +9,10 @@ import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.engine.EngineKind;
 import bench.verify.TestListener;
-import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
+import bench.verify.TestState;
 
 /**
  * Warms up the JIT compiler of a worker process while the worker waits for the user's next save, so that the next test
@@ -92,8 +92,8 @@ public final class WarmUp {
             TestSpec spec =
                     level.benchSpec(scratchContext, script, seed).with(Policy.STATELESS).withEngine(EngineKind.SIM);
 
-            Optional<TestResult> result = service.runPlan(service.prepare(spec), TestListener.NONE);
-            return result.isPresent() && result.get().isValid();
+            Optional<TestState> end = service.runPlan(service.prepare(spec), TestListener.NONE);
+            return end.isPresent() && end.get().result().isValid();
         }
     }
 }

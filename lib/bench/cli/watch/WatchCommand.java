@@ -43,24 +43,26 @@ public final class WatchCommand extends Subcommand {
         Set<RunFlag> flags = logsStderr ? Set.of(RunFlag.DISPOSABLE, RunFlag.LOG_STDERR) : Set.of(RunFlag.DISPOSABLE);
 
         WatchLoop loop = new WatchLoop(context());
+        CourseState state = new CourseState();
         try (Keys keys = new Keys(context().in());
-                CourseView view = openView(keys, loop)) {
-            loop.run(new CourseSession(loop, view, requestedLevel, flags), keys);
+                CourseView view = openView(state, keys, loop);
+                WatchRunner runner = new WatchRunner(view.context(), cli.launcher)) {
+            loop.run(new CourseSession(loop, state, view, runner, requestedLevel, flags), keys);
         }
         return ExitCode.OK;
     }
 
     /** Opens the full-screen view if the terminal supports it and no logs are shown, and otherwise the plain view. */
-    private CourseView openView(Keys keys, WatchLoop loop) {
+    private CourseView openView(CourseState state, Keys keys, WatchLoop loop) {
         boolean isTerminal = context().out().isTerminal();
         boolean readsSingleKeys = isTerminal && keys.isTerminal();
         if (readsSingleKeys && !logsStderr) {
-            return new ScreenView(context(), cli.launcher, keys, loop);
+            return new ScreenView(context(), state, keys, loop);
         }
 
         if (isTerminal && !readsSingleKeys) {
             context().err().println("Note: this terminal cannot read single keys, so press Enter after each.");
         }
-        return new AppendingView(context(), cli.launcher);
+        return new AppendingView(context(), state);
     }
 }

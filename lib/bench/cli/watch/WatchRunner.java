@@ -3,11 +3,10 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
-import bench.base.shell.Arguments;
 import bench.base.term.TerminalStream;
-import bench.base.term.Tty;
+import bench.cli.print.ResultPage;
+import bench.cli.print.progress.TestUpdate;
 import bench.course.Solution;
-import bench.search.pool.PortableOptions;
 import bench.search.pool.Worker;
 import bench.search.pool.WorkerMessage;
 import bench.verify.TestResult;
@@ -39,38 +38,18 @@ public final class WatchRunner implements AutoCloseable {
     }
 
     /**
-     * Runs a test that prints ordinary lines of output.
+     * Runs a test, which prints nothing but the logs that the user has asked for.
      *
-     * @param whyCommand      the command that explains a run of this test; empty to print only the test's progress
-     * @param expectedVerdict the verdict that the test's scenario expects, if any
+     * @param updates receives the test's updates, on any thread
      */
-    public TestResult run(TestSpec spec, Optional<Arguments> whyCommand, Optional<String> expectedVerdict)
+    public FinishedTest run(TestSpec spec, ResultPage.Invocation invocation, Consumer<TestUpdate> updates)
             throws IOException, InterruptedException {
-        PortableOptions options = PortableOptions.of(spec.options());
-        TestSpec portableSpec = spec.withOptions(options.withoutPlan());
-        WatchJob job =
-                new WatchJob(portableSpec, options, whyCommand.map(Arguments::all), expectedVerdict, windowSize());
-        return context.isDebugged() ? job.run(context) : runInWorker(job);
-    }
-
-    /** Runs a test that prints its progress, its result, and the explanation of a failure. */
-    TestResult runWithDetails(TestSpec spec, Arguments whyCommand) throws IOException, InterruptedException {
-        return run(spec, Optional.of(whyCommand), Optional.empty());
-    }
-
-    /** Runs a test that prints only its progress. */
-    TestResult runWithProgressOnly(TestSpec spec) throws IOException, InterruptedException {
-        return run(spec, Optional.empty(), Optional.empty());
-    }
-
-    /**
-     * Runs a test that prints nothing, and leaves its output to a view.
-     *
-     * @param updates receives the job's updates, on any thread
-     */
-    TestResult run(ScreenJob job, Consumer<WorkerMessage.Update> updates) throws IOException, InterruptedException {
-        worker.onUpdate(updates);
-        return context.isDebugged() ? job.run(context, updates) : runInWorker(job);
+        WatchJob job = WatchJob.of(spec, invocation);
+        if (context.isDebugged()) {
+            return job.run(context, updates);
+        }
+        worker.onUpdate(update -> updates.accept((TestUpdate) update));
+        return FinishedTest.fromJson(worker.run(job, Worker.NO_TIMEOUT));
     }
 
     /** Returns the result of one of this project's solutions. Each solution is run only once in a session. */
@@ -81,16 +60,6 @@ public final class WatchRunner implements AutoCloseable {
             referenceResults.put(solution, TestResult.fromJson(json));
         }
         return referenceResults.get(solution);
-    }
-
-    private TestResult runInWorker(WorkerMessage.Job job) throws IOException, InterruptedException {
-        return TestResult.fromJson(worker.run(job, Worker.NO_TIMEOUT));
-    }
-
-    /** Returns the size of the terminal, or empty if the output goes to a pipe or a file. */
-    private Optional<Tty.Size> windowSize() {
-        TerminalStream out = context.out();
-        return out.isTerminal() ? Optional.of(new Tty.Size(out.rows(), out.columns())) : Optional.empty();
     }
 
     @Override

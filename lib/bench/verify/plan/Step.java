@@ -21,8 +21,6 @@ public record Step(Kind kind, Engine engine) {
         SEARCH,
         /** Makes runs with Go's race detector. */
         RACE_CHECK,
-        /** Reports what the remembered and the randomized runs have shown. */
-        SUMMARY,
         /**
          * Sends one request at a time without faults, and compares the replies with the workload's model. If there was
          * an early quiet run, this step reuses its result.

@@ -8,7 +8,6 @@ import static bench.verify.plan.Step.Kind.QUIET_RUN;
 import static bench.verify.plan.Step.Kind.REAL_TIME_RUN;
 import static bench.verify.plan.Step.Kind.REMEMBERED_RUNS;
 import static bench.verify.plan.Step.Kind.SEARCH;
-import static bench.verify.plan.Step.Kind.SUMMARY;
 import static bench.verify.plan.Step.Kind.TRAFFIC_CHECK;
 
 import module java.base;
@@ -32,23 +31,14 @@ public record Transitions(TestPlan plan, Engine live) {
     public List<Step> next(Step step, Outcome outcome, List<Step> rest) {
         return switch (outcome) {
             case PASSED -> rest;
-            case FOUND -> concat(summary(step, rest), counterexample(step), rest);
+            case FOUND -> Stream.concat(counterexample(step).stream(), rest.stream()).toList();
             case OVER_LIMITS -> afterExceededLimit(rest);
             case STOPPED_AT_LIMIT -> afterStopAtLimit(rest);
-            case UNFINISHED -> concat(summary(step, rest), List.of(step.withKind(ELECTION_CHECK)));
-            case FAILED -> summary(step, rest);
-            case STOPPED -> concat(summary(step, rest), afterStop(step));
+            case UNFINISHED -> List.of(step.withKind(ELECTION_CHECK));
+            case STOPPED -> afterStop(step);
             case REFUSED -> afterRefusal(step);
-            case DISTURBED, DIFFERS -> List.of();
+            case FAILED, DISTURBED, DIFFERS -> List.of();
         };
-    }
-
-    /** Returns the summary step if the search ends early with this step, so that it still reports what it has done. */
-    private List<Step> summary(Step step, List<Step> rest) {
-        if (!plan.isPartOfSearch(step)) {
-            return List.of();
-        }
-        return rest.stream().filter(later -> later.kind() == SUMMARY).toList();
     }
 
     /**
@@ -61,12 +51,8 @@ public record Transitions(TestPlan plan, Engine live) {
     }
 
     /** Returns the steps that may still fail the test with a wrong answer, which matters more than a limit. */
-    private List<Step> afterExceededLimit(List<Step> rest) {
-        boolean searchContinues = rest.stream().anyMatch(plan::isPartOfSearch);
-        return rest.stream()
-                .filter(later -> later.kind() != SUMMARY || searchContinues)
-                .filter(later -> !later.isUpstream()) // upstream Maelstrom need not confirm a failure
-                .toList();
+    private static List<Step> afterExceededLimit(List<Step> rest) {
+        return rest.stream().filter(later -> !later.isUpstream()).toList(); // a failure needs no confirmation
     }
 
     /**
@@ -75,7 +61,7 @@ public record Transitions(TestPlan plan, Engine live) {
      * short, so they remain: a wrong answer in one of them still replaces the verdict.
      */
     private static List<Step> afterStopAtLimit(List<Step> rest) {
-        Set<Step.Kind> remainingKinds = EnumSet.of(REMEMBERED_RUNS, SUMMARY, QUIET_RUN);
+        Set<Step.Kind> remainingKinds = EnumSet.of(REMEMBERED_RUNS, QUIET_RUN);
         return rest.stream().filter(later -> remainingKinds.contains(later.kind())).toList();
     }
 
@@ -112,14 +98,5 @@ public record Transitions(TestPlan plan, Engine live) {
             return List.of();
         }
         return List.of(earlyQuietRun.get().withKind(OFFICIAL_RUN));
-    }
-
-    @SafeVarargs
-    private static List<Step> concat(List<Step>... parts) {
-        List<Step> steps = new ArrayList<>();
-        for (List<Step> part : parts) {
-            steps.addAll(part);
-        }
-        return List.copyOf(steps);
     }
 }

@@ -7,11 +7,12 @@ import bench.report.RunReport;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.run.result.RunResult;
-import bench.verify.TestEvent;
+import bench.verify.ShownRun;
 import bench.verify.TestResult;
+import bench.verify.TestState;
+import bench.verify.TestState.StepResult;
 import bench.verify.plan.Outcome;
 import bench.verify.steps.ElectionTrials.Failure;
-import bench.verify.steps.TestState.StepResult;
 
 /**
  * The step that tests the elections of a Raft that does not serve clients yet, so that its author gets feedback on the
@@ -48,21 +49,20 @@ final class ElectionCheck {
                 return showFailedElection(failedElection.get().storeResults(), unfinished);
             }
         }
-        RunReport original = unfinished.runs().deciding().orElseThrow();
-        return show(withNextStage(original, trials.checklist()), unfinished);
+        RunReport original = unfinished.deciding().orElseThrow().report();
+        return show(withNextStage(original, trials.checklist()), unfinished.deciding().get().origin(), unfinished);
     }
 
     private TestResult showFailedElection(RunReport report, TestResult unfinished) throws IOException {
-        TestResult result = show(report, unfinished);
+        TestResult result = show(report, new ShownRun.Elections(unfinished.run().orElseThrow()), unfinished);
         Explanation leading = report.findings().ranked().getFirst();
         return result.shownInPlaceOf(unfinished.withLeadingFindings(new Explanations(List.of(leading))));
     }
 
-    /** Shows a report, and returns it as a result with the metrics and the status that the test has had before. */
-    private TestResult show(RunReport report, TestResult unfinished) throws IOException {
-        runs.listener.on(new TestEvent.RunEnded(runs.engines.sim(), report, /* getsShrunk= */ false));
+    /** Stores a report, and returns it as a result with the metrics and the status that the test has had before. */
+    private TestResult show(RunReport report, ShownRun.Origin origin, TestResult unfinished) throws IOException {
         runs.reporter.writeHtmlReport(report);
-        return runs.resultOf(report).withMetricsOf(unfinished).withEnding(unfinished.ending());
+        return runs.resultOf(report, origin).withMetricsOf(unfinished).withEnding(unfinished.ending());
     }
 
     /**

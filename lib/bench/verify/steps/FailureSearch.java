@@ -17,12 +17,12 @@ import bench.search.swarm.SwarmSearch.Until;
 import bench.verify.FailureMemory;
 import bench.verify.SearchResult;
 import bench.verify.TestEvent;
-import bench.verify.TestResult;
 import bench.verify.TestSpec.Policy;
+import bench.verify.TestState;
+import bench.verify.TestState.StepResult;
 import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
 import bench.verify.steps.FixCheck.Replay;
-import bench.verify.steps.TestState.StepResult;
 
 /**
  * The steps that look for a failure that the official run may miss: they replay saved failures, make the randomized
@@ -105,6 +105,7 @@ final class FailureSearch {
         }
         runs.reportFallbacks(engine, request.withOptions(failure.test()));
         SearchResult search = state.search().withSavedFailureFinding(replay.finding()).withFailure(failure);
+        runs.listener.on(new TestEvent.FoundFailure(failure.result()));
         return state.with(search).endStep(Outcome.FOUND);
     }
 
@@ -205,30 +206,6 @@ final class FailureSearch {
     }
 
     /**
-     * Reports the result of the search to the listener. Evidence without a failing run, such as a data race, becomes
-     * part of the verdict here. A failing run does so later, when it is explained.
-     */
-    StepResult summarize(TestState state) {
-        SearchResult search = state.search();
-        TestResult result = state.result();
-
-        // A failing run has been through the parity gate already, but a pass has not.
-        boolean isPass = search.failure().isEmpty() && result.isValid();
-        if (isPass && !runs.parity.singleNodeMatchesProcess()) {
-            return state.endStep(Outcome.DIFFERS);
-        }
-
-        boolean hasAnyFailure = search.showsBug() || !result.isValid();
-        SearchResult reported = hasAnyFailure ? search.withoutFixedFindings() : search;
-        runs.listener.on(new TestEvent.Searched(reported));
-        if (search.failure().isPresent()) {
-            // PASSED only lets the plan go on, to the step that explains the failing run.
-            return state.endStep(Outcome.PASSED);
-        }
-        return state.with(result.withFindings(reported.problems()).withFinder(reported)).endStep(Outcome.PASSED);
-    }
-
-    /**
      * Runs a batch on the pool of the early search, or else on a new pool. Closes the pool afterwards, so that its
      * threads give their cores back.
      */
@@ -262,6 +239,7 @@ final class FailureSearch {
             }
         }
         remembered.saveIfFailed(failure.result());
+        runs.listener.on(new TestEvent.FoundFailure(failure.result()));
         return state.with(found).endStep(Outcome.FOUND);
     }
 

@@ -14,10 +14,11 @@ import bench.verify.FailureMemory;
 import bench.verify.TestEvent;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
+import bench.verify.TestState;
+import bench.verify.TestState.StepResult;
 import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
 import bench.verify.steps.FixCheck.Replay;
-import bench.verify.steps.TestState.StepResult;
 
 /**
  * The steps that make the official run of a test, which is the run with exactly the test's options. The run is repeated
@@ -35,23 +36,26 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
      */
     private static final int MAX_INCONCLUSIVE_RUNS = 20;
 
+    /** The last of the runs that {@code --test-count} asks for, or the first that is not valid. They count from 1. */
+    private record LastRun(int number, TestResult result) {}
+
     /** Makes the official run on the step's engine. */
     StepResult run(Step step, TestState state) throws IOException, InterruptedException {
         if (runs.plan.isPartOfSearch(step)) {
             return runAsPartOfSearch(step, state);
         }
-        Optional<TestResult> admitted = repeatAsRequested(step, runs.plan.seed(), _ -> {});
+        Optional<LastRun> admitted = repeatAsRequested(step, runs.plan.seed(), _ -> {});
         if (admitted.isEmpty()) {
             return state.endStep(Outcome.DIFFERS);
         }
 
-        TestResult result = admitted.get();
+        TestResult result = admitted.get().result();
         boolean isOnlyConfirmation = runs.plan.isConfirmedUpstream() && runs.plan.spec().engine().isEmpty();
         if (result.ending() == Status.REFUSED && isOnlyConfirmation) {
             // Upstream Maelstrom lacks one of the test's faults, so the simulator's verdict stands.
             return state.endStep(Outcome.PASSED);
         }
-        return replaceVerdict(state, result);
+        return replaceVerdict(state, admitted.get());
     }
 
     /** Makes the simulated official run of a test with a search. It may replay a saved failure, or become one. */
@@ -63,15 +67,15 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
             search.beginEarlySearch();
         }
 
-        Optional<TestResult> admitted = repeatAsRequested(step, seed, this::onVerdictInSearch);
+        Optional<LastRun> admitted = repeatAsRequested(step, seed, this::onVerdictInSearch);
         if (admitted.isEmpty()) {
             return state.endStep(Outcome.DIFFERS);
         }
-        TestResult result = admitted.get();
+        TestResult result = admitted.get().result();
 
         Optional<Replay> replay =
                 savedFailure.flatMap(saved -> new FixCheck(runs, remembered).checkAfterOfficialRun(saved, result));
-        TestState next = state.withOfficialRun(result);
+        TestState next = state.withOfficialRun(result, admitted.get().number());
         if (replay.isPresent() && replay.get().failure().isPresent()) {
             return search.failBy(replay.get(), next.with(result));
         }
@@ -79,7 +83,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
             next = next.with(state.search().withSavedFailureFinding(replay.get().finding()));
         }
         if (state.result().isValid()) {
-            return replaceVerdict(next, result);
+            return replaceVerdict(next, admitted.get());
         }
 
         // The replay of a saved failure has exceeded a limit. That stays the verdict, unless the official run fails.
@@ -102,8 +106,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         Engine engine = step.isUpstream() ? step.engine() : runs.engines.liveBecause(whyRealTime(failure));
 
         Step inRealTime = new Step(step.kind(), engine);
-        TestResult result = repeatAsRequested(inRealTime, runs.plan.seed(), _ -> {}).orElseThrow();
-        return replaceVerdict(state, result);
+        return replaceVerdict(state, repeatAsRequested(inRealTime, runs.plan.seed(), _ -> {}).orElseThrow());
     }
 
     private static Finding whyRealTime(NodeFailure failure) {
@@ -117,9 +120,9 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
      * upstream Maelstrom will make them all, the simulator makes only one.
      *
      * @param onVerdict gets each run as soon as it has been checked
-     * @return the result of the last run, or empty if the {@link ParityGate} has not admitted a run
+     * @return empty if the {@link ParityGate} has not admitted a run
      */
-    private Optional<TestResult> repeatAsRequested(Step step, long seed, Consumer<RunResult> onVerdict)
+    private Optional<LastRun> repeatAsRequested(Step step, long seed, Consumer<RunResult> onVerdict)
             throws IOException, InterruptedException {
         TestSpec spec = runs.plan.spec();
         boolean leavesRepetitionsToUpstream = runs.plan.isConfirmedUpstream() && step.engine().isRepeatable();
@@ -132,7 +135,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
             LongSupplier seeds = () -> takeUnusedSeed(seed + seedOffset, usedSeeds);
             Optional<TestResult> result = repeatUntilConclusive(step, seeds, onVerdict);
             if (number == count || result.isEmpty() || !result.get().isValid()) {
-                return result;
+                return result.isPresent() ? Optional.of(new LastRun(number, result.get())) : Optional.empty();
             }
             runs.listener.on(TestEvent.Restart.REPETITION);
         }
@@ -170,7 +173,6 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
             }
             if (attempt == MAX_INCONCLUSIVE_RUNS) {
                 Finding neverConclusive = Finding.of(Code.NEVER_CONCLUSIVE).with("runs", attempt);
-                runs.reportFinding(neverConclusive);
                 return Optional.of(admitted.get().withFindings(List.of(neverConclusive)).withEnding(Status.UNKNOWN));
             }
             runs.listener.on(TestEvent.Restart.INCONCLUSIVE);
@@ -199,9 +201,10 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
     }
 
     /** Makes the result of an official run the verdict of the test, with warnings from the verdict so far. */
-    private StepResult replaceVerdict(TestState state, TestResult result) {
+    private StepResult replaceVerdict(TestState state, LastRun last) {
+        TestResult result = last.result();
         TestResult verdict = result.withFindings(warningsFrom(state.result()));
-        return state.withOfficialRun(result).with(verdict).endStep(runs.outcomeOf(result));
+        return state.withOfficialRun(result, last.number()).with(verdict).endStep(runs.outcomeOf(result));
     }
 
     /**

@@ -11,6 +11,7 @@ import bench.search.swarm.RunFinding;
 import bench.search.swarm.SwarmResult;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
+import bench.verify.TestState;
 
 /** Collects the warnings that a test's result lacks, because they come from other runs than the deciding one. */
 final class OtherRunWarnings {
@@ -46,7 +47,7 @@ final class OtherRunWarnings {
     /** Returns the {@link #RAFT_CHECK_WARNINGS} of the official run and the quiet run, in the order of that list. */
     private static List<Explanation> ofOfficialAndQuietRun(TestState state) {
         List<Finding> findings = new ArrayList<>();
-        state.official().ifPresent(report -> findings.addAll(report.run().findings()));
+        state.official().ifPresent(run -> findings.addAll(run.report().run().findings()));
         state.quietRun().ifPresent(report -> findings.addAll(report.run().findings()));
 
         List<Explanation> warnings = new ArrayList<>();

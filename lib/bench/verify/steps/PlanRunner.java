@@ -6,16 +6,15 @@ import bench.engine.EngineKind;
 import bench.engine.Engines;
 import bench.finding.Code;
 import bench.finding.Finding;
-import bench.verify.RetainedRuns;
-import bench.verify.SearchResult;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
+import bench.verify.TestState;
+import bench.verify.TestState.StepResult;
 import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
 import bench.verify.plan.TestPlan;
 import bench.verify.plan.Transitions;
-import bench.verify.steps.TestState.StepResult;
 
 /**
  * The main loop of a test. It carries out the first step of a plan, lets {@link Transitions} choose the remaining steps
@@ -27,7 +26,7 @@ public final class PlanRunner {
     public sealed interface Ending {}
 
     /** The test has its verdict. */
-    public record Finished(TestResult result) implements Ending {}
+    public record Finished(TestState state) implements Ending {}
 
     /** A run has failed only in parallel with others, so the test must begin again with one run at a time. */
     public record NeedsSerialRuns() implements Ending {}
@@ -65,7 +64,7 @@ public final class PlanRunner {
         plan.omissions(Finding.Kind.FALLBACK).forEach(runs::reportFallbackWhenRelevant);
         runs.reportFallbacks(plan.steps().getFirst().engine(), plan.request());
 
-        TestState state = TestState.initial(runs.resultWithoutRun(), SearchResult.empty(plan.seed()));
+        TestState state = TestState.initial(plan, runs.resultWithoutRun());
         List<Step> remaining = plan.steps();
         try {
             while (!remaining.isEmpty()) {
@@ -79,12 +78,26 @@ public final class PlanRunner {
                 }
                 state = result.state();
                 remaining = transitions.next(step, result.outcome(), remaining.subList(1, remaining.size()));
+
+                if (plan.isPartOfSearch(step)) {
+                    // A failing run has been through the parity gate already, but a pass has not.
+                    if (hasPassedSearch(state, remaining) && !runs.parity.singleNodeMatchesProcess()) {
+                        return new NeedsProcesses();
+                    }
+                    state = state.withEvidenceOfSearch();
+                }
             }
         } finally {
             search.cancelEarlySearch();
             runs.reporter.awaitHtmlReports();
         }
-        return new Finished(finalResult(state));
+        return new Finished(state.with(finalResult(state)));
+    }
+
+    /** Whether the search has ended, and no run so far has failed. */
+    private boolean hasPassedSearch(TestState state, List<Step> remaining) {
+        boolean hasEnded = remaining.stream().noneMatch(plan::isPartOfSearch);
+        return hasEnded && state.search().failure().isEmpty() && state.result().isValid();
     }
 
     private StepResult carryOut(Step step, TestState state) throws IOException, InterruptedException {
@@ -95,7 +108,6 @@ public final class PlanRunner {
             case OFFICIAL_RUN -> official.run(step, state);
             case SEARCH -> search.makeRandomizedRuns(state);
             case RACE_CHECK -> search.checkRaces(state);
-            case SUMMARY -> search.summarize(state);
             case QUIET_RUN -> quiet.checkAfterOtherRuns(step, state);
             case COUNTEREXAMPLE -> explainer.explain(state);
             case ELECTION_CHECK -> new ElectionCheck(runs).run(state);
@@ -106,9 +118,7 @@ public final class PlanRunner {
 
     /** Returns the last verdict, completed with the warnings and notes that are about the test as a whole. */
     private TestResult finalResult(TestState state) {
-        TestResult verdict = state.result();
-        RetainedRuns retained = verdict.runs().withFinalState(state.official(), state.search());
-        TestResult withWarnings = verdict.with(retained).withFindings(OtherRunWarnings.of(runs.plan.spec(), state));
+        TestResult withWarnings = state.result().withFindings(OtherRunWarnings.of(plan.spec(), state));
         TestResult withNotes =
                 withWarnings.withFindings(BlindSpots.of(runs, state)).withFindings(noteOnUpstream(state));
         return runs.finish(withNotes, state.search());
@@ -117,7 +127,7 @@ public final class PlanRunner {
     /** Says so if a plain test fails although its official run is valid. A level's statement says that it asks more. */
     private List<Finding> noteOnUpstream(TestState state) {
         boolean isOfficialRunValid =
-                state.official().isPresent() && state.official().get().run().ending() == Status.VALID;
+                state.official().isPresent() && state.official().get().report().run().ending() == Status.VALID;
         boolean failsOnBench = state.result().ending().isFailure() && !state.result().ranOn(EngineKind.JEPSEN);
         boolean needsNote = isOfficialRunValid && failsOnBench && !plan.spec().isGraded();
         return needsNote ? List.of(Finding.of(Code.OFFICIAL_RUN_VALID)) : List.of();

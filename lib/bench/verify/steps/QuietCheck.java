@@ -10,9 +10,10 @@ import bench.report.explain.Explanations;
 import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 import bench.verify.TestResult;
+import bench.verify.TestState;
+import bench.verify.TestState.StepResult;
 import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
-import bench.verify.steps.TestState.StepResult;
 
 /**
  * The steps that make and judge the quiet run of a test. That run sends one request at a time without faults, and
@@ -28,8 +29,8 @@ record QuietCheck(TestRuns runs) {
     StepResult runBeforeOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
         RunReport report = runs.makeQuietRun(step.engine(), request());
         RunResult run = report.run();
-        if (run.ending() == Status.VALID && report.findings().problems().isEmpty()) {
-            runs.listener.on(new TestEvent.ModelMatched(run.operations()));
+        if (TestState.matchesModel(report)) {
+            runs.listener.on(new TestEvent.ModelMatched(run));
         }
 
         TestState next = state.withQuietRun(report);
@@ -86,9 +87,6 @@ record QuietCheck(TestRuns runs) {
         }
 
         Explanations warnings = newWarnings(report, state.result());
-        if (!warnings.ranked().isEmpty()) {
-            runs.listener.on(new TestEvent.Warned(warnings));
-        }
         return next.with(state.result().withFindings(warnings)).endStep(Outcome.PASSED);
     }
 

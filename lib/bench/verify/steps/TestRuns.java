@@ -20,6 +20,7 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.verify.Counterexample;
 import bench.verify.SearchResult;
+import bench.verify.ShownRun;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
@@ -188,13 +189,13 @@ public final class TestRuns {
         }
 
         // The HTML report comes last, so that the user need not wait for it to see the verdict.
-        listener.on(new TestEvent.RunEnded(engine, report, getsShrunk));
+        listener.on(new TestEvent.RunEnded(engine, report));
         if (getsShrunk || precedesSearch) {
             reporter.writeHtmlReportInBackground(report);
         } else {
             reporter.writeHtmlReport(report);
         }
-        return TestResult.of(plan.spec(), engine, report);
+        return TestResult.of(plan.spec(), ShownRun.of(engine, report));
     }
 
     /**
@@ -273,7 +274,12 @@ public final class TestRuns {
 
     /** Returns the result of a test that this simulated run decides. */
     TestResult resultOf(RunReport report) {
-        return TestResult.of(plan.spec(), engines.sim(), report);
+        return TestResult.of(plan.spec(), ShownRun.of(engines.sim(), report));
+    }
+
+    /** Returns the result of a test that this simulated run decides, if it is neither the quiet nor an official run. */
+    TestResult resultOf(RunReport report, ShownRun.Origin origin) {
+        return TestResult.of(plan.spec(), new ShownRun(origin, engines.sim(), report, Optional.empty()));
     }
 
     /** Returns the result that a test has before its first run: valid, and without findings or metrics. */

@@ -8,11 +8,12 @@ import bench.node.NodeFailure;
 import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.verify.TestEvent;
+import bench.verify.ShownRun;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
+import bench.verify.TestState;
+import bench.verify.TestState.StepResult;
 import bench.verify.plan.Outcome;
-import bench.verify.steps.TestState.StepResult;
 
 /**
  * The step that follows a run which had to be stopped. If the nodes' traffic is to blame, this step fails the test.
@@ -40,7 +41,6 @@ record TrafficCheck(TestRuns runs) {
         boolean isLevelOnDefaultEngine = spec.level().isPresent() && spec.engine().isEmpty();
         if (isLevelOnDefaultEngine && stopped.hasExhaustedMessageLimit()) {
             Finding flood = describeFlood(stopped);
-            runs.reportFinding(flood);
             return state.with(state.result().withFindings(List.of(flood))).endStep(Outcome.FAILED);
         }
         return state.endStep(Outcome.STOPPED);
@@ -62,9 +62,7 @@ record TrafficCheck(TestRuns runs) {
         if (!faultless.isRunaway()) {
             return Optional.empty();
         }
-        runs.listener.on(TestEvent.Restart.WITHOUT_FAULTS);
-        runs.listener.on(new TestEvent.RunEnded(runs.engines.sim(), report, /* getsShrunk= */ false));
-        return Optional.of(runs.resultOf(report));
+        return Optional.of(runs.resultOf(report, ShownRun.Part.OFFICIAL_RUN_WITHOUT_FAULTS));
     }
 
     private static Finding describeFlood(RunResult run) {

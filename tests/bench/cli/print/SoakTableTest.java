@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.term.TerminalStream;
 import bench.check.Status;
 import bench.cli.print.SoakTable;
 import bench.run.log.LogHead;
@@ -68,7 +69,7 @@ class SoakTableTest {
 
     private static List<String> lines(SoakTable table) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        table.print(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        table.print(TerminalStream.of(printed, false, Map.of()));
         return printed.toString(StandardCharsets.UTF_8).lines().filter(line -> !line.isEmpty()).toList();
     }
 }

@@ -4,6 +4,9 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.BackgroundTask;
 import bench.check.Status;
+import bench.cli.print.Page;
+import bench.cli.print.ResultPage;
+import bench.cli.watch.FinishedTest;
 import bench.cli.watch.RerunSession;
 import bench.program.BinParser;
 import bench.verify.TestResult;
@@ -13,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which of its runs decides the exit status of {@code --watch}. */
 class RerunSessionTest {
 
-    private static final TestResult PASS = TestResult.unfinished("1", "node", Status.VALID, "", Duration.ZERO);
+    private static final FinishedTest PASS =
+            new FinishedTest(
+                    TestResult.unfinished("1", "node", Status.VALID, "", Duration.ZERO),
+                    new ResultPage(Page.EMPTY, Page.EMPTY, Page.EMPTY, Page.EMPTY, Page.EMPTY));
 
     private final Pipe keys;
 

@@ -193,7 +193,7 @@ class WatchTest {
     void aNodeThatLoopsForEverDoesNotKeepTheNextVersionFromItsTurn() throws IOException {
         save("Shout.java", "class Shout { static Object of(Object text) { while (true) { } } }\n");
         try (Terminal terminal = watch("--bin my_echo.java --engine sim")) {
-            terminal.await("Engine: sim");
+            terminal.await("official run");
             save("Shout.java", QUIET);
             terminal.await("Everything looks good!");
         }

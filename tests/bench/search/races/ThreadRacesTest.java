@@ -140,6 +140,7 @@ class ThreadRacesTest {
         return service.runPlan(
                         service.prepare(spec.withEngine(EngineKind.SIM).with(TestSpec.Policy.STATELESS)),
                         TestListener.NONE)
-                .orElseThrow();
+                .orElseThrow()
+                .result();
     }
 }

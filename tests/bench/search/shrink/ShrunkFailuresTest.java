@@ -12,6 +12,7 @@ import bench.report.explain.trace.Trace;
 import bench.run.result.Reason;
 import bench.scenario.Scenario;
 import bench.verify.Counterexample;
+import bench.verify.ShownRun;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -58,7 +59,7 @@ class ShrunkFailuresTest {
         TestResult result = test(broken);
         assertTraceAgreesWithJournal(result);
 
-        Counterexample found = result.runs().shrunk().orElseThrow().counterexample();
+        Counterexample found = result.deciding().flatMap(ShownRun::counterexample).orElseThrow();
         int operations = found.shrunk().orElseThrow().operationsAfter();
         String stored = new Scenario("", found.smallestOptions(), List.of(), "").write();
         correct.assertOnlyFailedBy(Specimen.compiled().player(broken.name()), broken.twin(), found.original(), stored);
@@ -107,7 +108,8 @@ class ShrunkFailuresTest {
         return service.runPlan(
                         service.prepare(spec.withEngine(EngineKind.SIM).with(TestSpec.Policy.STATELESS)),
                         TestListener.NONE)
-                .orElseThrow();
+                .orElseThrow()
+                .result();
     }
 
     private static void assertTraceAgreesWithJournal(TestResult result) {

@@ -39,43 +39,43 @@ class PlannerTest {
             delimiter = '|',
             textBlock =
 """
-test                    |        | no   | remembered early official search summary quiet
-test                    |        | yes  | remembered early official search summary quiet official@jepsen
-test                    | sim    | both | remembered early official search summary quiet
+test                    |        | no   | remembered early official search quiet
+test                    |        | yes  | remembered early official search quiet official@jepsen
+test                    | sim    | both | remembered early official search quiet
 test                    | live   | both | official@live
-test                    | jepsen | both | remembered early official search summary quiet official@jepsen
+test                    | jepsen | both | remembered early official search quiet official@jepsen
 test --once             |        | no   | official
 test --once             |        | yes  | official@jepsen
 test --seed             |        | both | official
-test --watch            |        | both | remembered early official search summary quiet
+test --watch            |        | both | remembered early official search quiet
 test --seeds            | sim    | both | official
 test --exhaustive       | sim    | both | official
 test --shrink           | sim    | both | official
-test --shrink-time      |        | no   | remembered early official search summary quiet
-test --shrink-time      |        | yes  | remembered early official search summary quiet official@jepsen
+test --shrink-time      |        | no   | remembered early official search quiet
+test --shrink-time      |        | yes  | remembered early official search quiet official@jepsen
 test --require          | sim    | both | official quiet
 test --without          |        | both | official
 why                     | sim    | both | official
-challenge               |        | no   | Quiet remembered early official search summary quiet
-challenge               |        | yes  | Quiet remembered early official search summary quiet \
+challenge               |        | no   | Quiet remembered early official search quiet
+challenge               |        | yes  | Quiet remembered early official search quiet \
 official@jepsen
-challenge               | sim    | both | Quiet remembered early official search summary quiet
+challenge               | sim    | both | Quiet remembered early official search quiet
 challenge               | live   | both | Quiet@live official@live quiet@live
-challenge               | jepsen | both | Quiet remembered early official search summary quiet \
+challenge               | jepsen | both | Quiet remembered early official search quiet \
 official@jepsen
 challenge --once        |        | no   | Quiet official quiet
 challenge --once        |        | yes  | Quiet official@jepsen quiet
 challenge --seed        |        | both | Quiet official quiet
-challenge --search-seed |        | no   | Quiet early official search remembered summary quiet
+challenge --search-seed |        | no   | Quiet early official search remembered quiet
 challenge --seeds       | sim    | both | Quiet official quiet
 challenge --shrink      | sim    | both | Quiet official quiet
-watch                   |        | both | Quiet remembered early official search summary quiet
-scorecard               |        | no   | Quiet remembered early official search summary quiet
-scorecard               |        | yes  | Quiet remembered early official search summary quiet \
+watch                   |        | both | Quiet remembered early official search quiet
+scorecard               |        | no   | Quiet remembered early official search quiet
+scorecard               |        | yes  | Quiet remembered early official search quiet \
 official@jepsen
-scorecard CLASS         |        | no   | Quiet early official search summary quiet
-soak                    | sim    | both | Quiet early official search summary quiet
-Levels                  | sim    | both | Quiet early official search summary quiet
+scorecard CLASS         |        | no   | Quiet early official search quiet
+soak                    | sim    | both | Quiet early official search quiet
+Levels                  | sim    | both | Quiet early official search quiet
 """)
     void hasThesePlans(String command, String engine, String upstream, String plan) throws IOException {
         for (String installed : upstream.equals("both") ? List.of("no", "yes") : List.of(upstream)) {
@@ -98,26 +98,26 @@ challenge        |        | yes | Quiet STOPPED                             | tr
 challenge        |        | yes | remembered FOUND, counterexample FAILED   |
 challenge        |        | yes | early FOUND, counterexample FAILED        |
 challenge        |        | yes | early DISTURBED                           |
-challenge        |        | yes | official FAILED                           | summary
+challenge        |        | yes | official FAILED                           |
 challenge        |        | yes | official FOUND, counterexample FAILED     |
-challenge        |        | yes | search FAILED                             | summary
+challenge        |        | yes | search FAILED                             |
 challenge        |        | yes | search FOUND, counterexample STOPPED      | traffic
 challenge        |        | yes | quiet FOUND, counterexample FAILED        |
 test --once      |        | no  | official FOUND                            | counterexample
 
-challenge        |        | yes | official OVER_LIMITS                      | search summary quiet
-challenge        |        | yes | search FOUND, counterexample OVER_LIMITS  | search summary quiet
+challenge        |        | yes | official OVER_LIMITS                      | search quiet
+challenge        |        | yes | search FOUND, counterexample OVER_LIMITS  | search quiet
 challenge        |        | yes | remembered FOUND, counterexample OVER_LIMITS | early official search \
-summary quiet
+quiet
 challenge --search-seed | | no  | remembered FOUND, counterexample OVER_LIMITS | quiet
 challenge --seed |        | no  | official OVER_LIMITS                      | quiet
-test             |        | no  | official OVER_LIMITS                      | search summary quiet
+test             |        | no  | official OVER_LIMITS                      | search quiet
 
-challenge        |        | yes | official STOPPED_AT_LIMIT                 | summary quiet
-challenge --search-seed | | yes | official STOPPED_AT_LIMIT                 | remembered summary quiet
+challenge        |        | yes | official STOPPED_AT_LIMIT                 | quiet
+challenge --search-seed | | yes | official STOPPED_AT_LIMIT                 | remembered quiet
 challenge --seed |        | yes | official STOPPED_AT_LIMIT                 | quiet
 
-challenge        |        | no  | official STOPPED                          | summary traffic
+challenge        |        | no  | official STOPPED                          | traffic
 challenge        |        | no  | official STOPPED, traffic FAILED          |
 challenge        |        | no  | official STOPPED, traffic STOPPED         | restart@live
 challenge        |        | yes | official STOPPED, traffic STOPPED         | restart@jepsen
@@ -130,9 +130,9 @@ challenge --once | jepsen | yes | official REFUSED                          |
 test --once      |        | yes | official REFUSED                          |
 challenge        |        | yes | official STOPPED, traffic STOPPED, restart REFUSED | official@live
 
-test             |        | yes | search FAILED                             | summary
+test             |        | yes | search FAILED                             |
 test             |        | yes | search FOUND, counterexample FAILED       |
-test             |        | yes | search FOUND, counterexample OVER_LIMITS  | search summary quiet
+test             |        | yes | search FOUND, counterexample OVER_LIMITS  | search quiet
 test             |        | yes | quiet FOUND, counterexample FAILED        |
 test             | jepsen | yes | official STOPPED, traffic STOPPED         | restart@jepsen
 challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        |
@@ -163,7 +163,7 @@ challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        |
         TestPlan plan =
                 new TestService(Contexts.in(folder))
                         .prepare(Catalogue.require("1").spec("node.java").avoidingUpstream());
-        assertEquals("Quiet official remembered search summary quiet", describe(plan.steps()));
+        assertEquals("Quiet official remembered search quiet", describe(plan.steps()));
         assertEquals(77, plan.request().options().seed());
     }
 

@@ -16,7 +16,7 @@ class OfficialRunTest {
             "test -w broadcast --node-count 2 --time-limit 3 --rate 5 --nemesis partition --require liveness "
                     + "--engine sim --test-count 4";
 
-    private static final Pattern SEED = Pattern.compile("--seed (\\S+) repeats this run");
+    private static final Pattern SEED = Pattern.compile("--seed (\\S+)(?:\\)| repeats this run)");
 
     @TempDir private Path folder;
 
@@ -28,7 +28,13 @@ class OfficialRunTest {
         Shell.Result result = MaelstromCommand.run(folder, arguments.toArray(String[]::new));
 
         assertTrue(result.out().contains("4 of 4 ran, 4 passed"), result::toString);
-        List<String> seeds = SEED.matcher(result.out()).results().map(line -> line.group(1)).toList();
+        // Each run but the last has a line with its seed, and the last has the summary.
+        List<String> lines = result.out().lines().toList();
+        Stream<String> earlierRuns = lines.stream().filter(line -> line.matches("(Passed|Not counted) .*"));
+        String lastRun = lines.stream().filter(line -> line.startsWith("Engine")).toList().getLast();
+        String runs = earlierRuns.collect(Collectors.joining("\n")) + lastRun;
+        assertEquals(3, lines.stream().filter(line -> line.startsWith("Passed ")).count(), result::toString);
+        List<String> seeds = SEED.matcher(runs).results().map(line -> line.group(1)).toList();
         assertTrue(seeds.size() > 4, () -> "no run was inconclusive: " + result);
         assertEquals(seeds.stream().distinct().toList(), seeds);
     }

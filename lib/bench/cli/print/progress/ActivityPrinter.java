@@ -37,6 +37,7 @@ public final class ActivityPrinter implements ActivityListener {
 
     @Override
     public void note(String text) {
+        new StatusLine(err).clear();
         err.println(text);
     }
 }

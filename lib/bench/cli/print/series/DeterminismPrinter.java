@@ -2,7 +2,8 @@ package bench.cli.print.series;
 
 import module java.base;
 import bench.base.Context;
-import bench.cli.print.Summary;
+import bench.cli.print.Page;
+import bench.cli.print.RunSection;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
@@ -57,19 +58,20 @@ public record DeterminismPrinter(Context context, TestOptions options) {
         String bothRuns = "both runs of seed " + SeedText.of(options.seed());
         String eachVerdict = "the first run is " + first + "; the second is " + second;
 
-        Summary summary = new Summary(context);
+        Page.Builder page = Page.builder();
         if (failingQuietRun.isPresent()) {
             String seededRuns = agree ? bothRuns + " are " + first : eachVerdict;
-            context.out().println(summary.verdict(failingQuietRun.get()) + " (the quiet run; " + seededRuns + ")");
+            page.add(RunSection.verdict(failingQuietRun.get(), List.of("the quiet run", seededRuns)));
         } else {
             String seededRuns = agree ? bothRuns : eachVerdict;
-            context.out().println(summary.verdict(worse) + " (" + seededRuns + ")");
+            page.add(RunSection.verdict(worse, List.of(seededRuns)));
         }
 
         if (failingQuietRun.isPresent() || !worse.isValid()) {
-            summary.note(
+            page.note(
                     "the exit status says only whether the runs agree. For an explanation of the verdict, "
                             + "run that seed without --check-determinism");
         }
+        page.print(context.out());
     }
 }

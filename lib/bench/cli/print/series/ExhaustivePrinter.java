@@ -5,7 +5,7 @@ import bench.base.Context;
 import bench.base.term.StatusLine;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
-import bench.cli.print.Summary;
+import bench.cli.print.Page;
 import bench.report.RunReport;
 import bench.search.exhaustive.ExhaustiveResult;
 import bench.search.exhaustive.ExhaustiveResult.Level;
@@ -38,18 +38,17 @@ public final class ExhaustivePrinter {
         double seconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
         statusLine.clear();
 
+        Page.Builder page = Page.builder();
         if (result.hasLaterEnd()) {
-            out.println(
-                    "Note        the final operations come 10 s later than in the scenario, so that messages "
+            page.note(
+                    "the final operations come 10 s later than in the scenario, so that messages "
                             + "before them can be lost or late");
         }
-        new Summary(context).figure("Exhaustive", describeCoverage(result));
+        page.fact("Exhaustive", describeCoverage(result));
 
         String choices = result.messages() + " of " + Nouns.count(result.sent(), "message");
-        out.println("Choices     " + choices + " between nodes and services, in the run where all arrive on time");
-
-        String runs = Nouns.count(result.runs(), "run");
-        out.printf(Locale.ROOT, "Speed       %s in %.1f s, %.0f per second%n", runs, seconds, result.runs() / seconds);
+        page.fact("Choices", choices + " between nodes and services, in the run where all arrive on time");
+        page.add(SweepPrinter.speed(result.runs(), seconds)).print(out);
     }
 
     /** Prints the verdict, or why the scenario has left nothing to try. */

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.shell.Arguments;
 import bench.base.text.Nouns;
+import bench.cli.print.Page;
 import bench.program.ShellWords;
 import bench.report.RunReport;
 import bench.scenario.SeedText;
@@ -25,23 +26,20 @@ public record SweepPrinter(Context context, boolean isShard) {
      * @param stored the folders of the first failing runs, by seed
      */
     public void print(Tally tally, SeriesRunner.Result result, Map<Long, Path> stored) {
-        PrintStream out = context.out();
         if (isShard) {
-            out.println(tally.toLine());
+            context.out().println(tally.toLine());
             return;
         }
 
-        printTally(tally, tally.unseen(), stored);
-        out.print(speed(result));
-        for (Map.Entry<Long, Path> run : stored.entrySet()) {
-            String seed = SweepNotePrinter.seedSuffix(tally, run.getKey());
-            out.println("Results     " + context.shown(run.getValue()) + seed);
-        }
+        Page.Builder page = Page.builder().add(describe(tally, tally.unseen(), stored));
+        page.add(speed(result.ran(), result.seconds()));
+        stored.forEach(
+                (seed, run) -> page.verbatim("Results", context.shown(run) + SweepNotes.seedSuffix(tally, seed)));
         int failingRuns = tally.failures().size();
         if (failingRuns > stored.size()) {
-            out.println("Note        of " + failingRuns + " failing runs, " + stored.size() + " are stored");
+            page.note("of " + failingRuns + " failing runs, " + stored.size() + " are stored");
         }
-        out.println("\n" + RunReport.closingLine(tally.worst().ending()));
+        page.gap().line(RunReport.closingLine(tally.worst().ending())).print(context.out());
     }
 
     /**
@@ -50,7 +48,7 @@ public record SweepPrinter(Context context, boolean isShard) {
      * @param notRun how many of the requested seeds did not run
      */
     public void print(Tally tally, long notRun) {
-        printTally(tally, notRun, Map.of());
+        describe(tally, notRun, Map.of()).print(context.out());
     }
 
     /** Prints what a sweep had found when a signal ended it. */
@@ -64,33 +62,29 @@ public record SweepPrinter(Context context, boolean isShard) {
         context.out().println("\nInterrupted after " + tally.ran() + " of " + requested + ".");
     }
 
-    /** Returns the line that says how long the runs took, with its line break. */
-    public static String speed(SeriesRunner.Result result) {
-        return "Speed       %s in %.1f s, %.1f per second%n"
-                .formatted(Nouns.count(result.ran(), "run"), result.seconds(), result.ran() / result.seconds());
+    /** Returns the line that says how long some runs took. */
+    public static Page speed(long runs, double seconds) {
+        String text = "%s in %.1f s, %.1f per second".formatted(Nouns.count(runs, "run"), seconds, runs / seconds);
+        return Page.builder().fact("Speed", text).build();
     }
 
-    /** Prints the counts, notes on the failures, and the command that repeats the first failure. */
-    private void printTally(Tally tally, long notRun, Map<Long, Path> stored) {
-        printCounts(tally, notRun);
-        new SweepNotePrinter(context, tally, stored).print();
-        printRepeatCommand(tally);
-    }
-
-    private void printCounts(Tally tally, long notRun) {
-        String line = "Seeds       " + tally.name(tally.seeds().range()) + ": " + tally.describe();
+    /** Returns the counts, notes on the failures, and the command that repeats the first failure. */
+    private Page describe(Tally tally, long notRun, Map<Long, Path> stored) {
+        String counts = tally.name(tally.seeds().range()) + ": " + tally.describe();
         if (notRun > 0) {
             String why = tally.failures().isEmpty() ? " (interrupted)" : " (--keep-going runs all)";
-            line += ". Not run: " + notRun + why;
+            counts += ". Not run: " + notRun + why;
         }
-        context.out().println(line);
+        Page notes = new SweepNotes(tally, stored).page();
+        return Page.builder().fact("Seeds", counts).add(notes).add(repeatLine(tally)).build();
     }
 
-    /** Prints the command that repeats the first failure, if there is a failure. */
-    public void printRepeatCommand(Tally tally) {
-        if (!tally.failures().isEmpty()) {
-            context.out().println("Repeat      " + repeatCommand(tally, tally.failures().getFirst()));
+    /** Returns the line with the command that repeats the first failure, if there is a failure. */
+    public static Page repeatLine(Tally tally) {
+        if (tally.failures().isEmpty()) {
+            return Page.EMPTY;
         }
+        return Page.builder().verbatim("Repeat", repeatCommand(tally, tally.failures().getFirst())).build();
     }
 
     /** Returns the failure's own command if it has one, and otherwise the sweep's command with the failure's seed. */

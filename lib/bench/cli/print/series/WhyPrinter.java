@@ -3,7 +3,7 @@ package bench.cli.print.series;
 import module java.base;
 import bench.base.term.TerminalStream;
 import bench.base.text.Times;
-import bench.cli.print.ProfilePrinter;
+import bench.cli.print.CostSection;
 import bench.program.ShellWords;
 import bench.report.cost.Profile;
 import bench.report.explain.Explanations;
@@ -63,7 +63,7 @@ public final class WhyPrinter {
     /** Prints the stored explanation of a run that was stopped at its limit on messages. */
     public static void printStoppedRun(TerminalStream out, Explanations findings, Profile profile) {
         out.println(NO_DECISIVE_STEP);
-        new ProfilePrinter(out, profile).printFailure(findings);
+        new CostSection(profile).failure(findings).print(out);
     }
 
     /**

@@ -1,11 +1,10 @@
 package bench.cli.print.series;
 
 import module java.base;
-
-import bench.base.Context;
 import bench.base.text.Printable;
 import bench.check.Stats;
 import bench.check.Status;
+import bench.cli.print.Page;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.report.StoredRun;
@@ -15,63 +14,65 @@ import bench.report.explain.FindingText;
 import bench.search.seeds.Tally;
 
 /**
- * Prints the notes that help to understand the failures among a range of seeds. Most come from the stored runs.
+ * The notes that help to understand the failures among a range of seeds. Most come from the stored runs.
  *
  * @param storedRunsBySeed the folders of the first failing runs, by seed
  */
-record SweepNotePrinter(Context context, Tally tally, Map<Long, Path> storedRunsBySeed) {
+record SweepNotes(Tally tally, Map<Long, Path> storedRunsBySeed) {
 
-    void print() {
-        printFirstCause();
+    Page page() {
+        Page.Builder page = Page.builder();
+        addFirstCause(page);
         for (Tally.Failure failure : tally.failures()) {
             if (storedRunsBySeed.containsKey(failure.seed())) {
-                warnIfReplayPassed(failure, storedRunsBySeed.get(failure.seed()));
+                warnIfReplayPassed(page, failure, storedRunsBySeed.get(failure.seed()));
             }
         }
-        printStarvation();
+        addStarvation(page);
         for (Finding stricterCheck : tally.stricterChecks()) {
-            context.out().println("Note        " + asOneLine(stricterCheck));
+            page.note(asOneLine(stricterCheck));
         }
+        return page.build();
     }
 
     /**
-     * Prints the cause of the first run that broke or has no verdict; only such failures have a cause. If the run is
+     * Adds the cause of the first run that broke or has no verdict; only such failures have a cause. If the run is
      * stored, this adds the last log lines of the node that broke it.
      */
-    private void printFirstCause() {
+    private void addFirstCause(Page.Builder page) {
         Optional<Tally.Failure> first = tally.failures().stream().filter(run -> !run.cause().isEmpty()).findFirst();
         if (first.isEmpty()) {
             return;
         }
         long seed = first.get().seed();
-        context.out().println("Reason      " + Printable.brief(first.get().cause()) + seedSuffix(tally, seed));
+        page.fact("Reason", Printable.brief(first.get().cause()) + seedSuffix(tally, seed));
 
         if (storedRunsBySeed.containsKey(seed)) {
             for (Explanation error : readErrors(storedRunsBySeed.get(seed))) {
-                error.log().forEach(line -> context.out().println("    | " + Printable.brief(line)));
+                error.log().forEach(line -> page.line("    | " + Printable.brief(line)));
             }
         }
     }
 
-    /** Prints a note if the stored files of a failure show a valid run. They come from a replay, which may differ. */
-    private void warnIfReplayPassed(Tally.Failure failure, Path replayFolder) {
+    /** Adds a note if the stored files of a failure show a valid run. They come from a replay, which may differ. */
+    private void warnIfReplayPassed(Page.Builder page, Tally.Failure failure, Path replayFolder) {
         boolean hasPassed = new StoredRun(replayFolder).ending().equals(Optional.of(Status.VALID));
         if (hasPassed) {
             Finding finding =
                     Finding.of(Code.VALID_REPLAY)
                             .with("cause", failure.reason())
                             .with("exception", failure.exception());
-            context.out().println("Note        " + Printable.text(asOneLine(finding)));
+            page.note(Printable.text(asOneLine(finding)));
         }
     }
 
     /** Explains the first stored run in which a kind of request never succeeded, because faults alone can do that. */
-    private void printStarvation() {
+    private void addStarvation(Page.Builder page) {
         for (long seed : new TreeSet<>(storedRunsBySeed.keySet())) {
             Optional<Explanation> error = readErrors(storedRunsBySeed.get(seed)).stream().findFirst();
             if (error.isPresent() && error.get().finding().code().equals(Stats.NEVER_SUCCEEDED)) {
-                context.out().println("Note        " + Printable.text(error.get().title()) + seedSuffix(tally, seed));
-                error.get().lines().forEach(line -> context.out().println("            " + Printable.text(line)));
+                page.note(Printable.text(error.get().title()) + seedSuffix(tally, seed));
+                page.fact("", error.get().lines().stream().map(Printable::text).toList());
                 return;
             }
         }

@@ -3,19 +3,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
-import bench.cli.print.TestPrinter;
+import bench.cli.print.ResultPage;
 import bench.engine.EngineKind;
 import bench.scenario.CommandReader;
 import bench.search.swarm.SwarmResult;
-import bench.verify.TestResult;
+import bench.verify.TestListener;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.verify.TestState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The number of randomized runs is printed once, and counts only runs that got a verdict. */
-class SearchPrinterTest {
+class SearchSectionTest {
 
     @TempDir private Path folder;
 
@@ -72,13 +73,15 @@ class SearchPrinterTest {
                 TestSpec.of(script.toString(), CommandReader.parse(List.of(options.split(" "))))
                         .withEngine(EngineKind.SIM);
 
-        TestResult result = new TestPrinter(context, "", false).runAndPrint(new TestService(context), spec);
+        TestState test = new TestService(context).runToEnd(spec, TestListener.NONE);
+        ResultPage.Invocation invocation = new ResultPage.Invocation(LocalDateTime.now(), List.of(), Optional.empty());
+        ResultPage.of(context, test, invocation).summary().print(context.out());
 
-        SwarmResult search = result.runs().search().orElseThrow().swarm().orElseThrow();
+        SwarmResult search = test.search().swarm().orElseThrow();
         assertTrue(search.runsStoppedForCost() > 0, search::toString);
         String printed = out.toString(StandardCharsets.UTF_8);
         assertTrue(
                 printed.contains("no wrong answer in " + (search.endedRuns() - search.unjudgedRuns()) + " "), printed);
-        assertEquals(search.endedRuns(), result.search().orElseThrow().runs(), "the JSON counts every run");
+        assertEquals(search.endedRuns(), test.result().search().orElseThrow().runs(), "the JSON counts every run");
     }
 }

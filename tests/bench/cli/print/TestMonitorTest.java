@@ -5,16 +5,17 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.Paragraph;
 import bench.check.Anomaly;
-import bench.cli.print.progress.ProgressPrinter;
+import bench.cli.print.progress.TestMonitor;
+import bench.cli.print.progress.UpdatePrinter;
 import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 import org.junit.jupiter.api.Test;
 
-class ProgressPrinterTest {
+class TestMonitorTest {
 
     @Test
     void aPipeIsToldHowFarTheSearchIs() throws InterruptedException {
-        assertEquals("the search has completed 1,200 randomized runs", lineFor(new TestEvent.Searching(1_200)));
+        assertEquals("searching (1,200 runs)", lineFor(new TestEvent.Searching(1_200)));
     }
 
     @Test
@@ -22,9 +23,7 @@ class ProgressPrinterTest {
         RunResult lost =
                 Specimen.of(Shell.home().resolve("tests/broken/broadcast_sent_once.java")).conviction().run().outcome();
         assertEquals(
-                "a run has failed (a value lost); shrinking is at run 7, and the smallest failure has "
-                        + "30 operations",
-                lineFor(new TestEvent.Shrinking(lost, 30, 7)));
+                "a value lost; shrinking (30 operations left, run 7)", lineFor(new TestEvent.Shrinking(lost, 30, 7)));
     }
 
     @Test
@@ -45,19 +44,15 @@ class ProgressPrinterTest {
 
     private static String lineFor(TestEvent event) throws InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        ProgressPrinter printer =
-                new ProgressPrinter(
-                        Contexts.of(
-                                Shell.in(Shell.home()),
-                                OutputStream.nullOutputStream(),
-                                err,
-                                1,
-                                Context.NodeLimits.DEFAULT));
-        printer.on(event);
+        Context context =
+                Contexts.of(
+                        Shell.in(Shell.home()), OutputStream.nullOutputStream(), err, 1, Context.NodeLimits.DEFAULT);
+        TestMonitor monitor = new TestMonitor(context, new UpdatePrinter(context));
+        monitor.on(event);
         while (!err.toString().contains("\n")) {
             Thread.sleep(20);
         }
-        printer.on(new TestEvent.Idle());
+        monitor.on(new TestEvent.Idle());
 
         String line = err.toString().lines().findFirst().orElseThrow();
         assertTrue((line + "\n").matches(Shell.Result.PROGRESS_LINE), "tests that compare output must skip it");

@@ -1,42 +1,36 @@
 package bench.cli.watch;
 
 import module java.base;
-import bench.base.term.TerminalStream;
-import bench.cli.print.Summary;
+import bench.cli.print.Page;
 import bench.run.result.Figures;
 import bench.verify.TestResult;
 
 /**
- * Prints how the result of a test differs from that of the previous save, in a line such as
+ * Describes how the result of a test differs from that of the previous save, in a line such as
  * {@code Changed     lost: 36 → 0; messages 4 → 1.1 per operation}.
  */
-final class ChangePrinter {
+final class Changes {
 
-    private ChangePrinter() {}
+    private Changes() {}
 
-    /** Prints the changes in anomalies and metrics. Prints nothing if either run has no verdict, and so no metrics. */
-    static void printAnomaliesAndMetrics(TerminalStream out, TestResult before, TestResult after) {
-        if (!before.ending().isJudged() || !after.ending().isJudged()) {
-            return;
-        }
+    /** Returns the changes in anomalies and metrics between two tests that have a verdict. */
+    static Page inAnomaliesAndMetrics(TestResult before, TestResult after) {
         List<String> changes = new ArrayList<>(anomalyChanges(before, after));
         changes.addAll(metricChanges(before, after));
-        printLine(out, changes.isEmpty() ? List.of("nothing") : changes);
+        return line(changes.isEmpty() ? List.of("nothing") : changes);
     }
 
     /**
-     * Prints only the changes in metrics, if there are any. This suits tests with a search: their anomalies may come
+     * Returns only the changes in metrics, if there are any. This suits tests with a search: their anomalies may come
      * from different randomized runs, but their metrics are always those of the official run.
      */
-    static void printMetrics(TerminalStream out, TestResult before, TestResult after) {
+    static Page inMetrics(TestResult before, TestResult after) {
         List<String> changes = metricChanges(before, after);
-        if (!changes.isEmpty()) {
-            printLine(out, changes);
-        }
+        return changes.isEmpty() ? Page.EMPTY : line(changes);
     }
 
-    private static void printLine(TerminalStream out, List<String> changes) {
-        out.println(out.fitted("Changed     " + String.join("; ", changes), Summary.LABEL));
+    private static Page line(List<String> changes) {
+        return Page.builder().fact("Changed", String.join("; ", changes)).build();
     }
 
     /** Returns a phrase such as {@code lost: 36 → 0} for each kind of anomaly whose count has changed. */

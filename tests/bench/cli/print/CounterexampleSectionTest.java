@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
 import module java.base;
 import bench.base.Context;
-import bench.cli.print.CounterexamplePrinter;
+import bench.cli.print.CounterexampleSection;
 import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is printed beside the explanation of a failed randomized run. */
-class CounterexamplePrinterTest {
+class CounterexampleSectionTest {
 
     @Test
     void aShortenedRunShowsAllMetricsBesideTheOfficialLimits(@TempDir Path folder) {
@@ -23,7 +23,7 @@ class CounterexamplePrinterTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Context context = Contexts.printingTo(out, Contexts.in(folder));
 
-        new CounterexamplePrinter(context).printLimitComparison(run, official.limits());
+        CounterexampleSection.comparisonWithLimits(run, official.limits()).print(context.out());
 
         assertLinesMatch(
                 List.of(

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** However a test of several runs fails, it prints one verdict, one report and one command. */
-class FailurePrinterTest {
+class ResultPageTest {
 
     @TempDir private Path folder;
 
