@@ -425,6 +425,34 @@ import("node:readline").then((lines) => lines.createInterface(process.stdin).on(
         assertNames(out, "n0 → n1", program, "setTimeout");
     }
 
+    @Tag("slow")
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void compiledJavaScriptShowsTheLinesOfItsSource() throws IOException {
+        Shell.assumeThereIs("node", "cc");
+        String code =
+"""
+let src;
+const send = (dest, body) => console.log(JSON.stringify({ src, dest, body }));
+require("node:readline").createInterface(process.stdin).on("line", (line) => {
+  const { src: client, dest, body } = JSON.parse(line);
+  src = dest;
+  if (body.type === "broadcast") send("n1", { type: "news" });
+  const result = body.type === "read" ? { messages: [] } : {};
+  if (body.msg_id) send(client, { ...result, type: body.type + "_ok", in_reply_to: body.msg_id });
+});
+""";
+        Path source = Files.writeString(folder.resolve("node.ts"), "type Id = string;\n" + code);
+        Files.writeString(folder.resolve("node.js"), code + "//# sourceMappingURL=node.js.map\n");
+        String eachLineComesFromTheNext = "AACA;".repeat((int) code.lines().count());
+        Files.writeString(
+                folder.resolve("node.js.map"),
+                "{\"version\":3,\"sources\":[\"node.ts\"],\"names\":[],\"mappings\":\"%s\"}"
+                        .formatted(eachLineComesFromTheNext));
+
+        assertNames(run(LOST_IN_A_PARTITION, "node node.js"), "n0 → n1", source, "news");
+    }
+
     /** The second message reaches the dead process before the test notices its end. */
     @Tag("slow")
     @Test

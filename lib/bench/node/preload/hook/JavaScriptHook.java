@@ -8,7 +8,8 @@ import bench.node.LaunchSpec;
 
 /**
  * Records the stacks from which a Node.js program sends its messages, by making Node.js load {@code stack_hook.cjs}
- * before the program.
+ * before the program. If the program was compiled with a source map, as from TypeScript, Node.js translates the stacks
+ * to the original source.
  *
  * <p>With that module loaded, the program gets other random numbers than in the original run. So once the node's
  * behaviour depends on a random number, the replay differs from that run, and yields no more source lines.
@@ -47,7 +48,8 @@ final class JavaScriptHook extends StackHook {
     @Override
     void install(Map<String, String> environment) {
         String quotedModule = Json.write(folder().resolve(MODULE).toString());
-        environment.merge("NODE_OPTIONS", "--require " + quotedModule, (existing, added) -> existing + " " + added);
+        String options = "--enable-source-maps --require " + quotedModule;
+        environment.merge("NODE_OPTIONS", options, (existing, added) -> existing + " " + added);
     }
 
     @Override
