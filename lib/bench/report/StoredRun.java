@@ -22,6 +22,9 @@ import bench.run.storage.Store.StoredCommand;
 /** The folder of a run that ended some time ago, on whichever engine: what it says of itself. */
 public record StoredRun(Path folder) {
 
+    /** The folder of a store that has the runs of failed JUnit tests, in place of the name of a workload. */
+    public static final String JUNIT_FOLDER = "junit";
+
     /** Has the warning of a run on the real Maelstrom, whose {@code results.edn} is Maelstrom's own. */
     private static final String WARNING = "warning.txt";
 

@@ -37,9 +37,6 @@ record FailureReporter(
         Optional<Violation> brokenInvariant,
         Optional<Function<Run, SourceLocator>> newLocator) {
 
-    /** The folder within {@code store/} for the runs of failed tests. */
-    private static final String STORE_FOLDER = "junit";
-
     /**
      * Stores the run, and returns the node errors, a trace, and the path of the HTML report.
      *
@@ -77,7 +74,7 @@ record FailureReporter(
 
     /** Writes the run's journal, logs, history, results and HTML report to a new folder, and returns that folder. */
     private Path store(Explanations findings) throws IOException {
-        Store store = Store.create(context.absoluteFolder(), STORE_FOLDER);
+        Store store = Store.create(context.absoluteFolder(), StoredRun.JUNIT_FOLDER);
         try (Recording recording = store.recording();
                 RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
             run.replay(Journal.all(List.of(recording, logs)));

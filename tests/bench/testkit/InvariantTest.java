@@ -80,6 +80,44 @@ class InvariantTest {
     }
 
     @Test
+    void theStepThatBrokeAnInvariantIsShownEvenIfItServesOneOfManySimilarRequests() throws IOException {
+        Files.copy(Shell.home().resolve("lib/Maelstrom.java"), folder.resolve("Maelstrom.java"));
+        Files.writeString(
+                folder.resolve("late.java"),
+                """
+                //JAVA 25+
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //SOURCES Maelstrom.java
+                record Add(int millis) {}
+                record AddOk() {}
+                int sum;
+                void main() {
+                    Maelstrom.serve(node -> node.on(Add.class, add -> {
+                        node.after(add.millis(), () -> sum += add.millis());
+                        return new AddOk();
+                    }));
+                }
+                """);
+        Shell.Result run =
+                junit(
+                        """
+                        record Add(int millis) { }
+                        var small = Invariant.always("small", step -> step.node().get("sum").asInt() < 1000);
+                        try (var cluster = Cluster.of("late.java").nodes(1).invariants(small).start()) {
+                            for (int millis : List.of(1, 2, 3, 3000, 4, 5, 6, 7)) {
+                                cluster.request("n0", new Add(millis));
+                                cluster.advance(Duration.ofMillis(100));
+                            }
+                            cluster.advance(Duration.ofSeconds(5));
+                        }
+                        """);
+        assertTrue(run.out().matches("(?s).*Up to that step:.*✗ +\\d+ [^\\n]*n0.sum: 28 → 3028.*"), run.out());
+
+        Shell.Result why = MaelstromCommand.run(folder, "why");
+        assertTrue(why.err().contains("made by a JUnit test") && why.err().contains("report.html"), why::toString);
+    }
+
+    @Test
     void aClusterChecksFieldsAndMessagesAfterEachStep() throws IOException {
         Shell.Result run =
                 junit(

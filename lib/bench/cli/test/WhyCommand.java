@@ -88,8 +88,12 @@ public final class WhyCommand extends Subcommand {
                 + ": say which test to explain, with the options of maelstrom test");
     }
 
-    /** Returns the command of a run. Throws unless the run was simulated, as no other run can be repeated exactly. */
+    /** Returns the command of a run. Throws unless a command has simulated it, as no other run can be repeated. */
     private static StoredCommand requireSimulated(StoredRun run) throws IOException {
+        if (run.workload().equals(StoredRun.JUNIT_FOLDER)) {
+            throw new UsageException("The last failing run was made by a JUnit test, and only that test can repeat its "
+                    + "steps. Its trace is in " + run.folder().resolve("report.html"));
+        }
         Optional<StoredCommand> command = StoredCommand.read(run.folder());
         if (command.isEmpty() || !command.get().engine().equals("sim")) {
             throw new UsageException("The last failing run, " + run.folder()

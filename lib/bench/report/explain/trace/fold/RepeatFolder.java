@@ -87,7 +87,9 @@ final class RepeatFolder {
     private void addOperation(Op operation, Collection<Op> exempt) {
         boolean isFirstOfItsKind = seenBehaviours.add(behaviourOf(operation));
         boolean beginsWithRequest = firstStepOf(operation).first().isClientRequest();
-        if (isFirstOfItsKind || exempt.contains(operation) || !beginsWithRequest) {
+        boolean showsFailure =
+                stepsByOperation.get(operation).stream().anyMatch(step -> step.role() == Trace.Role.FAILURE);
+        if (isFirstOfItsKind || showsFailure || exempt.contains(operation) || !beginsWithRequest) {
             endSeries();
         } else {
             currentSeries.add(operation);
