@@ -53,7 +53,7 @@ final class Components {
 
     private static Stream<Object> fieldValuesOf(Object owner) {
         return Reflection.fieldsOf(owner.getClass()).stream()
-                .filter(field -> !isStatic(field) && ScriptClasses.isCopyable(field))
+                .filter(field -> !isStatic(field) && ScriptClasses.nameInCopy(field, owner).isPresent())
                 .map(field -> valueOf(field, owner))
                 .filter(Objects::nonNull);
     }

@@ -111,10 +111,46 @@ final class Reflection {
         return false;
     }
 
-    /** Returns the name that a field has in the source code. */
-    static String nameOf(Field field) {
+    /**
+     * Returns the name that a field has in the source code, or empty if a compiler has added the field.
+     *
+     * @param owner the object that has the field; ignored if the field is static
+     */
+    static Optional<String> sourceNameOf(Field field, Object owner) {
+        Optional<KotlinCoroutine> coroutine = isStatic(field) ? Optional.empty() : KotlinCoroutine.of(owner.getClass());
+        if (coroutine.isPresent()) {
+            return coroutine.get().variableIn(field, owner);
+        }
+        if (field.isSynthetic() || (isStatic(field) && isGeneratedStatic(field))) {
+            return Optional.empty();
+        }
         String name = field.getName();
-        return name.contains("$$") ? SCALA_OWNER_PREFIX.matcher(name).replaceFirst("") : name;
+        return Optional.of(name.contains("$$") ? SCALA_OWNER_PREFIX.matcher(name).replaceFirst("") : name);
+    }
+
+    /**
+     * Whether a static field is a compiler's, although it is not marked as synthetic. Either its name or that of its
+     * class shows so, as in Kotlin's {@code Body.$serializer}. Or it holds the only instance of a class without
+     * instance fields, as {@code Companion} and {@code INSTANCE} do.
+     */
+    private static boolean isGeneratedStatic(Field field) {
+        if (isGeneratedName(field.getName()) || isGeneratedName(field.getDeclaringClass().getSimpleName())) {
+            return true;
+        }
+        Class<?> type = field.getType();
+        boolean isOwnOrNested =
+                type == field.getDeclaringClass() || type.getDeclaringClass() == field.getDeclaringClass();
+        boolean isStateless =
+                isOwnOrNested
+                        && Modifier.isFinal(type.getModifiers())
+                        && !extendsJdkClass(type)
+                        && fieldsOf(type).stream().allMatch(Reflection::isStatic);
+        return isFinal(field) && isStateless;
+    }
+
+    /** Whether a name begins with a dollar sign, which the JVM's languages leave to their compilers. */
+    static boolean isGeneratedName(String name) {
+        return name.startsWith("$");
     }
 
     /** Returns the simple name of a class, or for a lambda that of its interface. */

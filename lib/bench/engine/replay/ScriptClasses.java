@@ -31,8 +31,12 @@ record ScriptClasses(ClassLoader scriptLoader) {
         return Stream.of(value.getClass().getMethods()).noneMatch(method -> contains(method.getDeclaringClass()));
     }
 
-    /** Whether a field is copied. Synthetic fields are skipped, and so are fields of a helper library type. */
-    static boolean isCopyable(Field field) {
-        return !field.isSynthetic() && !HelperClasses.contains(field.getType().getName());
+    /**
+     * Returns the name under which a field is copied. Empty for a field that is skipped, because a compiler has added
+     * it, or because it has a type of the helper library.
+     */
+    static Optional<String> nameInCopy(Field field, Object owner) {
+        boolean isOfHelper = HelperClasses.contains(field.getType().getName());
+        return isOfHelper ? Optional.empty() : Reflection.sourceNameOf(field, owner);
     }
 }

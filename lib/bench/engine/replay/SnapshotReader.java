@@ -4,7 +4,6 @@ import static bench.engine.replay.Reflection.extendsJdkClass;
 import static bench.engine.replay.Reflection.hasMutableFields;
 import static bench.engine.replay.Reflection.isFinal;
 import static bench.engine.replay.Reflection.isStatic;
-import static bench.engine.replay.Reflection.nameOf;
 import static bench.engine.replay.Reflection.valueOf;
 import static bench.program.java.HelperInternals.isHandle;
 
@@ -29,6 +28,9 @@ public final class SnapshotReader {
 
     /** The owner of a static field. */
     private static final Object NO_OWNER = null;
+
+    /** The fields of a root are named without their class. */
+    private static final String NO_PREFIX = "";
 
     private final Runnable onOmission;
     private final ScriptClasses scriptClasses;
@@ -95,10 +97,10 @@ public final class SnapshotReader {
             if (isStatic(field)) {
                 boolean isConstant = isFinal(field) && field.getType().isPrimitive();
                 if (!isConstant) {
-                    addStaticOnce(field, Reflection::nameOf);
+                    addStaticOnce(field, NO_PREFIX);
                 }
             } else if (hasInstance) {
-                addField(field, root, Reflection::nameOf);
+                addField(field, root, NO_PREFIX);
             }
         }
     }
@@ -114,25 +116,22 @@ public final class SnapshotReader {
             } else if (isLambda) {
                 onOmission.run();
             } else {
-                addStaticOnce(field, SnapshotReader::qualifiedNameOf);
+                addStaticOnce(field, field.getDeclaringClass().getSimpleName() + ".");
             }
         }
     }
 
-    private static String qualifiedNameOf(Field field) {
-        return field.getDeclaringClass().getSimpleName() + "." + nameOf(field);
-    }
-
-    private void addStaticOnce(Field field, Function<Field, String> naming) {
+    private void addStaticOnce(Field field, String prefix) {
         boolean isNew = visitedStatics.add(field);
         if (isNew) {
-            addField(field, NO_OWNER, naming);
+            addField(field, NO_OWNER, prefix);
         }
     }
 
-    private void addField(Field field, Object owner, Function<Field, String> naming) {
-        if (ScriptClasses.isCopyable(field)) {
-            addTopLevel(naming.apply(field), valueOf(field, owner));
+    private void addField(Field field, Object owner, String prefix) {
+        Optional<String> name = ScriptClasses.nameInCopy(field, owner);
+        if (name.isPresent()) {
+            addTopLevel(prefix + name.get(), valueOf(field, owner));
         } else {
             copier.skip(field, owner);
         }

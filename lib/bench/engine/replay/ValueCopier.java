@@ -157,8 +157,9 @@ final class ValueCopier {
             if (isStatic(field)) {
                 continue;
             }
-            if (ScriptClasses.isCopyable(field)) {
-                putUnique(fields, nameOf(field), read(valueOf(field, value)));
+            Optional<String> name = ScriptClasses.nameInCopy(field, value);
+            if (name.isPresent()) {
+                putUnique(fields, name.get(), read(valueOf(field, value)));
             } else {
                 skip(field, value);
             }

@@ -126,11 +126,14 @@ public record CallStack(ThreadedProgram program) {
                 .anyMatch(frame -> frame.getClassName().matches("(?i).*log.*"));
     }
 
-    /** Returns the method that the program's innermost frame has called, such as {@code CompletableFuture.get}. */
+    /**
+     * Returns the method that the program's innermost frame has called, such as {@code CompletableFuture.get}. What a
+     * compiler has appended to its name is left out, as in Kotlin's {@code runBlocking$default}.
+     */
     String methodCalledByProgram(StackTraceElement[] trace) {
         StackTraceElement callee = framesAboveProgram(trace).toList().getLast();
         String simpleClassName = callee.getClassName().replaceFirst(".*[.$]", "");
-        return simpleClassName + "." + callee.getMethodName();
+        return simpleClassName + "." + callee.getMethodName().replaceFirst("(?<=.)\\$.*", "");
     }
 
     /** Returns the frames from the top of a stack up to, but without, the program's innermost frame. */

@@ -73,6 +73,7 @@ record StepLines(Replay replay, TurnEntries turnEntries) {
         bestFirst.add(quote(step.reply().flatMap(this::lineThatSent), node + " answered " + type, numbers));
         bestFirst.add(quote(handlingLine, node + " handled " + type, numbers));
         bestFirst.add(quote(message.request.flatMap(this::lineThatSent), node + " asked for this", numbers));
+        bestFirst.add(quote(lineThatMade(message), message.src + " made " + type, numbers));
         return bestFirst.stream().flatMap(Optional::stream).findFirst();
     }
 
@@ -146,6 +147,17 @@ record StepLines(Replay replay, TurnEntries turnEntries) {
 
     private Optional<Frame> lineThatHandled(Entry entry) {
         return turnEntries.turnAt(entry).flatMap(turnEntries.lineUse::mostSpecificLine);
+    }
+
+    /**
+     * Returns the most specific line of the turn that has sent a message. In a program with its own loop, a shared task
+     * may print all messages, so that their stacks say nothing about where they were made.
+     */
+    private Optional<Frame> lineThatMade(MessageEntry message) {
+        if (!replay.hasOwnLoop()) {
+            return Optional.empty();
+        }
+        return turnEntries.turnThatProduced(message).flatMap(turnEntries.lineUse::mostSpecificLine);
     }
 
     private Optional<Frame> lineThatSent(MessageEntry message) {
