@@ -13,14 +13,17 @@ import bench.verify.TestSpec.Policy;
  *
  * @param original     the run that failed first
  * @param shrunk       the smaller scenario; empty if the run was not shrunk, or if no scenario repeats its failure
+ * @param toRemember   the scenario that later tests repeat. It is the smaller one, unless that names single stalls by
+ *                     their source lines, which any edit of the program moves
  * @param mayBeSmaller whether a larger budget would probably give a smaller scenario
  * @param isOutOfTime  whether shrinking has used up the {@link TestSpec#shrinkTime}
- * @param replay       the run of the smaller scenario without needless stalls, or else of the original options
+ * @param replay       the run of the smaller scenario, or else of the original options
  * @param race         present if the replay fails only when threads stall
  */
 public record Counterexample(
         RunResult original,
         Optional<ShrinkResult> shrunk,
+        Optional<TestOptions> toRemember,
         boolean mayBeSmaller,
         boolean isOutOfTime,
         RunReport replay,

@@ -205,6 +205,7 @@ public final class RecordedStacks {
         @Override
         public void stalled(Stall stall) {
             stalls.add(stall);
+            recorder(node).ifPresent(recorder -> recorder.noteEndOf(stall));
         }
 
         @Override

@@ -7,6 +7,7 @@ import bench.engine.replay.Turn.Trigger;
 import bench.finding.Frame;
 import bench.history.Cause;
 import bench.node.stack.LineListener;
+import bench.node.stack.Stall;
 import bench.node.stack.Task;
 import bench.node.stack.Wait;
 import bench.program.java.HelperClasses;
@@ -65,6 +66,18 @@ final class TurnRecorder implements LineListener {
     /** Gives a {@linkplain #isBlank blank} turn to another task. */
     void reassign(Trigger newTrigger) {
         trigger = newTrigger;
+    }
+
+    /**
+     * Notes that a goroutine's stall has ended. A process does not report its tasks, so the turn in which the goroutine
+     * goes on would otherwise look like that of a timer.
+     */
+    void noteEndOf(Stall stall) {
+        if (cause() == Cause.TIMER && stall.endNanos() == nanos) {
+            Task goroutine = new Task(Task.UNKNOWN.number(), Task.UNKNOWN.parent(), stall.origin(), List.of());
+            Wait wait = new Wait("a stall", new Wait.Stalled(), stall.stack());
+            trigger = new Trigger(Cause.TIMER, goroutine, /* isDelivery= */ false, Optional.of(wait));
+        }
     }
 
     /** Records that the task has sent the message with this id. */

@@ -15,6 +15,7 @@ import bench.node.external.ExternalSimNode;
 import bench.node.go.GoPatchException;
 import bench.node.go.GoRuntimeProcess;
 import bench.node.go.PatchedGoBuild;
+import bench.node.go.StallDirector;
 import bench.node.go.StallingBuild;
 import bench.node.preload.ShimBuild;
 import bench.program.Builder;
@@ -112,9 +113,15 @@ public final class SimulationProbe {
 
     // ---- starting the nodes of a known runtime ----
 
-    /** Returns the factory for the nodes of a Go program, whose goroutines stall at the given lines. */
-    public NodeFactory nodesOf(PatchedGo go, List<String> stallAt) {
-        return reportingSyncsIfNeeded(reportsSyncs -> ExternalSimNode.patchedGo(launchOf(go, stallAt, reportsSyncs)));
+    /**
+     * Returns the factory for the nodes of a Go program.
+     *
+     * @param stallAt the source lines at which goroutines may stall besides the usual places; may be empty
+     * @param director empty if the seed alone decides where goroutines stall
+     */
+    public NodeFactory nodesOf(PatchedGo go, List<String> stallAt, Optional<StallDirector> director) {
+        return reportingSyncsIfNeeded(
+                reportsSyncs -> ExternalSimNode.patchedGo(launchOf(go, stallAt, reportsSyncs), director));
     }
 
     /** Returns the factory for the nodes of a program with the preloaded library. */

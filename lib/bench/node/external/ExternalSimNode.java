@@ -15,6 +15,7 @@ import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
 import bench.node.external.SteppedProcess.Question;
 import bench.node.go.GoRuntimeProcess;
+import bench.node.go.StallDirector;
 import bench.node.preload.PreloadProcess;
 import bench.node.preload.hook.StackHook;
 import bench.node.stack.Task;
@@ -111,7 +112,12 @@ public final class ExternalSimNode extends SimulatedNode {
 
     /** Returns a factory for nodes that run a Go program which was built with the patched runtime. */
     public static NodeFactory patchedGo(LaunchSpec launch) {
-        Starter starter = (context, startNanos, _) -> new GoRuntimeProcess(context, launch, startNanos);
+        return patchedGo(launch, Optional.empty());
+    }
+
+    /** Returns a factory for nodes of a Go program whose stalls a director decides, if there is one. */
+    public static NodeFactory patchedGo(LaunchSpec launch, Optional<StallDirector> director) {
+        Starter starter = (context, startNanos, _) -> new GoRuntimeProcess(context, launch, director, startNanos);
         return factory(starter, Optional.empty());
     }
 

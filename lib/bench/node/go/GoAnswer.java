@@ -22,12 +22,19 @@ final class GoAnswer extends OutputStream {
     /** The header, and behind it the input so far. The position is at the end of the input. */
     private final ByteBuffer buffer;
 
-    /** Whether the runtime may delay goroutines at random, as under {@code --stress}. */
-    private final boolean stallsGoroutines;
+    private final Stalls stalls;
 
-    GoAnswer(int maxInputBytes, boolean stallsGoroutines) {
+    /** Who decides where goroutines stall, in the order of the numbers in the struct. */
+    enum Stalls {
+        NONE,
+        SEEDED,
+        /** The runtime asks a {@link StallDirector}. That needs trace events. */
+        DIRECTED
+    }
+
+    GoAnswer(int maxInputBytes, Stalls stalls) {
         this.buffer = ByteBuffer.allocate(HEADER_BYTES + maxInputBytes).order(ByteOrder.nativeOrder());
-        this.stallsGoroutines = stallsGoroutines;
+        this.stalls = stalls;
         clearInput();
     }
 
@@ -51,7 +58,7 @@ final class GoAnswer extends OutputStream {
         buffer.putLong(NOW_OFFSET, nanos)
                 .putLong(SEED_OFFSET, seed)
                 .putLong(INPUT_SIZE_OFFSET, buffer.position() - HEADER_BYTES)
-                .putLong(STALLS_OFFSET, stallsGoroutines ? 1 : 0)
+                .putLong(STALLS_OFFSET, stalls.ordinal())
                 .putLong(WALL_CLOCK_OFFSET, NodeClock.WALL_EPOCH_NANOS - wallLagNanos);
     }
 

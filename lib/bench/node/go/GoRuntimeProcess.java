@@ -10,6 +10,7 @@ import bench.node.external.ByteQueue;
 import bench.node.external.OutputPipe;
 import bench.node.external.SteppedProcess;
 import bench.node.preload.PreloadProcess;
+import bench.node.stack.StackListener;
 
 /**
  * A running Go program that was built with the patched runtime, and so takes its time from the simulator. The program's
@@ -62,7 +63,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
     /** The event loop's time in nanoseconds, from which the node's own clock may differ. */
     private final LongSupplier loopTime;
 
-    /** Reads the trace events; empty unless stacks are being recorded. */
+    /** Reads the trace events; empty unless stacks are being recorded, or stalls are being directed. */
     private final Optional<GoTrace> trace;
 
     private final Process process;
@@ -86,12 +87,17 @@ public final class GoRuntimeProcess implements SteppedProcess {
 
     private final GoStackDump stackDump = new GoStackDump();
 
-    /** Starts the program with its clock at {@code startNanos}, and lets it run until its first question. */
-    public GoRuntimeProcess(NodeContext context, LaunchSpec launch, long startNanos) throws IOException {
+    /**
+     * Starts the program with its clock at {@code startNanos}, and lets it run until its first question.
+     *
+     * @param director empty if the seed alone decides where goroutines stall
+     */
+    public GoRuntimeProcess(NodeContext context, LaunchSpec launch, Optional<StallDirector> director, long startNanos)
+            throws IOException {
         nodeId = context.id();
-        nextAnswer = new GoAnswer(MAX_PAYLOAD_BYTES, context.allowsStalls());
+        GoAnswer.Stalls stalls = director.isPresent() ? GoAnswer.Stalls.DIRECTED : GoAnswer.Stalls.SEEDED;
+        nextAnswer = new GoAnswer(MAX_PAYLOAD_BYTES, context.allowsStalls() ? stalls : GoAnswer.Stalls.NONE);
         wallLag = context.wallClockLagNanos();
-        trace = context.stacks().map(listener -> new GoTrace(nodeId, listener));
         loopTime = context.loop()::now;
 
         ProcessBuilder builder = launch.builder(context);
@@ -99,7 +105,11 @@ public final class GoRuntimeProcess implements SteppedProcess {
         process = Children.start(builder);
         packets = process.getInputStream();
 
-        if (trace.isEmpty()) {
+        if (context.stacks().isPresent() || director.isPresent()) {
+            StackListener listener = context.stacks().orElse(StackListener.NONE);
+            trace = Optional.of(new GoTrace(nodeId, listener, director, process.getOutputStream()));
+        } else {
+            trace = Optional.empty();
             process.getOutputStream().write(COMMAND_STAY_QUIET); // buffered until the answer is flushed
         }
         answer(startNanos, context.random().seed());

@@ -52,13 +52,18 @@ final class GoTrace {
         /** The goroutine has slept, or waited for a channel, from the previous turn until this one. */
         SLEEP,
         /** Some goroutine executes a source line. The key is its number, and the text is the file. */
-        LINE
+        LINE,
+        /** The goroutine may stall, and waits to be told how long. The key is the length that the seed has drawn. */
+        STALL,
+        /** The goroutine goes on after a stall. */
+        RESUME
     }
 
     private record Goroutine(ThreadState.Kind state, List<Frame> stack) {}
 
     private final StackListener listener;
-    private final StallObserver stalls;
+    private final OutputStream toProgram;
+    private final GoStalls stalls;
     private final GoLockTracker locks = new GoLockTracker();
     private final GoWriteOrigins origins = new GoWriteOrigins();
 
@@ -76,9 +81,11 @@ final class GoTrace {
     /** Whether the program has reported an executed line, as only a {@link CoverageBuild} does. */
     private boolean reportsLines;
 
-    GoTrace(String nodeId, StackListener listener) {
+    /** @param toProgram the real stdin of the program */
+    GoTrace(String nodeId, StackListener listener, Optional<StallDirector> director, OutputStream toProgram) {
         this.listener = listener;
-        this.stalls = new StallObserver(nodeId, listener::stalled);
+        this.toProgram = toProgram;
+        this.stalls = new GoStalls(nodeId, director, listener::stalled);
     }
 
     /** Notes that the following events belong to a new turn of the program, at this time of the run. */
@@ -130,7 +137,7 @@ final class GoTrace {
                 .toList();
     }
 
-    private void handle(Kind kind, long goroutine, long key, List<Frame> stack, byte[] text) {
+    private void handle(Kind kind, long goroutine, long key, List<Frame> stack, byte[] text) throws IOException {
         switch (kind) {
             case PLACE -> {
                 int line = (int) goroutine; // this event has no goroutine, and uses that field for the line
@@ -145,8 +152,10 @@ final class GoTrace {
             case BUSY_READ_LOCK -> locks.noteAttempt(goroutine, key, GoLockTracker.Mode.LATER_READER, stack);
             case WAKE -> locks.noteRetry(goroutine);
             case STATE -> liveGoroutines.put(goroutine, new Goroutine(parseWaitReason(utf8(text)), stack));
-            case SLEEP -> onSleep(goroutine, stack);
+            case SLEEP -> origins.noteWakeUp(goroutine, stack);
             case LINE -> onLine(text, (int) key);
+            case STALL -> onStall(goroutine, stack, key);
+            case RESUME -> stalls.end(goroutine);
             case END -> onEnd();
         }
     }
@@ -161,9 +170,10 @@ final class GoTrace {
         startCauseByGoroutine.put(child, listener.cause());
     }
 
-    private void onSleep(long goroutine, List<Frame> stack) {
-        origins.noteWakeUp(goroutine, stack);
-        stalls.noteSleep(goroutine, startCause(goroutine), stack);
+    private void onStall(long goroutine, List<Frame> stack, long drawnNanos) throws IOException {
+        long nanos = stalls.decide(goroutine, startCause(goroutine), stack, drawnNanos);
+        toProgram.write(ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder()).putLong(nanos).array());
+        toProgram.flush();
     }
 
     private void onLine(byte[] file, int line) {
@@ -175,7 +185,7 @@ final class GoTrace {
     }
 
     private void onEnd() {
-        stalls.reportRemaining();
+        stalls.reportOngoing();
         listener.threadsAtEnd(describeLiveGoroutines());
     }
 

@@ -50,6 +50,17 @@ public final class GoTraceback {
                 .toList();
     }
 
+    /**
+     * Returns the innermost frame that belongs neither to Go's library nor to another module.
+     *
+     * @param stack a stack that begins in Go's package {@code runtime}, and so shows where the library is
+     */
+    static Optional<Frame> innermostUserFrame(List<Frame> stack) {
+        String runtimeFile = stack.getFirst().file();
+        String library = runtimeFile.substring(0, runtimeFile.lastIndexOf("runtime/"));
+        return stack.stream().filter(frame -> isUserFile(frame.file(), library)).findFirst();
+    }
+
     /** Returns the folder {@code src} of Go; empty if the program was built with {@code -trimpath}. */
     private static Optional<String> findLibrary(String traceback) {
         Matcher frame = RUNTIME_ASSEMBLY.matcher(traceback);
@@ -66,6 +77,10 @@ public final class GoTraceback {
         if (library.isEmpty()) {
             return false; // without full paths, the user's other packages look like any dependency
         }
-        return !file.startsWith(library.get()) && !DEPENDENCY_FOLDER.matcher(file).find();
+        return isUserFile(file, library.get());
+    }
+
+    private static boolean isUserFile(String file, String library) {
+        return !file.startsWith(library) && !DEPENDENCY_FOLDER.matcher(file).find();
     }
 }

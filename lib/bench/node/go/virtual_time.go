@@ -47,7 +47,7 @@ type virtualAnswer struct {
 	now    int64 // nanoseconds since the simulation began
 	seed   uint64
 	size   int64
-	stalls int64 // 1 if goroutines may stall
+	stalls int64 // 1 if goroutines may stall, and 2 if the simulator also decides where
 	wall   int64 // what the wall clock shows, less now
 }
 
@@ -83,6 +83,7 @@ var virtual struct {
 	isAsking    bool
 	hasRead     bool // on stdin
 	stalls      bool
+	isDirected  bool   // the simulator is asked at each step whether the goroutine stalls
 	stalled     uint64 // goroutines, since the last answer
 	locksPaid   int64  // when enough time will have passed for the stalls so far
 	mapsPaid    int64
@@ -153,6 +154,7 @@ func virtualHear() {
 	}
 	v.seed = a.seed
 	v.stalls = a.stalls != 0
+	v.isDirected = a.stalls == 2
 	v.wall = a.wall
 }
 
@@ -316,14 +318,16 @@ func virtualTry() {
 //go:linkname virtualStall sync.virtualStall
 func virtualStall() {
 	v := &virtual
-	if virtualMayStall(v.locksPaid) {
+	if virtualMayStall() {
+		var nanos int64
 		var caller [1]uintptr
 		callers(2, caller[:])
 		call := caller[0] - 1 // a return address may belong to the next line
 		_, line := funcline1(findfunc(call), call, false)
 		if chance := virtualMix(v.seed + uint64(line)); chance%2 == 0 {
-			virtualSleep(chance, virtualLockStall, &v.locksPaid)
+			nanos = virtualDrawStall(chance, virtualLockStall, &v.locksPaid)
 		}
+		virtualSleep(nanos)
 	}
 	if virtualTrace.isOn {
 		virtualTraceNote(virtualEventLock, getg(), 0, "")
@@ -331,7 +335,7 @@ func virtualStall() {
 }
 
 // virtualWrite is called while a goroutine writes to the map whose hash has this seed. If a lock guards the map, others
-// wait during a stall. A map that is written at one moment only, such as a message, has no stalls.
+// wait during a stall. The seed draws no stall for a map that is written at one moment only, such as a message.
 //
 //go:linkname virtualWrite internal/runtime/maps.virtualWrite
 func virtualWrite(seed uintptr) {
@@ -340,8 +344,12 @@ func virtualWrite(seed uintptr) {
 		return
 	}
 	before := &v.maps[seed%virtualMaps]
-	if before.seed == seed && before.moment != v.last && virtualMayStall(v.mapsPaid) {
-		virtualSleep(virtualMix(v.seed+uint64(v.last)), virtualMapStall, &v.mapsPaid)
+	if virtualMayStall() {
+		var nanos int64
+		if before.seed == seed && before.moment != v.last {
+			nanos = virtualDrawStall(virtualMix(v.seed+uint64(v.last)), virtualMapStall, &v.mapsPaid)
+		}
+		virtualSleep(nanos)
 	}
 	before.seed, before.moment = seed, v.last
 }
@@ -349,22 +357,37 @@ func virtualWrite(seed uintptr) {
 // VirtualStallAtLine is called at each line that --stall-at names, and other programs do not contain it. Such a line is
 // known to race, so it stalls with every seed, and as long as a write to a map.
 func VirtualStallAtLine() {
-	if v := &virtual; virtualMayStall(v.linesPaid) {
-		virtualSleep(virtualMix(v.seed+uint64(v.last)), virtualMapStall, &v.linesPaid)
+	if v := &virtual; virtualMayStall() {
+		virtualSleep(virtualDrawStall(virtualMix(v.seed+uint64(v.last)), virtualMapStall, &v.linesPaid))
 	}
 }
 
-func virtualMayStall(paid int64) bool {
+func virtualMayStall() bool {
 	v := &virtual
-	return v.stalls && v.hasRead && !v.isAsking && getg().m.locks == 0 && paid <= v.now+virtualStallBurst
+	return v.stalls && v.hasRead && !v.isAsking && getg().m.locks == 0
 }
 
-func virtualSleep(chance, longest uint64, paid *int64) {
+// virtualDrawStall returns the length of a stall, or 0 if the stalls of its kind have used up their share of the time.
+func virtualDrawStall(chance, longest uint64, paid *int64) int64 {
 	v := &virtual
+	if *paid > v.now+virtualStallBurst {
+		return 0
+	}
 	v.stalled++
 	nanos := int64(virtualMix(chance+v.stalled) % longest)
 	*paid = max(*paid, v.now) + virtualStallShare*nanos
+	return nanos
+}
+
+// virtualSleep is called at each step at which a goroutine may stall, with the length that the seed has drawn, or 0.
+func virtualSleep(nanos int64) {
+	if virtual.isDirected || virtualTrace.isOn && nanos > 0 {
+		nanos = virtualTraceStall(nanos)
+	}
 	timeSleep(nanos)
+	if virtualTrace.isOn && nanos > 0 {
+		virtualTraceNote(virtualEventResume, getg(), 0, "")
+	}
 }
 
 // virtualMix makes unlike numbers of similar ones.

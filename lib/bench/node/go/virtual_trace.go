@@ -50,6 +50,8 @@ const (
 	virtualEventEnd
 	virtualEventSleep
 	virtualEventLine
+	virtualEventStall
+	virtualEventResume
 )
 
 // An event is followed by the addresses of its stack, and by its text.
@@ -180,6 +182,18 @@ func virtualTraceWake(waiter *sudog) {
 		virtualTraceNote(virtualEventWake, getg(), 0, "")
 	}
 	releaseSudog(waiter)
+}
+
+// virtualTraceStall reports the stall that the seed has drawn, and returns the length that the simulator has chosen.
+//
+//go:nosplit
+func virtualTraceStall(drawn int64) (chosen int64) {
+	virtualTraceNote(virtualEventStall, getg(), uintptr(drawn), "")
+	systemstack(func() {
+		for read(0, noescape(unsafe.Pointer(&chosen)), int32(unsafe.Sizeof(chosen))) == -4 /* EINTR */ {
+		}
+	})
+	return chosen
 }
 
 // virtualTraceSignal stands in for tracebacktrap, which prints the stack that a signal has interrupted. If a function

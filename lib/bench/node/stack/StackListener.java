@@ -12,6 +12,29 @@ import bench.history.Cause;
  */
 public interface StackListener {
 
+    /** Ignores all reports. */
+    StackListener NONE =
+            new StackListener() {
+                @Override
+                public void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin) {}
+
+                @Override
+                public void threadsAtEnd(List<ThreadState> threads) {}
+
+                @Override
+                public LineListener lines() {
+                    return LineListener.NONE;
+                }
+
+                @Override
+                public Cause cause() {
+                    return Cause.UNKNOWN;
+                }
+
+                @Override
+                public void stalled(Stall stall) {}
+            };
+
     /**
      * Reports a write to stdout, at any time before the node is killed. The bytes may be part of a line, or several
      * lines. A line gets the stacks of the write that starts it.
@@ -43,6 +66,6 @@ public interface StackListener {
     /** Returns the message or timer that has woken the node for what it is doing now. */
     Cause cause();
 
-    /** Reports a stall, some time after it has ended. */
+    /** Reports the stall of a goroutine, when that goroutine goes on, or else when the node ends. */
     void stalled(Stall stall);
 }

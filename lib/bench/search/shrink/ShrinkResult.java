@@ -19,6 +19,11 @@ public record ShrinkResult(TestOptions before, TestOptions after, int retries, i
         return countOperations(after) - retries;
     }
 
+    /** Returns the combined result of this search and of a later one, which has started from this result. */
+    public ShrinkResult followedBy(ShrinkResult later) {
+        return new ShrinkResult(before, later.after, later.retries, runs + later.runs);
+    }
+
     /**
      * Returns the size of a scenario as the user is shown it. Final reads count. A longer final phase, such as Kafka's,
      * does not, because it follows from the other operations.

@@ -4,24 +4,18 @@ import module java.base;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
-import bench.engine.sim.NodeRuntime;
-import bench.engine.sim.Player;
-import bench.engine.sim.ProcessFallback;
-import bench.node.NodeFactory;
-import bench.node.threads.ThreadedProgram;
 import bench.node.threads.stall.ExactStall;
-import bench.node.threads.stall.StallPlaces;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.search.RecordedRun;
 import bench.search.why.RaceDiagnosis;
 
 /**
- * Finds the few thread stalls that a Java program's race condition needs. A <i>stall</i> is a short pause that the
- * simulator forces on a thread, so that other threads overtake it. A stressed run has many of them. Without the
- * unnecessary ones, its trace shows the race and little else.
+ * Finds the few stalls that a race condition needs. A <i>stall</i> is a short pause that the simulator forces on a Java
+ * thread or a goroutine, so that others overtake it. A stressed run has many of them. Without the unnecessary ones, its
+ * trace shows the race and little else.
  *
- * <p>The result names stalls by their source lines, which any edit moves. So it is shown to the user, but not stored as
+ * <p>The result names stalls by their source lines, which any edit moves. So it is shown to the user, but not remembered as
  * a regression test.
  */
 public final class StallRemover {
@@ -46,59 +40,42 @@ public final class StallRemover {
     /** The fewest stalls with which the run has failed. At first, these are all stalls of the original run. */
     private List<ExactStall> stalls;
 
+    /** The run that has failed with exactly these stalls. Empty until one has. */
+    private Optional<RecordedRun> failingRun = Optional.empty();
+
     private double spentMillis;
 
     /**
-     * Returns the failing test with a {@code --stall-at} for each stall that it needs. Returns the test unchanged if
-     * its failure is no race between Java's threads, or if no short list of stalls reproduces the failure.
+     * Returns a failing run of the test with a {@code --stall-at} for each stall that it needs. Returns empty if the
+     * failure needs no stall, or if no short list of stalls reproduces it.
      *
      * @param isOutOfTime whether the user's time limit for shrinking is over
      */
-    public static TestOptions withFewStalls(SimEngine engine, Request request, BooleanSupplier isOutOfTime) {
-        TestOptions original = request.options();
-        if (isOutOfTime.getAsBoolean()) {
-            return original;
-        }
-        if (!(engine.chooseRuntime(request) instanceof NodeRuntime.ThreadedJvm jvm) || !original.stallAt().isEmpty()) {
-            return original;
+    public static Optional<RecordedRun> withFewStalls(SimEngine engine, Request request, BooleanSupplier isOutOfTime) {
+        if (isOutOfTime.getAsBoolean() || !request.options().stallAt().isEmpty()) {
+            return Optional.empty();
         }
         boolean isRace = RaceDiagnosis.diagnose(engine, request).isPresent(); // runs the test without stalls
-        if (!isRace) {
-            return original;
-        }
-
-        CostModel costs = CostModel.of(engine, request);
-        Recording recording = replayAndRecordStalls(engine, original, jvm.program());
-        return new StallRemover(engine, request, costs, recording, isOutOfTime).minimize();
+        return isRace ? new StallRemover(engine, request, isOutOfTime).minimize() : Optional.empty();
     }
 
-    /** A failing run, with all stalls that the simulator has injected into it. */
-    private record Recording(RecordedRun run, List<ExactStall> stalls) {}
-
-    private static Recording replayAndRecordStalls(SimEngine engine, TestOptions test, ThreadedProgram program) {
-        List<ExactStall> stalls = new ArrayList<>();
-        NodeFactory nodes = program.withStallStrategy(StallPlaces.watched(stalls::add));
-        Duration timeout = engine.context().stuckTimeout();
-        Optional<ProcessFallback> noFallback = Optional.empty();
-        Player player = new Player(nodes, timeout, engine.invariants(), noFallback, engine.longTurns());
-        return new Recording(RecordedRun.of(test, player), stalls);
-    }
-
-    private StallRemover(
-            SimEngine engine, Request request, CostModel costs, Recording original, BooleanSupplier isOutOfTime) {
+    /** Repeats the failing test, and records all stalls that the simulator injects into it. */
+    private StallRemover(SimEngine engine, Request request, BooleanSupplier isOutOfTime) {
         this.engine = engine;
         this.request = request;
-        this.costs = costs;
+        this.costs = CostModel.of(engine, request);
         this.isOutOfTime = isOutOfTime;
-        this.originalRun = original.run();
-        this.stalls = original.stalls();
+
+        List<ExactStall> recorded = new ArrayList<>();
+        this.originalRun = RecordedRun.of(request.options(), engine.playerWatchingStalls(request, recorded::add));
+        this.stalls = recorded;
     }
 
     /** Removes stalls until each one is needed, and then tries to replace those with a single long stall. */
-    private TestOptions minimize() {
+    private Optional<RecordedRun> minimize() {
         boolean failsWithRecordedStalls = tryStalls(stalls);
         if (!failsWithRecordedStalls) {
-            return request.options();
+            return Optional.empty();
         }
 
         int countBefore;
@@ -108,9 +85,12 @@ public final class StallRemover {
         } while (stalls.size() < countBefore);
 
         for (ExactStall stall : stalls.reversed()) {
-            trySingleLongStall(stall.step());
+            boolean isEnough = trySingleLongStall(stall.step());
+            if (isEnough) {
+                break;
+            }
         }
-        return stalls.size() <= MAX_STALLS ? testWith(stalls) : request.options();
+        return stalls.size() <= MAX_STALLS ? failingRun : Optional.empty();
     }
 
     private boolean tryRemove(List<ExactStall> group) {
@@ -119,19 +99,22 @@ public final class StallRemover {
     }
 
     /**
-     * Tries to replace all stalls with one long stall at this step. The steps on a line are numbered across all
-     * threads. Without the other stalls, the thread may reach the line earlier: it was the fifth to get there, and is
-     * now the third. So lower numbers are tried, too.
+     * Tries to replace all stalls with one long stall on the line of this step, and returns whether that has worked.
+     *
+     * <p>The steps on a line are numbered across all threads, and lower numbers are tried first. Without the other
+     * stalls, the thread may reach the line earlier: it was the fifth to get there, and is now the third. Besides, a
+     * stall at the fifth step needs the operations that make the first four.
      */
-    private void trySingleLongStall(ExactStall.Step step) {
+    private boolean trySingleLongStall(ExactStall.Step step) {
         int lowestNumber = Math.max(1, step.number() - STEP_NUMBERS_TO_TRY + 1);
-        for (int number = step.number(); number >= lowestNumber; number--) {
-            if (stalls.size() <= 1 || isOver()) {
-                return;
-            }
+        for (int number = lowestNumber; number <= step.number() && !isOver(); number++) {
             ExactStall.Step shifted = new ExactStall.Step(step.line(), step.node(), number);
-            tryStalls(List.of(new ExactStall(shifted, LONG_STALL_NANOS)));
+            boolean fails = tryStalls(List.of(new ExactStall(shifted, LONG_STALL_NANOS)));
+            if (fails) {
+                return true;
+            }
         }
+        return false;
     }
 
     /** Runs the test with exactly these stalls. If it fails like the original run, adopts them and returns true. */
@@ -147,6 +130,7 @@ public final class StallRemover {
                 originalRun.result().failsLike(run.result()) && Symptoms.of(originalRun).areKeptBy(Symptoms.of(run));
         if (showsSameBug) {
             stalls = candidateStalls;
+            failingRun = Optional.of(run);
         }
         return showsSameBug;
     }

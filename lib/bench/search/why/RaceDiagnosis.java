@@ -40,8 +40,7 @@ public final class RaceDiagnosis {
             return Optional.empty();
         }
 
-        List<String> lines = options.stallAt().stream().map(ExactStall::lineOf).distinct().toList();
-        if (isGo && !lines.isEmpty()) {
+        if (isGo && !ExactStall.plainLines(options.stallAt()).isEmpty()) {
             return Optional.empty(); // goroutines stall at given lines for a data race, which has a report of its own
         }
 
@@ -49,6 +48,7 @@ public final class RaceDiagnosis {
         if (!withoutStalls.asVariant().reason().isValid()) {
             return Optional.empty();
         }
+        List<String> lines = options.stallAt().stream().map(ExactStall::lineOf).distinct().toList();
         return Optional.of(new Race(isGo ? "goroutines" : "threads", lines));
     }
 }

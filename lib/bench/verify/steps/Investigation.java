@@ -60,7 +60,7 @@ public final class Investigation {
         RunResult replay(TestOptions options) throws IOException, InterruptedException;
     }
 
-    /** The result of shrinking. The components are those of a {@link Counterexample}. */
+    /** The result of shrinking, with the stalls that the seed draws. See {@link Counterexample}. */
     private record Smallest(Optional<ShrinkResult> shrunk, boolean mayBeSmaller, boolean isOutOfTime) {
         static final Smallest NOT_SHRUNK = new Smallest(Optional.empty(), false, false);
     }
@@ -146,11 +146,11 @@ public final class Investigation {
         Optional<Deadline> usersLimit = spec.shrinkTime().map(Deadline::in);
         BooleanSupplier isOutOfTime = () -> usersLimit.isPresent() && usersLimit.get().hasPassed();
         Smallest smallest = shrinks ? shrink(failed, isOutOfTime) : Smallest.NOT_SHRUNK;
+        Optional<ShrinkResult> shown = smallest.shrunk.map(shrunk -> withFewStalls(shrunk, isOutOfTime));
 
         RunResult replay;
-        if (smallest.shrunk.isPresent()) {
-            Engine.Request small = runs.requestWith(smallest.shrunk.get().after());
-            replay = replayer.replay(StallRemover.withFewStalls(runs.engines.sim(), small, isOutOfTime));
+        if (shown.isPresent()) {
+            replay = replayer.replay(shown.get().after());
         } else if (original.store().isPresent()) {
             runs.reporter.awaitHtmlReports(); // the original's report is about to be replaced
             replay = original;
@@ -164,7 +164,8 @@ public final class Investigation {
         RunReport report = runs.reporter.explainer.explainShrunk(original, replay).storeResults();
         return new Counterexample(
                 original,
-                smallest.shrunk,
+                shown,
+                smallest.shrunk.map(ShrinkResult::after),
                 smallest.mayBeSmaller,
                 smallest.isOutOfTime,
                 report,
@@ -198,6 +199,26 @@ public final class Investigation {
         }
         runs.listener.on(new TestEvent.Idle());
         return new Smallest(shrunk, mayBeSmaller, wasOutOfTime);
+    }
+
+    /**
+     * Reduces a race to the few stalls that it needs, and then shrinks it once more. While the seed draws the stalls,
+     * each operation that is left out changes them, so that unrelated operations seem to be needed.
+     */
+    private ShrinkResult withFewStalls(ShrinkResult shrunk, BooleanSupplier isOutOfTime) {
+        Engine.Request request = runs.requestWith(shrunk.after());
+        Optional<RecordedRun> race = StallRemover.withFewStalls(runs.engines.sim(), request, isOutOfTime);
+        if (race.isEmpty()) {
+            return shrunk;
+        }
+
+        TestOptions scenario = race.get().test();
+        CostModel costs = CostModel.of(runs.engines.sim(), request);
+        CounterexampleSearch.Listener noProgress = (_, _) -> {};
+        CounterexampleSearch search =
+                CounterexampleSearch.withWork(race.get(), runs.player(scenario), noProgress, costs, isOutOfTime);
+        ShrinkResult unchanged = new ShrinkResult(scenario, scenario, shrunk.retries(), /* runs= */ 0);
+        return shrunk.followedBy(search.shrink().map(search::withSmallNumbers).orElse(unchanged));
     }
 
     /**

@@ -44,11 +44,11 @@ record RememberedRuns(TestRuns runs) {
 
     /** Adds the shrunk scenario, if there is one, to the saved run from which it was made. */
     void saveScenario(Counterexample counterexample) {
-        if (counterexample.shrunk().isEmpty()) {
+        if (counterexample.toRemember().isEmpty()) {
             return;
         }
         TestOptions original = counterexample.original().test();
-        TestOptions scenario = counterexample.shrunk().get().after();
+        TestOptions scenario = counterexample.toRemember().get();
         changeMemory(Code.NOT_REMEMBERED, memory -> memory.saveScenario(original, scenario, runs.plan.spec().args()));
     }
 

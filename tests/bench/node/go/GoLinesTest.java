@@ -206,7 +206,9 @@ class GoLinesTest {
     }
 
     @Test
-    void aRunWithStallsListsWholeFunctions() throws IOException {
-        assertOnlyFunctions(listing(MODULE, "--stress --seed 1"));
+    void aRunWithStallsListsTheExecutedLines() throws IOException {
+        Map<String, String> listing = listing(MODULE, "--stress --seed 1");
+        EXECUTED.forEach((line, steps) -> assertEquals(steps.isEmpty(), listing.get(line).isEmpty(), line));
+        assertEquals(EXECUTED.keySet(), listing.keySet());
     }
 }

@@ -116,7 +116,7 @@ class GoTraceTest implements StackListener {
     }
 
     private static GoRuntimeProcess start(LaunchSpec program, String task, NodeContext context) throws Exception {
-        GoRuntimeProcess process = new GoRuntimeProcess(context, program, 0);
+        GoRuntimeProcess process = new GoRuntimeProcess(context, program, Optional.empty(), 0);
         process.listen();
         process.stdin().write((task + "\n").getBytes(StandardCharsets.UTF_8));
         process.answer(0, 1);

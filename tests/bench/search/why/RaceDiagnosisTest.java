@@ -84,6 +84,22 @@ class RaceDiagnosisTest {
     }
 
     @Test
+    void aShrunkRaceHasOneStallAndOnlyTheOperationsThatItNeeds() {
+        String out = test(RACY, KAFKA, "--stress", "--shrink").out();
+
+        List<String> stalls = out.lines().filter(line -> line.contains("goroutine is stalled")).toList();
+        assertEquals(1, stalls.size(), out);
+        assertTrue(out.matches("(?s).*Stalls at kafka_appends_in_two_steps.go:(35|54) trigger the failure.*"), out);
+        assertTrue(out.matches("(?s).*operations \\d+ to 2, .*"), out);
+        assertFalse(out.contains("other lines may have run") || out.contains("a timer"), out);
+
+        String replay = out.lines().filter(line -> line.startsWith("Replay")).findFirst().orElseThrow();
+        String[] command = ShellWords.split(replay).stream().skip(2).toArray(String[]::new);
+        String again = MaelstromCommand.run(WORKPLACE.folder(), command).out();
+        assertTrue(again.contains(stalls.getFirst()), again);
+    }
+
+    @Test
     void aMapWithoutALockEndsTheProgramOnlyUnderStress() {
         Shell.Result calm = test(UNLOCKED, BROADCAST);
         assertEquals(0, calm.status(), calm::out);

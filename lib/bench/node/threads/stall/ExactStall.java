@@ -3,7 +3,7 @@ package bench.node.threads.stall;
 import module java.base;
 
 /**
- * One stall of a thread, identified so exactly that it can be repeated without the other stalls of its run.
+ * One stall of a thread or a goroutine, identified so exactly that it can be repeated without the other stalls of its run.
  *
  * <p>Its text form is a value of {@code --stall-at}. For example, {@code Node.java:12@n0/3+2.5ms} means: stall for
  * 2.5 ms before the third step that node n0 makes on line 12 of {@code Node.java}.
@@ -40,6 +40,18 @@ public record ExactStall(Step step, long nanos) {
         Step step = new Step(match.group("line"), match.group("node"), Integer.parseInt(match.group("number")));
         long nanos = new BigDecimal(match.group("millis")).movePointRight(MILLIS_TO_NANOS_DIGITS).longValue();
         return Optional.of(new ExactStall(step, nanos));
+    }
+
+    /** Returns the lengths of the exact stalls among these values of {@code --stall-at}. */
+    public static Map<Step, Long> nanosByStep(List<String> values) {
+        return values.stream()
+                .flatMap(value -> parse(value).stream())
+                .collect(Collectors.toMap(ExactStall::step, ExactStall::nanos, Math::max));
+    }
+
+    /** Returns those values of {@code --stall-at} that are plain lines, and not exact stalls. */
+    public static List<String> plainLines(List<String> values) {
+        return values.stream().filter(value -> parse(value).isEmpty()).toList();
     }
 
     /** Returns the source line in a value of {@code --stall-at}, which is either an exact stall or a plain line. */

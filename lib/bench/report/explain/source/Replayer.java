@@ -15,7 +15,9 @@ import bench.node.NodeFactory;
 import bench.node.external.ExternalSimNode;
 import bench.node.go.CoverageBuild;
 import bench.node.go.GoParser;
+import bench.node.go.StallDirector;
 import bench.node.preload.hook.StackHook;
+import bench.node.threads.stall.ExactStall;
 import bench.program.Cache;
 import bench.run.TestOptions;
 
@@ -89,8 +91,8 @@ record Replayer(SimEngine engine, Request request) {
     }
 
     /**
-     * Returns the nodes of a coverage build, if this is a short run of a Go program without stalls. Another build may
-     * well change a long run, or one with stalls. For example, a coverage build lacks the stalls of --stall-at.
+     * Returns the nodes of a coverage build, if this is a short run of a Go program. Another build may well change a
+     * long run. It also lacks the code that stalls on the plain lines of {@code --stall-at}.
      */
     private Optional<NodeFactory> buildGoWithCoverage() throws IOException {
         if (!(engine.chooseRuntime(request) instanceof PatchedGo go)) {
@@ -98,11 +100,13 @@ record Replayer(SimEngine engine, Request request) {
         }
         TestOptions options = request.options();
         boolean isShort = options.hasPlan() || options.isQuietRun();
-        if (!isShort || options.rules().stress().stallsThreads()) {
+        if (!isShort || !ExactStall.plainLines(options.stallAt()).isEmpty()) {
             return Optional.empty();
         }
         CoverageBuild build = new CoverageBuild(engine.context(), cache(), go.source());
-        return build.build(options.losesPower()).map(program -> ExternalSimNode.patchedGo(go.launch().of(program)));
+        Optional<StallDirector> director = StallDirector.of(options.stallAt());
+        return build.build(options.losesPower())
+                .map(program -> ExternalSimNode.patchedGo(go.launch().of(program), director));
     }
 
     /** Replays the build that made the run. A process with the preloaded library gets a hook that reports stacks. */

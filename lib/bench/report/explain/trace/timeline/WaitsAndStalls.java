@@ -78,7 +78,7 @@ record WaitsAndStalls(List<Turn> turns, List<Stall> stallsOfGoroutines, TurnPlac
             ThreadStall.following(turns, i).ifPresent(stalls::add);
         }
 
-        boolean isShrunk = stalls.size() <= MAX_STALLS_OF_SHRUNK_RUN;
+        boolean isShrunk = stallsOfGoroutines.size() <= MAX_STALLS_OF_SHRUNK_RUN;
         Map<Turn, Stall> chosen = new IdentityHashMap<>();
         for (ThreadStall stall : stalls) {
             if ((isShrunk && stall.letsAnotherThreadRun()) || stall.mayCauseRace(dispatchLines)) {
@@ -88,8 +88,12 @@ record WaitsAndStalls(List<Turn> turns, List<Stall> stallsOfGoroutines, TurnPlac
         return chosen;
     }
 
-    /** Returns the stalls of goroutines in the user's code during which their node has taken a turn. */
+    /**
+     * Returns the stalls of goroutines in the user's code. Of many, it returns only those during which their node has
+     * taken a turn.
+     */
     private List<Stall> goroutineStalls() {
+        boolean isShrunk = stallsOfGoroutines.size() <= MAX_STALLS_OF_SHRUNK_RUN;
         Map<String, NavigableSet<Long>> turnTimesByNode = new HashMap<>();
         for (Turn turn : turns) {
             turnTimesByNode.computeIfAbsent(turn.node(), _ -> new TreeSet<>()).add(turn.nanos());
@@ -101,7 +105,7 @@ record WaitsAndStalls(List<Turn> turns, List<Stall> stallsOfGoroutines, TurnPlac
                 continue;
             }
             Long nextTurnNanos = turnTimesByNode.get(stall.node()).higher(stall.beginNanos());
-            if (nextTurnNanos != null && nextTurnNanos < stall.endNanos()) {
+            if (isShrunk || (nextTurnNanos != null && nextTurnNanos < stall.endNanos())) {
                 chosen.add(stall);
             }
         }
