@@ -58,7 +58,8 @@ final class ForgottenKeyChecker {
         List<Op> operations = List.of(first.witness, first.miss);
         Violation.Proof proof = clients -> List.of(first.describe(clients));
         Violation.Others otherKeys = Violation.Others.after(List.copyOf(disappearances.keySet()), "key");
-        return Optional.of(new Violation("forgotten-key", List.of(first.key), operations, proof, otherKeys));
+        Violation forgotten = new Violation("forgotten-key", List.of(first.key), operations, proof, otherKeys);
+        return Optional.of(forgotten.missing(MissedWrite.inProof(history, RegisterCall::accesses, operations)));
     }
 
     private void add(Op op) {

@@ -27,7 +27,12 @@ public record KeyAccess(Object key, Object value, boolean isWrite) {
 
     /** Returns the single access of an operation that adds its value to a set or a counter. */
     public static List<KeyAccess> ofWrite(Op op) {
-        return List.of(new KeyAccess(ONLY_KEY, op.value(), /* isWrite= */ true));
+        return List.of(ofElement(op.value()));
+    }
+
+    /** Returns the addition of an element to a set. */
+    public static KeyAccess ofElement(Object element) {
+        return new KeyAccess(ONLY_KEY, element, /* isWrite= */ true);
     }
 
     /** Returns the single access of an operation that reads a set or a counter. */

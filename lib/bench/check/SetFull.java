@@ -95,7 +95,8 @@ public record SetFull(String add) implements Checker {
                         "%s began a read that misses it%s.".formatted(clients.at(element.lastAbsent),
                                 element.lastPresent == null ? ", and so does every other read"
                                         : ", later than any read that has it")),
-                Violation.Others.after(lost.stream().map(each -> each.value).toList(), "value"));
+                Violation.Others.after(lost.stream().map(each -> each.value).toList(), "value"))
+                .missing(MissedWrite.ofElement(history, element.value, element.lastAbsent));
     }
 
     /** All elements in their order, each with its life. One that is added again starts over. */

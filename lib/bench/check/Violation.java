@@ -19,9 +19,11 @@ import bench.history.format.Json;
  * @param showsAtEnd whether it needs the state in which the run ends, so that a trace goes on after the operations
  * @param premises   further operations without which the checker would not report it. Shrinking begins with them, too
  * @param moment     for an invariant, from when on it did not hold
+ * @param missedWrite the write that somebody should have seen, if the violation comes down to that
  */
 public record Violation(String anomaly, List<Object> values, List<Op> operations, Proof proof, Others others,
-                        boolean showsAtEnd, List<Op> premises, Optional<Moment> moment) {
+                        boolean showsAtEnd, List<Op> premises, Optional<Moment> moment,
+                        Optional<MissedWrite> missedWrite) {
 
     /** The anomaly of a history in which no transaction depends on another. Right nodes show it in short runs, too. */
     public static final String NOTHING_TO_JUDGE = "empty-transaction-graph";
@@ -116,20 +118,26 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
     }
 
     public Violation(String anomaly, List<Object> values, List<Op> operations, Proof proof, Others others) {
-        this(anomaly, values, operations, proof, others, false, List.of(), Optional.empty());
+        this(anomaly, values, operations, proof, others, false, List.of(), Optional.empty(), Optional.empty());
     }
 
     /** Marks a violation that only the final state of its run proves. */
     public Violation atEnd() {
-        return new Violation(anomaly, values, operations, proof, others, true, premises, moment);
+        return new Violation(anomaly, values, operations, proof, others, true, premises, moment, missedWrite);
     }
 
     public Violation withPremises(List<Op> needed) {
-        return new Violation(anomaly, values, operations, proof, others, showsAtEnd, needed, moment);
+        return new Violation(anomaly, values, operations, proof, others, showsAtEnd, needed, moment, missedWrite);
     }
 
     public Violation at(Moment when) {
-        return new Violation(anomaly, values, operations, proof, others, showsAtEnd, premises, Optional.of(when));
+        return new Violation(anomaly, values, operations, proof, others, showsAtEnd, premises, Optional.of(when),
+                missedWrite);
+    }
+
+    /** Names the write that was missed, if the checker has found one. */
+    public Violation missing(Optional<MissedWrite> write) {
+        return new Violation(anomaly, values, operations, proof, others, showsAtEnd, premises, moment, write);
     }
 
     /** The numbers of the messages among its values. */

@@ -2,6 +2,7 @@ package bench.workload;
 
 import module java.base;
 import bench.check.KeyAccess;
+import bench.check.MissedWrite;
 import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.Violation;
@@ -188,7 +189,18 @@ public final class ReplicaAudit {
             writers.stream().limit(MOST_WRITERS).forEach(op -> lines.add("%s wrote %s.".formatted(clients.at(op),
                     values.values().stream().filter(value -> writes(op, key, value)).findFirst().orElseThrow())));
             return lines;
-        }, Violation.Others.after(divergentKeys, "key")).atEnd();
+        }, Violation.Others.after(divergentKeys, "key")).atEnd().missing(missedWrite(key, values, writers));
+    }
+
+    /** Returns the write that some node lacks. If the nodes hold several writes, it is unknown which should win. */
+    private Optional<MissedWrite> missedWrite(Object key, Map<String, JsonNode> values, List<Op> writers) {
+        List<JsonNode> held = values.values().stream().filter(value -> !value.isNull()).distinct().toList();
+        if (held.size() != 1 || writers.size() != 1) {
+            return Optional.empty();
+        }
+        String lacking = values.keySet().stream().filter(node -> values.get(node).isNull()).findFirst().orElseThrow();
+        KeyAccess write = new KeyAccess(key, Json.read(held.getFirst()), /* isWrite= */ true);
+        return Optional.of(new MissedWrite(writers.getFirst(), write, new MissedWrite.Replica(lacking)));
     }
 
     private boolean writes(Op txn, Object key, JsonNode value) {

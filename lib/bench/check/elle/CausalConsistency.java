@@ -58,7 +58,7 @@ public record CausalConsistency(Predicate<String> forbidden) implements Checker 
     @Override
     public Verdict check(History history) {
         List<Txn> txns = Txn.of(history);
-        Findings findings = new Findings();
+        Findings findings = new Findings(history);
         WriteReads reads = new WriteReads(txns, findings);
         if (reads.flaw != null) {
             return Verdict.unknown(Keyword.map("error", reads.flaw), reads.flaw);

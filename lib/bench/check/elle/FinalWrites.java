@@ -59,7 +59,7 @@ public final class FinalWrites implements Cycles.Versions {
         boolean forbidsG1c = ConsistencyModels.forbidden(models).contains("G1c");
         FinalWrites finalWrites = new FinalWrites(txns, finalValues, forbidsG1c);
 
-        Findings findings = new Findings();
+        Findings findings = new Findings(history);
         List<String> noModels = List.of(); // so that the search adds no edges for process order or real time
         new Cycles(noModels, history, txns, finalWrites, findings).find();
 

@@ -2,10 +2,12 @@ package bench.check.elle;
 
 import module java.base;
 import bench.check.Anomaly;
+import bench.check.MissedWrite;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.elle.CycleSearch.Level;
+import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
 
@@ -34,8 +36,13 @@ final class Findings {
         }
     }
 
+    private final History history;
     private final Map<String, List<Example>> examples = new TreeMap<>();
     private final Map<String, Integer> counts = new TreeMap<>();
+
+    Findings(History history) {
+        this.history = history;
+    }
 
     /** Notes one case. Its explanation is computed only if the case is among the first. */
     void add(String anomaly, Supplier<Example> example) {
@@ -99,7 +106,8 @@ final class Findings {
                         + forbiddenBy(anomaly, models);
                 lines.addFirst(claim + (clients.areTraced() ? "." : ": " + lines.removeFirst()));
                 return lines;
-            }, new Violation.Others(counts.get(anomaly) - 1, "case of " + anomaly, List.of()));
+            }, new Violation.Others(counts.get(anomaly) - 1, "case of " + anomaly, List.of()))
+                    .missing(MissedWrite.inProof(history, Mop::accesses, first.operations()));
         }).toList();
     }
 

@@ -25,7 +25,7 @@ public record ListAppend(List<String> models) implements Checker {
     public Verdict check(History history) {
         List<Txn> txns = Txn.of(history);
         Lists lists = new Lists(txns);
-        Findings findings = new Findings();
+        Findings findings = new Findings(history);
         ListAnomalies anomalies = new ListAnomalies(txns, lists, findings, new TxnAnomalies.Writers(txns));
         String flaw = anomalies.flaw();
         if (flaw != null) {

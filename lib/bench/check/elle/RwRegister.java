@@ -35,7 +35,7 @@ public record RwRegister(List<String> models) implements Checker {
         if (flaw != null) {
             return Verdict.unknown(Keyword.map("error", flaw), flaw);
         }
-        Findings findings = new Findings();
+        Findings findings = new Findings(history);
         findAnomalies(txns, findings);
         registers.findCyclicVersions(findings);
         if (!passesWithoutAntiDependencies(txns, registers, findings)) {

@@ -4,6 +4,7 @@ import static bench.check.kafka.KafkaChecker.Case.name;
 
 import module java.base;
 import bench.check.Checker;
+import bench.check.MissedWrite;
 import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.Violation;
@@ -45,7 +46,7 @@ public final class KafkaChecker implements Checker {
                         LogChecker.tooEarly(evidence), new OffsetOrderChecker(evidence).anomalies())
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(Case::type))
-                .forEach((type, cases) -> findings.put(type, finding(cases)));
+                .forEach((type, cases) -> findings.put(type, finding(history, cases)));
         SortedMap<String, SequencedSet<Object>> unseen = LogChecker.unseen(evidence);
         if (!unseen.isEmpty()) {
             findings.put("unseen", finding(evidence, unseen));
@@ -101,12 +102,12 @@ public final class KafkaChecker implements Checker {
                                 message.offset())).orElse(". A poll_ok has pairs [offset, message]"));
     }
 
-    private static Finding finding(List<Case> cases) {
+    private static Finding finding(History history, List<Case> cases) {
         List<Case> worst = cases.stream()
                 .sorted(Comparator.comparingLong(Case::severity).reversed()).limit(SHOWN).toList();
         return new Finding(Keyword.map("count", cases.size(),
                 "errs", worst.stream().map(each -> each.details().get()).toList()),
-                worst.getFirst().violation(cases.size()));
+                worst.getFirst().violation(history, cases.size()));
     }
 
     private static Finding finding(Evidence evidence, SortedMap<String, SequencedSet<Object>> unseen) {
@@ -125,7 +126,8 @@ public final class KafkaChecker implements Checker {
                 new Violation("unseen", List.of(key, value), List.of(sender),
                         clients -> List.of("Key %s, unseen: no poll ever returned %s, which was in %s.".formatted(
                                 Json.write(key), Case.message(value), name(clients, sender))),
-                        new Violation.Others(others, "message", List.of())));
+                        new Violation.Others(others, "message", List.of()))
+                        .missing(Optional.of(MissedWrite.neverRead(sender, key, value))));
     }
 
     /** Whether no operation is known to follow another, which would leave Elle with an empty graph. */
@@ -201,10 +203,11 @@ public final class KafkaChecker implements Checker {
             return "message " + Json.write(value);
         }
 
-        Violation violation(int cases) {
+        Violation violation(History history, int cases) {
             return new Violation(type, List.of(key), operations, clients -> List.of("Key %s: %s (%s).".formatted(
                     Json.write(key), claim.apply(clients), type)),
-                    new Violation.Others(cases - 1, "case of " + type, List.of()));
+                    new Violation.Others(cases - 1, "case of " + type, List.of()))
+                    .missing(MissedWrite.inProof(history, OpRecords::accesses, operations));
         }
     }
 }

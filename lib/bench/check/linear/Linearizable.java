@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Checker;
+import bench.check.MissedWrite;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
@@ -81,7 +82,8 @@ public record Linearizable(long budget) implements Checker {
                 .thenComparing(op -> history.invocationOf(op).index());
         List<Op> proof = Stream.concat(why.writes(), ends.stream()).distinct().sorted(order).toList();
         return new Violation("not-linearizable", List.of(keys.getFirst()), proof, clients ->
-                lines(clients, history, keys.getFirst(), proof, why), Violation.Others.after(keys, "key"));
+                lines(clients, history, keys.getFirst(), proof, why), Violation.Others.after(keys, "key"))
+                .missing(MissedWrite.inProof(history, RegisterCall::accesses, proof));
     }
 
     private static List<String> lines(Clients clients, History history, Object key, List<Op> proof, Contradiction why) {

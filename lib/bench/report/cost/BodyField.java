@@ -82,6 +82,11 @@ final class BodyField {
         return looksLikeVersionVector;
     }
 
+    /** Whether this is an item of a list, as opposed to a field with a name of its own. */
+    boolean isInList() {
+        return path.endsWith("[]");
+    }
+
     boolean isRefuted() {
         return isRefuted;
     }

@@ -1,7 +1,7 @@
 package bench.report.cost;
 
 import module java.base;
-import bench.report.cost.TrackedValue.Carrier;
+import bench.report.index.LinkedMessage;
 
 /**
  * The values of a set that a node has got between one start and the next, and how each arrived. A node that is killed
@@ -15,7 +15,7 @@ final class Incarnation {
      * @param message the message that brought it; empty if a client did, or if only a read shows that the node has it
      * @param field   the place in that message's body where the value was
      */
-    record Arrival(long nanos, Optional<Carrier> message, Optional<BodyField> field) {
+    record Arrival(long nanos, Optional<LinkedMessage> message, Optional<BodyField> field) {
 
         static Arrival withoutMessage(long nanos) {
             return new Arrival(nanos, Optional.empty(), Optional.empty());

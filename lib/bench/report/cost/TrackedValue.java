@@ -1,15 +1,13 @@
 package bench.report.cost;
 
 import module java.base;
+import bench.report.index.LinkedMessage;
 
 /**
  * A value that a client has added to a set, as with {@code broadcast}, and whose way from node to node is followed.
  * There is one instance per value, so instances are compared by identity.
  */
 final class TrackedValue {
-
-    /** A message that carries a value from one server to another. */
-    record Carrier(long id, String type, String src, long sentNanos) {}
 
     /** The value itself, as it was read from JSON. */
     final Object json;
@@ -26,7 +24,7 @@ final class TrackedValue {
     /** When the value was added, in terms of vector clocks. */
     private final VectorClocks.Stamp stamp;
 
-    private final Map<String, List<Carrier>> lostByReceiver = new HashMap<>();
+    private final Map<String, List<LinkedMessage>> lostByReceiver = new HashMap<>();
 
     TrackedValue(Object json, int index, String origin, long addedNanos, VectorClocks.Stamp stamp) {
         this.json = json;
@@ -42,12 +40,12 @@ final class TrackedValue {
     }
 
     /** Notes that a message with this value was lost on its way to a node. */
-    void noteLoss(String receiver, Carrier message) {
+    void noteLoss(String receiver, LinkedMessage message) {
         lostByReceiver.merge(receiver, List.of(message), (earlier, _) -> List.of(earlier.getFirst(), message));
     }
 
     /** Returns the first and the last message with this value that were lost on their way to a node, if any. */
-    List<Carrier> lostMessagesTo(String receiver) {
+    List<LinkedMessage> lostMessagesTo(String receiver) {
         return lostByReceiver.getOrDefault(receiver, List.of());
     }
 }

@@ -5,12 +5,11 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Json;
-import bench.net.Header;
 import bench.net.Message;
 import bench.report.cost.Incarnation.Arrival;
-import bench.report.cost.TrackedValue.Carrier;
 import bench.report.cost.ValueRecognizer.Mention;
 import bench.report.cost.ValueRecognizer.ParsedBody;
+import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;
 import tools.jackson.databind.JsonNode;
 
@@ -22,21 +21,19 @@ import tools.jackson.databind.JsonNode;
  * If a guess turns out wrong after this pass has relied on it, {@link #hasReliedOnRefutedField} returns true, and the
  * caller must repeat the pass.
  */
-final class ValueFollower implements Journal {
+final class ValueFollower {
 
     /** For each type of client request that adds a value, the field that has the value. */
     private static final Map<String, String> VALUE_FIELD_BY_REQUEST = Map.of("broadcast", "message", "add", "element");
 
     /** A message in flight, with those of its values that the receiver may have lacked when it was sent. */
-    private record InFlight(Carrier message, int[] senderClock, List<Mention> newValues) {}
+    private record InFlight(LinkedMessage message, int[] senderClock, List<Mention> newValues) {}
 
     /** The values by their JSON, in the order in which they were added. */
     final SequencedMap<Object, TrackedValue> values = new LinkedHashMap<>();
 
     /** For each node, what it got after each of its starts. */
     final Map<String, List<Incarnation>> incarnations = new LinkedHashMap<>();
-
-    final Set<String> nodes = new LinkedHashSet<>();
 
     /** The nodes that were down when the last operation ended. */
     Set<String> downAtEnd = Set.of();
@@ -66,13 +63,25 @@ final class ValueFollower implements Journal {
         return recognizer.hasReliedOnRefutedField();
     }
 
-    @Override
-    public void record(long nanos, Event event) {
+    /** Makes the pass. If no client adds a value, as in most workloads, the index has all that is needed. */
+    void followValues() {
+        boolean mayHaveValues =
+                index.messages().stream()
+                        .anyMatch(message ->
+                                message.isClientRequest() && VALUE_FIELD_BY_REQUEST.containsKey(message.type()));
+        if (mayHaveValues) {
+            index.replay((Journal) this::noteEvent);
+        } else {
+            index.nodeChanges().forEach(change -> noteNodeChange(change.moment().nanos(), change.event()));
+        }
+    }
+
+    private void noteEvent(long nanos, Event event) {
         if (hasReliedOnRefutedField()) {
             return;
         }
         switch (event) {
-            case Event.Send send -> noteSend(nanos, send);
+            case Event.Send send -> noteSend(send);
             case Event.Recv recv -> noteArrival(nanos, recv);
             case Event.Lost lost when index.message(lost.id()).loss().isPresent() -> noteLoss(lost);
             case Event.Operation operation -> noteOperation(nanos, operation);
@@ -81,11 +90,11 @@ final class ValueFollower implements Journal {
         }
     }
 
-    private void noteSend(long nanos, Event.Send send) {
+    private void noteSend(Event.Send send) {
         if (Message.isClient(send.src())) {
             noteClientRequest(send);
         } else if (!values.isEmpty() && goesToAnotherServer(send)) {
-            noteServerMessage(nanos, send);
+            noteServerMessage(send);
         }
     }
 
@@ -95,7 +104,7 @@ final class ValueFollower implements Journal {
     }
 
     private void noteClientRequest(Event.Send request) {
-        String valueField = VALUE_FIELD_BY_REQUEST.get(Header.of(request.body()).type());
+        String valueField = VALUE_FIELD_BY_REQUEST.get(index.message(request.id()).type());
         if (valueField == null) {
             return;
         }
@@ -105,13 +114,13 @@ final class ValueFollower implements Journal {
         }
     }
 
-    private void noteServerMessage(long nanos, Event.Send send) {
+    private void noteServerMessage(Event.Send send) {
+        LinkedMessage message = index.message(send.id());
         int[] senderClock = clocks.clockOf(send.src());
-        ParsedBody body = recognizer.parseAndRefute(send.body(), senderClock);
+        ParsedBody body = recognizer.parseAndRefute(message.type(), send.body(), senderClock);
         List<Mention> newValues = valuesNewTo(currentIncarnation(send.dest()), body);
         newValues.forEach(mention -> mention.field().markReliedOn());
 
-        Carrier message = new Carrier(send.id(), body.type(), send.src(), nanos);
         inFlight.put(send.id(), new InFlight(message, senderClock, newValues));
     }
 
@@ -210,7 +219,6 @@ final class ValueFollower implements Journal {
     private void noteNodeChange(long nanos, Event.NodeChange change) {
         String node = change.node();
         if (change.state() == Event.State.STARTED) {
-            nodes.add(node);
             downNodes.remove(node);
             incarnations.computeIfAbsent(node, _ -> new ArrayList<>()).add(new Incarnation(nanos));
         } else if (change.state() == Event.State.KILLED) {

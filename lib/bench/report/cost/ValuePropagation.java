@@ -3,9 +3,10 @@ package bench.report.cost;
 import module java.base;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
+import bench.net.Header;
 import bench.report.cost.Incarnation.Arrival;
 import bench.report.cost.Route.Hop;
-import bench.report.cost.TrackedValue.Carrier;
+import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;
 
 /**
@@ -18,6 +19,18 @@ public final class ValuePropagation {
     private static final int MAX_SLOWEST = 8;
 
     private static final long NANOS_PER_MICRO = 1_000;
+
+    /** Whether a message has a value, from the weakest evidence to the strongest. */
+    public enum Presence {
+        NONE,
+        POSSIBLE,
+        CERTAIN
+    }
+
+    private final List<String> nodes;
+
+    /** What the passes have found out about the fields of messages. */
+    private final BodyField fields = new BodyField();
 
     /** The last pass over the journal, which knows all arrivals. */
     private final ValueFollower follower;
@@ -44,6 +57,7 @@ public final class ValuePropagation {
      *     neither lost nor slow
      */
     public ValuePropagation(RunIndex index, boolean isStopped) {
+        this.nodes = index.nodes();
         this.follower = followValues(index);
         this.ranking =
                 follower.values.values().stream()
@@ -58,12 +72,11 @@ public final class ValuePropagation {
      * Repeats the pass over the journal until a pass mistakes no other data for a value. The loop ends, because each
      * pass that makes such a mistake rules out a field of the messages for all later passes.
      */
-    private static ValueFollower followValues(RunIndex index) {
-        BodyField fields = new BodyField();
+    private ValueFollower followValues(RunIndex index) {
         ValueFollower pass;
         do {
             pass = new ValueFollower(index, fields);
-            index.replay(pass);
+            pass.followValues();
         } while (pass.hasReliedOnRefutedField());
         return pass;
     }
@@ -73,7 +86,7 @@ public final class ValuePropagation {
         String lastNode = value.origin;
         long lastNanos = value.addedNanos;
         List<String> missingAt = new ArrayList<>();
-        for (String node : follower.nodes) {
+        for (String node : nodes) {
             if (follower.downAtEnd.contains(node)) {
                 continue;
             }
@@ -91,7 +104,8 @@ public final class ValuePropagation {
         boolean hasReachedAll = missingAt.isEmpty();
         String target = hasReachedAll ? lastNode : missingAt.getFirst();
         long tookNanos = hasReachedAll ? lastNanos - value.addedNanos : 0;
-        List<Long> lost = hasReachedAll ? List.of() : value.lostMessagesTo(target).stream().map(Carrier::id).toList();
+        List<Long> lost =
+                hasReachedAll ? List.of() : value.lostMessagesTo(target).stream().map(LinkedMessage::id).toList();
         List<Hop> hops = List.of();
         return new Route(
                 Json.write(value.json), value.origin, value.addedNanos, target, tookNanos, hops, missingAt, lost);
@@ -121,16 +135,16 @@ public final class ValuePropagation {
         String node = target;
         Optional<Arrival> arrival = firstArrival(value, node);
         while (arrival.isPresent() && arrival.get().message().isPresent()) {
-            Carrier message = arrival.get().message().get();
+            LinkedMessage message = arrival.get().message().get();
             Optional<Arrival> atSender = firstArrival(value, message.src());
 
-            boolean hadSenderValue = atSender.isPresent() && atSender.get().nanos() <= message.sentNanos();
+            boolean hadSenderValue = atSender.isPresent() && atSender.get().nanos() <= message.nanos();
             boolean isCycle = hops.size() == follower.incarnations.size(); // a route visits each server at most once
             if (!hadSenderValue || isCycle) {
                 return List.of();
             }
 
-            hops.addFirst(hop(message, node, atSender.get().nanos(), arrival.get().nanos()));
+            hops.addFirst(hop(message, atSender.get().nanos(), arrival.get().nanos()));
             node = message.src();
             arrival = atSender;
         }
@@ -138,15 +152,15 @@ public final class ValuePropagation {
     }
 
     /** Returns a hop without its source lines, and without what ended its wait. The {@link Profiler} adds those. */
-    private static Hop hop(Carrier message, String dest, long atSenderNanos, long atDestNanos) {
-        long waitedNanos = message.sentNanos() - atSenderNanos;
-        long travelledNanos = atDestNanos - message.sentNanos();
+    private static Hop hop(LinkedMessage message, long atSenderNanos, long atDestNanos) {
+        long waitedNanos = message.nanos() - atSenderNanos;
+        long travelledNanos = atDestNanos - message.nanos();
         return new Hop(
                 message.id(),
                 message.type(),
                 message.src(),
-                dest,
-                message.sentNanos(),
+                message.dest(),
+                message.nanos(),
                 waitedNanos,
                 travelledNanos,
                 List.of(),
@@ -185,28 +199,25 @@ public final class ValuePropagation {
     }
 
     /**
-     * Returns the ids of up to two messages that tried to bring a value to a node before some time, in the order of
-     * sending: the first that was lost, and the one that arrived or else the last that was lost.
+     * Says whether a body has a value, by what the whole run has shown about the fields of its type of message.
+     *
+     * @param isInString whether a string has the value as a part of it
      */
-    public List<Long> deliveryAttemptIds(Object json, String node, long beforeNanos) {
-        TrackedValue value = follower.values.get(json);
-        if (value == null) {
-            return List.of();
-        }
-        List<Carrier> lost =
-                value.lostMessagesTo(node).stream().filter(message -> message.sentNanos() < beforeNanos).toList();
-        Optional<Carrier> arrived =
-                firstArrival(value, node).filter(arrival -> arrival.nanos() < beforeNanos).flatMap(Arrival::message);
-
-        List<Carrier> attempts = new ArrayList<>();
-        if (lost.isEmpty()) {
-            arrived.ifPresent(attempts::add);
-        } else {
-            attempts.add(lost.getFirst());
-            attempts.add(arrived.orElse(lost.getLast()));
-        }
-        attempts.sort(Comparator.comparingLong(Carrier::sentNanos));
-        return attempts.stream().map(Carrier::id).distinct().toList();
+    public Presence presenceOf(Object value, String body, Predicate<String> isInString) {
+        SortedSet<Presence> found = new TreeSet<>(Set.of(Presence.NONE));
+        BodyScanner.forEachScalar(
+                body,
+                fields.member(Header.of(body).type()),
+                (scalar, field) -> {
+                    if (scalar.equals(value) && !field.isRefuted()) {
+                        found.add(Presence.CERTAIN);
+                    } else if (scalar.equals(value) && field.isInList()) {
+                        found.add(Presence.POSSIBLE); // a list may mix values with other data
+                    } else if (scalar instanceof String text && isInString.test(text)) {
+                        found.add(Presence.POSSIBLE);
+                    }
+                });
+        return found.last();
     }
 
     /** Returns the value of the {@link #medianRoute}, or else one that took the median time, with unknown hops. */
@@ -268,7 +279,7 @@ public final class ValuePropagation {
         for (TrackedValue value : follower.values.values()) {
             Optional<Arrival> arrival = incarnation.arrivalOf(value);
             arrivalMicros.add(arrival.map(each -> each.nanos() / NANOS_PER_MICRO).orElse(null));
-            senders.add(arrival.flatMap(Arrival::message).map(Carrier::src).orElse(null));
+            senders.add(arrival.flatMap(Arrival::message).map(LinkedMessage::src).orElse(null));
         }
         return Keyword.map("begun", incarnation.beginNanos, "micros", arrivalMicros, "senders", senders);
     }

@@ -1,7 +1,6 @@
 package bench.report.cost;
 
 import module java.base;
-import bench.net.Header;
 import bench.report.cost.Incarnation.Arrival;
 
 /**
@@ -26,7 +25,7 @@ final class ValueRecognizer {
     record Mention(TrackedValue value, BodyField field) {}
 
     /** The values in a body. They depend on the sender's vector clock, which limits what the sender can know. */
-    record ParsedBody(String text, int[] senderClock, String type, List<Mention> mentions) {}
+    record ParsedBody(String text, int[] senderClock, List<Mention> mentions) {}
 
     /** The root of all fields. Its members are the types of messages. */
     private final BodyField rootField;
@@ -35,7 +34,7 @@ final class ValueRecognizer {
     private final Function<Object, TrackedValue> findValue;
 
     /** Gossip often sends one long body to many peers, so the last one is kept, and not parsed again. */
-    private ParsedBody lastParsed = new ParsedBody("", new int[0], "", List.of());
+    private ParsedBody lastParsed = new ParsedBody("", new int[0], List.of());
 
     private boolean hasReliedOnRefutedField;
 
@@ -45,12 +44,11 @@ final class ValueRecognizer {
     }
 
     /** Returns the values in a body, and refutes each field that holds something else. */
-    ParsedBody parseAndRefute(String text, int[] senderClock) {
+    ParsedBody parseAndRefute(String type, String text, int[] senderClock) {
         if (lastParsed.text.equals(text) && Arrays.equals(lastParsed.senderClock, senderClock)) {
             return lastParsed;
         }
 
-        String type = Header.of(text).type();
         List<Mention> mentions = new ArrayList<>();
         BiConsumer<Object, BodyField> collectOrRefute =
                 (scalar, field) -> {
@@ -68,7 +66,7 @@ final class ValueRecognizer {
                     }
                 };
         BodyScanner.forEachScalar(text, rootField.member(type), collectOrRefute);
-        lastParsed = new ParsedBody(text, senderClock, type, mentions);
+        lastParsed = new ParsedBody(text, senderClock, mentions);
         return lastParsed;
     }
 

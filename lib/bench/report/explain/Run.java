@@ -32,7 +32,7 @@ public final class Run {
     public final boolean isScenario;
     public final LoggedNodeErrors log = new LoggedNodeErrors();
     private final Supplier<LostReplies> replies = new Lazy<>(() -> replay(new LostReplies()));
-    private final Supplier<ValuePropagation> spread;
+    private final Supplier<ValuePropagation> propagation;
     private final Supplier<Profiler> profiler;
     private Optional<Violation> leftOver;
     /** Messages count up to this position: until the last operation ends or the run breaks, and not in the audit. */
@@ -60,8 +60,8 @@ public final class Run {
         this.accesses = accesses;
         this.index = new RunIndex(events, log);
         this.countedEnd = isStopped ? Long.MAX_VALUE : positionOfLastOperationOrCrash();
-        this.spread = new Lazy<>(() -> new ValuePropagation(index, isStopped));
-        this.profiler = new Lazy<>(() -> new Profiler(index, countedEnd, spread()));
+        this.propagation = new Lazy<>(() -> new ValuePropagation(index, isStopped));
+        this.profiler = new Lazy<>(() -> new Profiler(index, countedEnd, propagation()));
     }
 
     private long positionOfLastOperationOrCrash() {
@@ -95,8 +95,8 @@ public final class Run {
         return (double) bytes / Math.max(1, history.invocations().count());
     }
 
-    public ValuePropagation spread() {
-        return spread.get();
+    public ValuePropagation propagation() {
+        return propagation.get();
     }
 
     public Profiler profiler() {

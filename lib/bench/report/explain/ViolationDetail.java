@@ -15,7 +15,7 @@ import bench.report.cost.Route;
  * @param retries             the request that a node kept retrying until that operation timed out, if any
  * @param refusedCommit       the commit of an old offset whose refusal has failed a Kafka poll, if any
  * @param needsOtherNodes     whether a value had to travel between nodes for the operations of the proof to be correct
- * @param missedValueProgress how far a value got, if the violation is that a read has missed it
+ * @param spread              where a write went, if the violation is that somebody has missed it
  * @param isStaleRead         whether a wrong total would have been correct with the newest values of a key-value store
  * @param areAnswersCorrect   whether neither the workload's checker nor that of safety has found anything wrong
  * @param isFirstLatencyLimit whether this is the run's first exceeded limit on latency
@@ -27,7 +27,7 @@ public record ViolationDetail(
         Optional<Retries> retries,
         Optional<RefusedCommit> refusedCommit,
         boolean needsOtherNodes,
-        Optional<MissedValue.Progress> missedValueProgress,
+        Optional<Spread> spread,
         boolean isStaleRead,
         boolean areAnswersCorrect,
         boolean isFirstLatencyLimit,
@@ -44,7 +44,7 @@ public record ViolationDetail(
 
     /** Whether a read has missed a value although that value had reached its node. */
     public boolean hasMissedValueArrived() {
-        return missedValueProgress.isPresent()
-                && missedValueProgress.get().compareTo(MissedValue.Progress.ARRIVED) <= 0;
+        Optional<Spread.Progress> progress = spread.flatMap(Spread::progress);
+        return progress.isPresent() && progress.get().compareTo(Spread.Progress.ARRIVED) <= 0;
     }
 }

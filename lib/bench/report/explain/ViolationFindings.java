@@ -2,6 +2,7 @@ package bench.report.explain;
 
 import module java.base;
 
+import bench.check.MissedWrite;
 import bench.check.Requirement;
 import bench.check.Status;
 import bench.check.Verdict;
@@ -11,6 +12,7 @@ import bench.history.Op;
 import bench.history.format.Json;
 import bench.report.cost.Route;
 import bench.report.explain.trace.Tracer;
+import bench.report.index.LinkedMessage;
 import bench.run.result.Judge;
 
 /**
@@ -51,6 +53,7 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
         Optional<Op> failed = endsWithError ? Optional.of(proof.getLast()) : Optional.empty();
         Optional<Route> slowRoute =
                 isFirstLatencyLimit && !run.index.isEmpty() ? exampleOfLatency(violation) : Optional.empty();
+        Optional<Spread> spread = violation.missedWrite().flatMap(this::follow);
         ViolationDetail detail =
                 new ViolationDetail(
                         violation,
@@ -58,7 +61,7 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
                         failed.flatMap(end -> Retries.findForTimedOut(end, run)),
                         RefusedCommit.behind(violation, failed, run),
                         needsOtherNodes(violation, proof, nodes),
-                        MissedValueTracker.progressOf(violation, run),
+                        spread,
                         isStaleRead(violation),
                         areAnswersCorrect(),
                         isFirstLatencyLimit,
@@ -70,13 +73,18 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
         return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR)
                 .with(detail)
                 .at(nodes, proof.stream().mapToLong(Op::time).max())
-                .withEvidence(tracedOperations.stream().map(Op::index).toList(), messagesOf(violation, slowRoute));
+                .withEvidence(tracedOperations.stream().map(Op::index).toList(), messagesOf(detail));
+    }
+
+    private Optional<Spread> follow(MissedWrite write) {
+        boolean isInJournal = run.index.nodeOf(write.operation()).isPresent();
+        return isInJournal ? Optional.of(new Spread(write, run)) : Optional.empty();
     }
 
     /** Returns the route of a typical value if the median latency exceeds its limit, and otherwise of a slow one. */
     private Optional<Route> exampleOfLatency(Violation limit) {
         boolean isMedian = limit.values().contains(Judge.MEDIAN);
-        return isMedian ? run.spread().medianRoute() : run.spread().slowestCompleteRoute();
+        return isMedian ? run.propagation().medianRoute() : run.propagation().slowestCompleteRoute();
     }
 
     /** Returns the operation that has brought a route's value into the cluster. */
@@ -88,13 +96,13 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
      * Returns the messages that prove a violation. For a slow value, these are its hops. For a lost value, they are the
      * attempts to bring it to the node whose read lacks it: the first one, and the one that succeeded or else the last.
      */
-    private List<Long> messagesOf(Violation violation, Optional<Route> slowRoute) {
-        if (slowRoute.isPresent()) {
-            return slowRoute.get().hops().stream().map(Route.Hop::message).toList();
+    private static List<Long> messagesOf(ViolationDetail detail) {
+        Violation violation = detail.violation();
+        if (detail.slowRoute().isPresent()) {
+            return detail.slowRoute().get().hops().stream().map(Route.Hop::message).toList();
         }
-        if (violation.anomaly().equals("lost") && !run.index.isEmpty()) {
-            Op read = violation.operations().getLast();
-            return run.spread().deliveryAttemptIds(violation.values().getFirst(), run.nodeOf(read), read.time());
+        if (violation.anomaly().equals("lost") && detail.spread().isPresent()) {
+            return detail.spread().get().deliveryAttempts().stream().map(LinkedMessage::id).toList();
         }
         return violation.messages();
     }

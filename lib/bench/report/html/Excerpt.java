@@ -74,7 +74,7 @@ public final class Excerpt {
         this.index = run.index;
         this.mostLogBytes = maxBytes / SHARE_OF_LOGS;
         kept.addAll(hops);
-        kept.addAll(run.spread().firstArrivalMessageIds());
+        kept.addAll(run.propagation().firstArrivalMessageIds());
         findings.problems().forEach(story -> {
             marks.addAll(story.finding().operations());
             kept.addAll(story.finding().messages());

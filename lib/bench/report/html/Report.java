@@ -182,7 +182,7 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
                 "stories", ExplanationFile.toMaps(findings.shownProblems()), "why", why(folder),
                 "pass", ExplanationFile.readPass(folder).map(ExplanationFile::toMap).orElse(null),
                 "steps", SuggestedCommands.after(folder, this),
-                "leftOut", omission.words(), "omitted", omitted, "spread", known.spread().toMap(),
+                "leftOut", omission.words(), "omitted", omitted, "spread", known.propagation().toMap(),
                 "profile", profile, "hasRates", hasRates(), "faults", FaultSummary.shown(known.index),
                 "links", serverMessagesByLink(known.index),
                 "isStopped", limitStop().isPresent(), "terms", TermLanes.of(known, findings).orElse(null)))

@@ -2,6 +2,7 @@ package bench.workload.backlog;
 
 import module java.base;
 import bench.base.text.Times;
+import bench.check.MissedWrite;
 import bench.check.Violation;
 import bench.check.kafka.OpRecords;
 import bench.check.kafka.OpRecords.Message;
@@ -130,7 +131,8 @@ public final class LogBacklog implements Backlog {
         List<Op> operations = Stream.concat(Stream.of(send), lastFlaggedPoll.stream()).toList();
         Violation.Proof proof = clients -> explain(key, value, offset, clients.at(send), waitedNanos);
         Violation.Others otherMessages = new Violation.Others(size() - 1, "message", List.of());
-        return Optional.of(new Violation("unseen", List.of(key, value), operations, proof, otherMessages));
+        Violation unseen = new Violation("unseen", List.of(key, value), operations, proof, otherMessages);
+        return Optional.of(unseen.missing(Optional.of(MissedWrite.neverRead(send, key, value))));
     }
 
     private List<String> explain(String key, Object value, long offset, String sender, long waitedNanos) {

@@ -2,6 +2,7 @@ package bench.workload.backlog;
 
 import module java.base;
 import bench.base.text.Times;
+import bench.check.MissedWrite;
 import bench.check.Violation;
 import bench.history.History;
 import bench.history.Op;
@@ -16,6 +17,7 @@ import bench.workload.WorkloadRule;
  */
 public final class SetBacklog implements Backlog {
 
+    private final History history;
     private final String node;
 
     /** The field of a read's reply that has the elements. */
@@ -38,7 +40,8 @@ public final class SetBacklog implements Backlog {
     /** Whether the node has answered its final read or a later one. Silence does not prove that an element is lost. */
     private boolean hasReplied;
 
-    private SetBacklog(String node, String readField, FinalRead finalRead, boolean mayLag) {
+    private SetBacklog(History history, String node, String readField, FinalRead finalRead, boolean mayLag) {
+        this.history = history;
         this.node = node;
         this.readField = readField;
         this.finalRead = finalRead;
@@ -65,7 +68,7 @@ public final class SetBacklog implements Backlog {
                 continue;
             }
             String node = settings.nodeOf(read.completion().process());
-            SetBacklog backlog = new SetBacklog(node, readField, read, mayLag);
+            SetBacklog backlog = new SetBacklog(history, node, readField, read, mayLag);
             int largestSoFar = byNode.containsKey(node) ? byNode.get(node).size() : 0;
             if (backlog.size() > largestSoFar) {
                 byNode.put(node, backlog);
@@ -109,7 +112,8 @@ public final class SetBacklog implements Backlog {
         Violation.Proof proof = clients -> explain(element, madeKnownBy, waitedNanos, clients);
         Violation.Others others = Violation.Others.after(List.copyOf(missing.keySet()), "value");
         List<Op> operations = List.of(madeKnownBy, finalRead.invocation());
-        return Optional.of(new Violation("lost", List.of(element), operations, proof, others));
+        Optional<MissedWrite> addition = MissedWrite.ofElement(history, element, finalRead.invocation());
+        return Optional.of(new Violation("lost", List.of(element), operations, proof, others).missing(addition));
     }
 
     private List<String> explain(Object element, Op madeKnownBy, long waitedNanos, Violation.Clients clients) {

@@ -2,6 +2,8 @@ package bench.workload.model;
 
 import module java.base;
 import bench.base.text.Printable;
+import bench.check.KeyAccess;
+import bench.check.MissedWrite;
 import bench.check.Phrases;
 import bench.check.RequestExpectation;
 import bench.check.Violation.Clients;
@@ -47,6 +49,11 @@ public record Exchange(Request request, Op end) {
     /** Whether the node has said that it is unavailable, as a follower does, or a node that waits for an election. */
     public boolean isRefused() {
         return end.error() != null && end.error().isUnavailable();
+    }
+
+    /** Returns a write of this exchange as one that a later exchange has missed. */
+    MissedWrite missedBy(Exchange read, KeyAccess write) {
+        return new MissedWrite(end, write, new MissedWrite.Read(read.end));
     }
 
     private boolean hasError(long code) {

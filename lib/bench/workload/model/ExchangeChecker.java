@@ -115,7 +115,7 @@ final class ExchangeChecker {
 
         Mismatch toMismatch(Expected expected) {
             List<Exchange> causes = List.copyOf(model.causes(last, changes));
-            return new Mismatch(causes, first, last, expected, waitedNanos());
+            return new Mismatch(causes, model.missedWrite(last, changes), first, last, expected, waitedNanos());
         }
     }
 

@@ -3,6 +3,7 @@ package bench.workload.model;
 import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Times;
+import bench.check.MissedWrite;
 import bench.check.Requirement;
 import bench.check.Violation;
 import bench.check.liveness.LivenessChecker;
@@ -23,10 +24,17 @@ import bench.history.format.Json;
  * }</pre>
  *
  * @param causes      the earlier changes that help to explain the expected reply, oldest first
+ * @param missedWrite the write that the reply should have shown, if that is what is wrong with it
  * @param firstTry    the first try of the request; the same as {@code lastTry} if it was not repeated
  * @param waitedNanos for how long the request was repeated
  */
-record Mismatch(List<Exchange> causes, Exchange firstTry, Exchange lastTry, Expected expected, long waitedNanos) {
+record Mismatch(
+        List<Exchange> causes,
+        Optional<MissedWrite> missedWrite,
+        Exchange firstTry,
+        Exchange lastTry,
+        Expected expected,
+        long waitedNanos) {
 
     /** This many changes fit into one explanation, together with the claim and the three lines of the request. */
     private static final int MAX_SHOWN_CHANGES = 3;
@@ -45,7 +53,7 @@ record Mismatch(List<Exchange> causes, Exchange firstTry, Exchange lastTry, Expe
             return violation("unusable-reply", "gave an unusable reply to", NO_CAUSES);
         }
         if (requirement() == Requirement.SAFETY) {
-            return violation("wrong-reply", "gave a wrong reply to", causes);
+            return violation("wrong-reply", "gave a wrong reply to", causes).missing(missedWrite);
         }
         if (lastTry.end().error() instanceof OpError.Timeout) {
             return violation(LivenessChecker.NO_ANSWERS, "did not answer", NO_CAUSES);

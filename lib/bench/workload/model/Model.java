@@ -1,6 +1,7 @@
 package bench.workload.model;
 
 import module java.base;
+import bench.check.MissedWrite;
 
 /**
  * A plain, sequential implementation of a workload, such as a set for {@code broadcast}. The quiet run, which has no
@@ -41,6 +42,15 @@ public interface Model {
      * @param changes all accepted requests so far that may have changed the state, oldest first
      */
     List<Exchange> causes(Exchange failed, List<Exchange> changes);
+
+    /**
+     * Returns the write that an unexpected reply should have shown, if that is what is wrong with the reply.
+     *
+     * @param changes as for {@link #causes}
+     */
+    default Optional<MissedWrite> missedWrite(Exchange failed, List<Exchange> changes) {
+        return Optional.empty();
+    }
 
     /**
      * Whether serving a request of this kind proves that the nodes have elected a leader. From then on, the checker no

@@ -3,6 +3,8 @@ package bench.workload.model;
 import static bench.workload.model.QuietClient.body;
 
 import module java.base;
+import bench.check.KeyAccess;
+import bench.check.MissedWrite;
 import bench.check.linear.RegisterCall;
 import bench.workload.model.Expected.Kind;
 
@@ -120,5 +122,16 @@ public final class RegisterModel implements Model {
     public List<Exchange> causes(Exchange failed, List<Exchange> changes) {
         Object key = failed.request().get("key");
         return changes.stream().filter(change -> change.request().get("key").equals(key)).toList();
+    }
+
+    /** Returns the change that gave the key its value, unless the wrong reply is that to a write. */
+    @Override
+    public Optional<MissedWrite> missedWrite(Exchange failed, List<Exchange> changes) {
+        List<Exchange> writes = causes(failed, changes).stream().filter(change -> change.end().isOk()).toList();
+        if (writes.isEmpty() || failed.request().type().equals("write")) {
+            return Optional.empty();
+        }
+        Object key = failed.request().get("key");
+        return Optional.of(writes.getLast().missedBy(failed, new KeyAccess(key, values.get(key), /* isWrite= */ true)));
     }
 }

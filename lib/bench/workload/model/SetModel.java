@@ -3,6 +3,8 @@ package bench.workload.model;
 import static bench.workload.model.QuietClient.body;
 
 import module java.base;
+import bench.check.KeyAccess;
+import bench.check.MissedWrite;
 import bench.workload.model.Expected.Kind;
 
 /**
@@ -82,13 +84,21 @@ public final class SetModel implements Model {
     /** Returns the first addition that a read has missed. If it has missed none, returns all additions. */
     @Override
     public List<Exchange> causes(Exchange failed, List<Exchange> changes) {
+        return firstMissedAddition(failed, changes).map(List::of).orElse(changes);
+    }
+
+    @Override
+    public Optional<MissedWrite> missedWrite(Exchange failed, List<Exchange> changes) {
+        return firstMissedAddition(failed, changes)
+                .map(addition -> addition.missedBy(failed, KeyAccess.ofElement(addition.request().get(elementField))));
+    }
+
+    private Optional<Exchange> firstMissedAddition(Exchange failed, List<Exchange> additions) {
         if (failed.reply().get(readField) instanceof List<?> returned) {
-            for (Exchange addition : changes) {
-                if (!returned.contains(addition.request().get(elementField))) {
-                    return List.of(addition);
-                }
-            }
+            return additions.stream()
+                    .filter(addition -> !returned.contains(addition.request().get(elementField)))
+                    .findFirst();
         }
-        return changes;
+        return Optional.empty();
     }
 }

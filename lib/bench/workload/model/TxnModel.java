@@ -1,6 +1,8 @@
 package bench.workload.model;
 
 import module java.base;
+import bench.check.KeyAccess;
+import bench.check.MissedWrite;
 import bench.workload.model.Expected.Kind;
 
 /**
@@ -191,8 +193,44 @@ public final class TxnModel implements Model {
         return changes.stream().filter(change -> writesAnyOf(change.request(), wrongKeys)).toList();
     }
 
+    /** Finds the first read that lacks the last earlier write of its key, and returns that write. */
+    @Override
+    public Optional<MissedWrite> missedWrite(Exchange failed, List<Exchange> changes) {
+        List<MicroOp> ops = parse(failed.request());
+        List<?> actual = resultsOf(failed);
+        Set<Long> ownKeys = new HashSet<>();
+        for (int i = 0; i < Math.min(ops.size(), actual.size()); i++) {
+            long key = ops.get(i).key();
+            if (ops.get(i).isWrite()) {
+                ownKeys.add(key);
+            } else if (!ownKeys.contains(key) && lacksLastWrite(actual.get(i), key)) {
+                Exchange writer =
+                        changes.stream()
+                                .filter(change -> writesAnyOf(change.request(), Set.of(key)))
+                                .toList()
+                                .getLast();
+                KeyAccess write = new KeyAccess(key, valuesOf(key).getLast(), /* isWrite= */ true);
+                return Optional.of(writer.missedBy(failed, write));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the result of a read, such as {@code ["r", 1, 7]}, is well-formed, but lacks the key's last value. */
+    private boolean lacksLastWrite(Object result, long key) {
+        if (valuesOf(key).isEmpty() || !(result instanceof List<?> parts) || parts.size() != MICRO_OP_LENGTH) {
+            return false;
+        }
+        Long last = valuesOf(key).getLast();
+        return parts.getLast() instanceof List<?> items ? !items.contains(last) : !last.equals(parts.getLast());
+    }
+
+    private List<?> resultsOf(Exchange exchange) {
+        return normalize(exchange.reply().get("txn")) instanceof List<?> results ? results : List.of();
+    }
+
     private Set<Long> keysWithWrongResults(Exchange failed) {
-        List<?> actual = normalize(failed.reply().get("txn")) instanceof List<?> results ? results : List.of();
+        List<?> actual = resultsOf(failed);
         List<MicroOp> ops = parse(failed.request());
         List<List<Object>> expected = expectedResults(ops);
 

@@ -187,16 +187,4 @@ class ValuePropagationTest {
         assertEquals("3", propagation().medianRoute().orElseThrow().value());
         assertEquals("5", propagation().slowestCompleteRoute().orElseThrow().value());
     }
-
-    @Test
-    void aLostValueHasItsFirstAndItsLastAttempt() {
-        broadcast(10, "n0", 7);
-        List<Long> tries =
-                LongStream.of(20, 40, 60)
-                        .mapToObj(millis -> send(millis, "n0", "n2", "{'type':'news','value':7}", -millis))
-                        .toList();
-
-        assertEquals(
-                List.of(tries.getFirst(), tries.getLast()), propagation().deliveryAttemptIds(7L, "n2", 100 * MILLI));
-    }
 }

@@ -20,6 +20,7 @@ import bench.node.threads.NodeStdin;
 import bench.report.explain.Evidence;
 import bench.report.explain.Retries;
 import bench.report.explain.Run;
+import bench.report.explain.Spread;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.log.Abort;
 import bench.report.explain.log.RunawayExplainer;
@@ -177,7 +178,7 @@ public record Facts(
     private void addWrongAnswerOrLimit(Sheet facts, ViolationDetail detail) {
         Violation violation = detail.violation();
         addMishaps(facts);
-        detail.missedValueProgress().ifPresent(facts::add);
+        detail.spread().flatMap(Spread::progress).ifPresent(facts::add);
         facts.addIf(detail.isStaleRead(), "stale-read");
         facts.addIf(detail.needsOtherNodes(), "between-nodes");
         facts.addIf(detail.refusedCommit().isPresent(), "refused-commit");

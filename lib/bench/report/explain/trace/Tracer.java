@@ -4,7 +4,6 @@ import module java.base;
 
 import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.history.Journal;
 import bench.history.Op;
 import bench.node.NodeFailure;
 import bench.report.explain.Run;
@@ -67,8 +66,7 @@ public final class Tracer {
         this.run = run;
 
         List<Op> invocations = ProofEvents.invocationsOf(run, finding);
-        this.timeline =
-                new Timeline(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding), Journal.NOBODY);
+        this.timeline = new Timeline(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding));
         this.proof = new ProofEvents(timeline, finding, invocations);
     }
 
@@ -78,7 +76,7 @@ public final class Tracer {
      */
     public static long staleShortfall(Run run, List<Op> operations) {
         List<Op> invocations = operations.stream().map(run.history::invocationOf).distinct().toList();
-        Timeline timeline = new Timeline(run, new HashSet<>(invocations), OptionalLong.empty(), Journal.NOBODY);
+        Timeline timeline = new Timeline(run, new HashSet<>(invocations), OptionalLong.empty());
         return invocations.stream().mapToLong(timeline::staleReadShortfallOf).sum();
     }
 

@@ -184,6 +184,10 @@ class AdviceTest {
         String store = UNVERSIONED_STORE.formatted("Integer");
         String toItself = "node.every(200, () -> node.send(node.id(), new Gossip(seen)));";
         String withoutValues = "node.every(200, () -> node.sendAll(node.peers(), new Gossip(other)));";
+        String withCounter =
+                "record Round(int round, Set<Long> batch) {} int[] rounds = {0}; "
+                        + "node.hear(Round.class, (round, _) -> seen.addAll(round.batch())); "
+                        + "node.every(2000, () -> node.sendAll(node.peers(), new Round(++rounds[0], other)));";
         String toOnePeer = "node.every(200, () -> node.send(node.peers().getFirst(), new Gossip(seen)));";
         String intoOtherField = "node.hear(Gossip.class, (gossip, _) -> other.addAll(gossip.values()));";
         String boxes =
@@ -202,6 +206,7 @@ class AdviceTest {
                 arguments("3b", BROADCAST.formatted("merge.run(); node.after(1, toAll::run);"), "runs once"),
                 arguments("3b", BROADCAST.formatted("merge.run();" + toItself), "only to itself"),
                 arguments("3b", BROADCAST.formatted("merge.run();" + withoutValues), "none shows it"),
+                arguments("3b", BROADCAST.formatted(withCounter), "none shows it"),
                 arguments("3b", BROADCAST.formatted("merge.run();" + toOnePeer), "never to the node"),
                 arguments("3b", BROADCAST.formatted(intoOtherField + "node.every(200, toAll::run);"), "has reached"),
                 arguments("3b", BROADCAST.formatted(boxes), "make that class a record"),

@@ -71,7 +71,7 @@ class StaleRequestTest {
                     call(linked, id, service, request, reply);
                 };
         Run run = new Run(new History(List.of()), events);
-        Timeline timeline = new Timeline(run, Set.of(), OptionalLong.empty(), Journal.NOBODY);
+        Timeline timeline = new Timeline(run, Set.of(), OptionalLong.empty());
         return MessageEntry.messagesIn(timeline.entries)
                 .filter(MessageEntry::isToService)
                 .toList()

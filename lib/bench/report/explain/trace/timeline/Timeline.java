@@ -56,9 +56,8 @@ public final class Timeline {
      *
      * @param proof       the invocations of the operations that prove a finding
      * @param lastMessage if present, the timeline ends when the message with this number is sent
-     * @param observer    gets all events in the same pass, because another pass over a large journal takes seconds
      */
-    public Timeline(Run run, Set<Op> proof, OptionalLong lastMessage, Journal observer) {
+    public Timeline(Run run, Set<Op> proof, OptionalLong lastMessage) {
         this.index = run.index;
         this.isScenario = run.isScenario;
         this.proof = proof;
@@ -70,7 +69,7 @@ public final class Timeline {
                         : eventNanos.length - 1;
 
         Reader reader = new Reader();
-        index.replay(Journal.all(List.of(reader, observer)));
+        index.replay(reader);
         entries.addAll(reader.logs.finish());
         addFaults();
         entries.sort(Comparator.comparingLong(Entry::position));

@@ -1,0 +1,280 @@
+package bench.report.explain;
+
+import module java.base;
+import bench.check.KeyAccess;
+import bench.check.MissedWrite;
+import bench.history.Op;
+import bench.history.format.Json;
+import bench.net.Header;
+import bench.net.Message;
+import bench.net.Service;
+import bench.report.cost.ValuePropagation.Presence;
+import bench.report.index.LinkedMessage;
+import bench.report.index.Moment;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Says which messages have carried a {@link MissedWrite}, and how far it got. The write's <i>origin</i> is the node
+ * that got it from a client, its <i>reader</i> is the node that lacked it, and a message with it is a <i>carrier</i>.
+ *
+ * <p>The nodes' protocol is unknown, and values are small numbers, as are counts and versions. So a number in a body is
+ * not enough. The element of a set must stand in a field that holds nothing but elements, as in {@code "values":[7]}
+ * and not in {@code "round":7}. The value of a key must stand beside or below that key, as in {@code {"k":2,"v":7}} or
+ * {@code {"2":[7,1]}}. Where the write may be in some other form, this class claims neither that it was sent, nor that
+ * it was not. An encoded value, such as a bit in a mask, is overlooked.
+ */
+public final class Spread {
+
+    /** Matches a name or a number, such as {@code x}, {@code -3} or {@code 1.5}. */
+    private static final Pattern WORD = Pattern.compile("-?\\w+(?:\\.\\d+)?");
+
+    /** How far a write got towards its reader, the furthest first. */
+    public enum Progress {
+        /** The reader is the origin. */
+        NOT_KEPT,
+        /** The reader has returned the value to a client before. */
+        FORGOTTEN,
+        /** A carrier has reached the reader. */
+        ARRIVED,
+        /** All carriers to the reader were lost. */
+        NOT_REPEATED,
+        /** The write has gone to other nodes, but nobody has sent it to the reader. */
+        SENT_ELSEWHERE,
+        /** The origin has sent the write only to itself. */
+        SENT_TO_ITSELF,
+        /** The origin has sent messages since, but no carrier. */
+        LEFT_OUT,
+        /** The origin has sent nothing but replies since. */
+        NOT_SENT
+    }
+
+    /** The invocation of the write. */
+    public final Op invocation;
+
+    /** The key and the value that it wrote. */
+    public final KeyAccess access;
+
+    private final String origin;
+
+    /** Empty if no single node has missed the write. */
+    private final Optional<String> reader;
+
+    /** When the write was missed. What happened later explains nothing. */
+    private final long missedNanos;
+
+    /** Whether the origin has sent a server anything but a reply, between the write and the miss. */
+    private final boolean hasOriginSentSince;
+
+    /** The carriers in the order of sending, including those from and to clients. */
+    private final Set<LinkedMessage> carriers = new LinkedHashSet<>();
+
+    /** The messages between servers that may have the write in a form that is not certain. */
+    private final List<LinkedMessage> possibleCarriers = new ArrayList<>();
+
+    /** Follows a write. This takes one pass over the journal, which must show the write's operation. */
+    public Spread(MissedWrite write, Run run) {
+        this.invocation = run.history.invocationOf(write.operation());
+        this.access = write.access();
+        this.origin = run.index.nodeOf(invocation).orElseThrow();
+        this.reader =
+                switch (write.reader()) {
+                    case MissedWrite.Read(Op read) -> run.index.nodeOf(read);
+                    case MissedWrite.Replica(String node) -> Optional.of(node);
+                    case MissedWrite.Everybody _ -> Optional.empty();
+                };
+        this.missedNanos = write.reader() instanceof MissedWrite.Read(Op read) ? read.time() : Long.MAX_VALUE;
+        this.hasOriginSentSince = run.index.messages().stream().anyMatch(this::isLaterRequestOfOrigin);
+        findCarriers(run);
+    }
+
+    private boolean isLaterRequestOfOrigin(LinkedMessage message) {
+        boolean isInTime = invocation.time() <= message.nanos() && message.nanos() <= missedNanos;
+        return isInTime && message.src().equals(origin) && message.isBetweenServers() && !message.header().isReply();
+    }
+
+    // ---- which messages have the write ----
+
+    private void findCarriers(Run run) {
+        Map<Long, Presence> presenceByHash = new HashMap<>(); // gossip repeats long bodies, which are slow to parse
+        run.index.forEachBody(
+                message -> message.nanos() >= invocation.time() && message.header().hasPayload(),
+                (message, body) -> {
+                    Presence presence =
+                            presenceByHash.computeIfAbsent(message.contentHash(), _ -> presenceIn(body, run));
+                    if (presence == Presence.CERTAIN) {
+                        carriers.add(message);
+                    } else if (presence == Presence.POSSIBLE && message.isBetweenServers()) {
+                        possibleCarriers.add(message);
+                    }
+                });
+    }
+
+    private Presence presenceIn(String body, Run run) {
+        if (!body.contains(String.valueOf(access.value()))) {
+            return Presence.NONE; // saves parsing the body
+        }
+        if (!access.hasKey()) {
+            return run.propagation().presenceOf(access.value(), body, this::appearsIn);
+        }
+        if (!appearsIn(Message.withoutIds(body))) {
+            return Presence.NONE;
+        }
+        return hasValueWithKey(Json.tree(body), "") ? Presence.CERTAIN : Presence.POSSIBLE;
+    }
+
+    /**
+     * Whether a list or an object has the value, with the key beside it or in an enclosing record. So the key of one
+     * record is not paired with the value of another, or with a counter at the top of the body.
+     *
+     * @param context the names and the single values of the enclosing records
+     */
+    private boolean hasValueWithKey(JsonNode container, String context) {
+        List<Map.Entry<String, JsonNode>> members =
+                container.isObject()
+                        ? container.propertyStream().filter(field -> !Header.NAMES.contains(field.getKey())).toList()
+                        : container.valueStream().map(item -> Map.entry("", item)).toList();
+
+        // The entries of a map, such as {"1":2,"3":7}, do not belong together as the fields of a record do.
+        Predicate<Map.Entry<String, JsonNode>> isMapEntry =
+                member -> member.getKey().chars().anyMatch(Character::isDigit);
+        String record =
+                members.stream()
+                        .filter(member -> !member.getValue().isContainer() && !isMapEntry.test(member))
+                        .map(member -> member.getValue().toString())
+                        .collect(Collectors.joining(" ", context + " ", " "));
+
+        for (Map.Entry<String, JsonNode> member : members) {
+            JsonNode value = member.getValue();
+            String path = record + member.getKey();
+            if (value.isContainer()) {
+                if (hasValueWithKey(value, path)) {
+                    return true;
+                }
+            } else if (wordsOf(value.toString()).contains(String.valueOf(access.value()))) {
+                if (appearsIn(isMapEntry.test(member) ? path + " " + value : path)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Whether a text has both the value and the key, each as a word of its own. This is how the write is found in a
+     * node's field, such as {@code log[2]=7}.
+     */
+    public boolean appearsIn(String text) {
+        List<String> words = new ArrayList<>(wordsOf(text));
+        boolean hasValue = words.remove(String.valueOf(access.value())); // so that one word cannot count as both
+        return hasValue && (!access.hasKey() || words.contains(String.valueOf(access.key())));
+    }
+
+    private static List<String> wordsOf(String text) {
+        return WORD.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    public boolean isCarriedBy(LinkedMessage message) {
+        return carriers.contains(message);
+    }
+
+    /** Whether a node may have sent the write in a form that is not certain. Nobody may then say that it has not. */
+    public boolean mayHaveOtherCarriersFrom(String node) {
+        return possibleCarriers.stream().anyMatch(message -> message.src().equals(node));
+    }
+
+    // ---- how far it got ----
+
+    /**
+     * Returns up to two carriers that tried to reach the reader in time, in the order of sending: the first that was
+     * lost, and the first that arrived or else the last that was lost.
+     */
+    public List<LinkedMessage> deliveryAttempts() {
+        List<LinkedMessage> tries =
+                carriersToReader().filter(carrier -> !carrier.src().equals(carrier.dest())).toList();
+        Optional<LinkedMessage> arrived =
+                tries.stream()
+                        .filter(carrier -> isInTime(carrier.arrival()))
+                        .min(Comparator.comparingLong(carrier -> carrier.arrival().orElseThrow().position()));
+        long neededUntilNanos = arrived.flatMap(LinkedMessage::arrival).map(Moment::nanos).orElse(missedNanos);
+        List<LinkedMessage> lost =
+                tries.stream()
+                        .filter(carrier -> carrier.loss().isPresent() && carrier.nanos() <= neededUntilNanos)
+                        .toList();
+        if (lost.isEmpty()) {
+            return arrived.stream().toList();
+        }
+        return Stream.of(lost.getFirst(), arrived.orElse(lost.getLast()))
+                .distinct()
+                .sorted(Comparator.comparingLong(carrier -> carrier.sent().position()))
+                .toList();
+    }
+
+    /** Returns the furthest point that the write has reached. Empty if that does not explain why it was missed. */
+    public Optional<Progress> progress() {
+        if (reader.isEmpty()) {
+            return Optional.empty();
+        }
+        if (reader.get().equals(origin)) {
+            return Optional.of(Progress.NOT_KEPT);
+        }
+        if (carriersInTime().anyMatch(carrier -> Service.NAMES.contains(carrier.dest()))) {
+            return Optional.empty(); // the reader could have fetched it from there
+        }
+        if (hasReaderReturnedElement()) {
+            return Optional.of(Progress.FORGOTTEN);
+        }
+        if (carriersToReader().anyMatch(carrier -> isInTime(carrier.arrival()))) {
+            return Optional.of(Progress.ARRIVED);
+        }
+
+        boolean isInFlight = carriersToReader().anyMatch(carrier -> !isInTime(carrier.loss()));
+        boolean mayHaveArrived =
+                possibleCarriers.stream().anyMatch(message -> isToReader(message) && isInTime(message.arrival()));
+        if (isInFlight || mayHaveArrived) {
+            return Optional.empty();
+        }
+        return carriersToReader().findAny().isPresent() ? Optional.of(Progress.NOT_REPEATED) : progressAtOrigin();
+    }
+
+    /** Says what the origin has done with a write that nobody has sent to the reader. */
+    private Optional<Progress> progressAtOrigin() {
+        List<String> receivers =
+                carriersInTime()
+                        .filter(carrier -> carrier.src().equals(origin) && carrier.isBetweenServers())
+                        .map(LinkedMessage::dest)
+                        .toList();
+        if (receivers.stream().anyMatch(receiver -> !receiver.equals(origin))) {
+            return Optional.of(Progress.SENT_ELSEWHERE);
+        }
+        if (mayHaveOtherCarriersFrom(origin)) {
+            return Optional.empty();
+        }
+        if (!receivers.isEmpty()) {
+            return Optional.of(Progress.SENT_TO_ITSELF);
+        }
+        return Optional.of(hasOriginSentSince ? Progress.LEFT_OUT : Progress.NOT_SENT);
+    }
+
+    /** The value of a key does not count, because a later write may rightly have replaced it. */
+    private boolean hasReaderReturnedElement() {
+        return !access.hasKey()
+                && carriersInTime()
+                        .anyMatch(carrier -> carrier.src().equals(reader.get()) && Message.isClient(carrier.dest()));
+    }
+
+    private Stream<LinkedMessage> carriersInTime() {
+        return carriers.stream().filter(carrier -> carrier.nanos() <= missedNanos);
+    }
+
+    private Stream<LinkedMessage> carriersToReader() {
+        return carriersInTime().filter(this::isToReader);
+    }
+
+    private boolean isToReader(LinkedMessage message) {
+        return message.isBetweenServers() && reader.equals(Optional.of(message.dest()));
+    }
+
+    private boolean isInTime(Optional<Moment> moment) {
+        return moment.isPresent() && moment.get().nanos() <= missedNanos;
+    }
+}
