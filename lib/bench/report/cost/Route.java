@@ -36,7 +36,7 @@ public record Route(
      * @param waitedNanos    how long the sender had had the value before it sent the message
      * @param travelledNanos how long the message was in flight
      * @param sentAt         the source lines that may have sent it; empty if none is known
-     * @param endedBy        what ended the wait; empty if there was no wait, or that is not known
+     * @param endedBy        what the value has waited for longest; empty if there was no wait, or that is not known
      */
     public record Hop(
             long message,

@@ -8,6 +8,7 @@ import bench.report.cost.Profile.Share;
 import bench.report.cost.Profile.SourceLine;
 import bench.report.cost.Route.Hop;
 import bench.report.cost.Route.Waker;
+import bench.report.cost.Sample.Delay;
 import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;
 
@@ -40,7 +41,7 @@ final class SampleExtrapolator {
     }
 
     private Optional<Flow> flowOf(long messageId) {
-        return allFlows.flowOf(index.message(messageId));
+        return index.findMessage(messageId).flatMap(allFlows::flowOf);
     }
 
     private void noteLine(long messageId, SourceLine line) {
@@ -83,27 +84,33 @@ final class SampleExtrapolator {
     }
 
     /**
-     * Returns what ended a value's wait before a hop; empty if the wait rounds to 0 ms. If the replay has not reached
-     * the hop, the sampled messages of its flow stand for it, provided that they agree.
+     * Returns what a value has waited for longest before a hop; empty if its wait rounds to 0 ms. If the replay has not
+     * reached the hop, the sampled messages of its flow stand for it, provided that the same waker has let all go.
      */
     private Optional<Waker> wakerOf(Hop hop) {
         if (Route.millis(hop.waitedNanos()) == 0) {
             return Optional.empty();
         }
-        if (sample.wakers().containsKey(hop.message())) {
-            return Optional.of(sample.wakers().get(hop.message()));
-        }
-        Optional<Flow> flow = flowOf(hop.message());
-        List<Waker> wakersOfFlow =
-                sample.wakers().keySet().stream()
-                        .filter(id -> flowOf(id).equals(flow))
-                        .map(sample.wakers()::get)
-                        .distinct()
-                        .toList();
-        if (wakersOfFlow.size() == 1) {
-            return Optional.of(wakersOfFlow.getFirst());
+        List<Delay> delays = delaysBefore(hop.message());
+        if (delays.stream().map(Delay::waker).distinct().count() == 1) {
+            return delays.stream()
+                    .map(delay -> delay.longestWithin(hop.waitedNanos()))
+                    .max(Comparator.comparingLong(Delay::nanos))
+                    .map(Delay::waker);
         }
         return wakerInJournal(index.message(hop.message()));
+    }
+
+    /** Returns the delay of a message if that was sampled, and otherwise those of the sampled messages of its flow. */
+    private List<Delay> delaysBefore(long messageId) {
+        if (sample.delays().containsKey(messageId)) {
+            return List.of(sample.delays().get(messageId));
+        }
+        Optional<Flow> flow = flowOf(messageId);
+        return sample.delays().keySet().stream()
+                .filter(id -> flowOf(id).equals(flow))
+                .map(sample.delays()::get)
+                .toList();
     }
 
     /** Returns the timer or the message that woke a sender. The journal has no source line for it. */

@@ -96,9 +96,13 @@ public final class RunIndex {
         return Objects.requireNonNull(messageOrNull(id), "the run has no such message");
     }
 
+    public Optional<LinkedMessage> findMessage(long id) {
+        return Optional.ofNullable(messageOrNull(id));
+    }
+
     /** Returns the message that has arrived, if the cause is an arrival; empty for other causes, such as a timer. */
     public Optional<LinkedMessage> messageBehind(Cause cause) {
-        return cause instanceof Cause.Arrival(long id) ? Optional.ofNullable(messageOrNull(id)) : Optional.empty();
+        return cause instanceof Cause.Arrival(long id) ? findMessage(id) : Optional.empty();
     }
 
     private LinkedMessage messageOrNull(long id) {

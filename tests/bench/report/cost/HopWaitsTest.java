@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.net.Message;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,6 +162,21 @@ the timeout of node.rpc | try { node.rpc(peer, new Ping(), Ping.class, 700); } c
                 SCRIPT.formatted(
                         Shell.home().resolve("lib/Maelstrom.java"),
                         "node.after(1, () -> { while (true) {\n" + wait + "\ngossip(node); } });"));
+    }
+
+    /** A short period begins only when the round's rpc has ended, so a shorter period would not help. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "node.every(50, () -> node.together(node.peers(), _ -> { %s return 0; }));",
+                "node.every(50, () -> { %s });",
+                "node.after(1, () -> { while (true) { node.sleep(50); %s } });"
+            })
+    void theLongestWaitOfARoundIsNamed(String round) throws IOException {
+        String rpc = "node.rpc(peer, new Ping(), Ping.class, 2_000);";
+        String code = round.formatted("gossip(node);\n" + rpc + "\n");
+        assertWaitsFor(
+                "node.rpc", rpc, "node.java", SCRIPT.formatted(Shell.home().resolve("lib/Maelstrom.java"), code));
     }
 
     @ParameterizedTest

@@ -1,7 +1,6 @@
 package bench.report.explain.source;
 
 import module java.base;
-
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
@@ -15,6 +14,7 @@ import bench.report.cost.Profile;
 import bench.report.cost.Profile.SourceLine;
 import bench.report.cost.Route.Waker;
 import bench.report.cost.Sample;
+import bench.report.cost.Sample.Delay;
 import bench.report.explain.Run;
 import bench.report.explain.source.SourceFiles.Line;
 import bench.report.index.LinkedMessage;
@@ -42,6 +42,15 @@ public final class CostSampler {
 
     /** Identifies a handler, timer or thread among those of all nodes. */
     private record TaskId(String node, long number) {}
+
+    /** A turn, and the wait that has led to it. */
+    private record Resumption(Turn turn, Optional<Delay> delay) {}
+
+    /** By task, its latest turn. */
+    private final Map<TaskId, Resumption> latestTurns = new HashMap<>();
+
+    /** By task, the latest turn among the tasks that it has started to run at once, as {@code node.together} does. */
+    private final Map<TaskId, Resumption> latestTurnsOfChildren = new HashMap<>();
 
     private CostSampler(MessageStacks messages, SourceFiles files) {
         this.messages = messages;
@@ -100,7 +109,7 @@ public final class CostSampler {
         if (reportsTasks) {
             List<Turn> turns = stacks.turns();
             sampler.addUsefulness(turns);
-            sampler.addWakers(turns);
+            sampler.addDelays(turns);
         }
         return sampler.sample;
     }
@@ -113,7 +122,7 @@ public final class CostSampler {
 
             Optional<SourceLine> timer = quoteInnermost(messages.timerOf(message));
             if (timer.isPresent()) {
-                sample.wakers().put(message.id(), new Waker(Waker.TIMER, timer));
+                sample.delays().put(message.id(), new Delay(new Waker(Waker.TIMER, timer), 0, Optional.empty()));
             }
         }
     }
@@ -134,43 +143,56 @@ public final class CostSampler {
         use.isUseless().ifPresent(isUseless -> sample.isUseless().put(received.id(), isUseless));
     }
 
-    /** Notes for each message its waker: the timer or the waiting call whose end let the message be sent. */
-    private void addWakers(List<Turn> turns) {
-        Map<TaskId, Optional<Waker>> lastWakers = new HashMap<>();
+    /** Notes for each message the chain of waits at whose end it was sent. */
+    private void addDelays(List<Turn> turns) {
         for (Turn turn : turns) {
             TaskId task = new TaskId(turn.node(), turn.task().number());
             TaskId parent = new TaskId(turn.node(), turn.task().parent());
+            Optional<Wait> endedWait = turn.trigger().endedWait();
+            Optional<Delay> delay =
+                    endedWait.isPresent() ? delayAfterWait(turn, endedWait.get(), task) : delayOfNewTask(turn, parent);
 
-            // A stall is a pause that the simulator injects. A task that resumes after a stall keeps its last waker.
-            Optional<Waker> waker =
-                    turn.followsStall()
-                            ? lastWakers.getOrDefault(task, Optional.empty())
-                            : wakerOf(turn, lastWakers.getOrDefault(parent, Optional.empty()));
-            lastWakers.put(task, waker);
-            if (waker.isPresent()) {
-                turn.sent().forEach(id -> sample.wakers().put(id, waker.get()));
+            latestTurns.put(task, new Resumption(turn, delay));
+            if (turn.task().setAt().isEmpty()) {
+                latestTurnsOfChildren.put(parent, latestTurns.get(task));
+            }
+            if (delay.isPresent()) {
+                turn.sent().forEach(id -> sample.delays().put(id, delay.get()));
             }
         }
     }
 
-    /**
-     * Returns what has woken the task of a turn: the end of a wait, or a timer. A task that was to run at once inherits
-     * the waker of the task that created it.
-     */
-    private Optional<Waker> wakerOf(Turn turn, Optional<Waker> wakerOfParent) {
-        if (turn.trigger().endedWait().isPresent()) {
-            Wait wait = turn.trigger().endedWait().get();
-            boolean isRpcTimeout = turn.cause() == Cause.TIMER && wait.target() instanceof Wait.Reply;
-            String text = (isRpcTimeout ? "the timeout of " : "") + wait.call();
-            return Optional.of(new Waker(text, quoteInnermost(files.userLines(wait.stack()))));
+    private Optional<Delay> delayAfterWait(Turn turn, Wait wait, TaskId task) {
+        Optional<Resumption> previous = Optional.ofNullable(latestTurns.get(task));
+        if (wait.isStall()) {
+            return previous.flatMap(Resumption::delay); // the simulator has injected this pause
+        }
+        if (wait.target() instanceof Wait.Children && latestTurnsOfChildren.containsKey(task)) {
+            return latestTurnsOfChildren.get(task).delay(); // it has waited for whatever held up the last of them
+        }
+        boolean isRpcTimeout = turn.cause() == Cause.TIMER && wait.target() instanceof Wait.Reply;
+        String text = (isRpcTimeout ? "the timeout of " : "") + wait.call();
+        Waker waker = new Waker(text, quoteInnermost(files.userLines(wait.stack())));
+        return Optional.of(delayBetween(previous, turn, waker));
+    }
+
+    /** A task that was to run at once inherits the delay of the task that created it. */
+    private Optional<Delay> delayOfNewTask(Turn turn, TaskId parent) {
+        Optional<Resumption> creator = Optional.ofNullable(latestTurns.get(parent));
+        Task task = turn.task();
+        if (task.setAt().isEmpty()) {
+            return task.equals(Task.UNKNOWN) ? Optional.empty() : creator.flatMap(Resumption::delay);
         }
 
-        Task task = turn.task();
-        boolean isTimer = !task.setAt().isEmpty();
-        if (isTimer) {
-            return Optional.of(new Waker(Waker.TIMER, quoteInnermost(files.userLines(task.setAt()))));
-        }
-        return task.equals(Task.UNKNOWN) ? Optional.empty() : wakerOfParent;
+        // A periodic timer is set again when its round ends. If the creator lives on, it is unknown when it set this.
+        Optional<Resumption> setter = creator.filter(last -> last.turn.waitsFor().isEmpty());
+        Waker timer = new Waker(Waker.TIMER, quoteInnermost(files.userLines(task.setAt())));
+        return Optional.of(delayBetween(setter, turn, timer));
+    }
+
+    private static Delay delayBetween(Optional<Resumption> begin, Turn end, Waker waker) {
+        long nanos = begin.isPresent() ? end.nanos() - begin.get().turn.nanos() : 0;
+        return new Delay(waker, nanos, begin.flatMap(Resumption::delay));
     }
 
     private Optional<SourceLine> quoteInnermost(List<Line> stack) {

@@ -60,7 +60,7 @@ final class MessageStacks {
 
     /** Returns the message with this id, or empty if the replay has not covered it. */
     Optional<LinkedMessage> message(long id) {
-        return Optional.of(run.message(id)).filter(sendingStacks::containsKey);
+        return run.findMessage(id).filter(sendingStacks::containsKey);
     }
 
     /** Returns the first reply to a request, if the replay has covered it. */
