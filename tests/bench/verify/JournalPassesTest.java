@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * <p>The passes are these:
  *
  * <ul>
- *   <li>One links the messages.
- *   <li>Two make the profile. The gossip of broadcast.java needs a third, because a field only looks like a value.
- *   <li>One reads the events for the trace of a failure.
+ *   <li>One reads the index.
+ *   <li>One follows the values of a set. The gossip of broadcast.java needs two: a field only looks like a value.
+ *   <li>One reads the text for the trace of a failure, and one finds the messages that carried a lost value.
  *   <li>Two find source lines. A run that gets shrunk, as for a lost value, has one for the shrinker instead.
  *   <li>Two more choose what the web page shows of a large run. These runs are too small for that.
  * </ul>
@@ -38,11 +38,11 @@ class JournalPassesTest {
             delimiter = '|',
             textBlock =
 """
-broadcast.java                        | -w broadcast                       |        | 6
-broadcast.java                        | -w broadcast --max-msgs-per-op 0.1 | limits | 7
-broadcast.java                        | -w broadcast --max-latency 1       | limits | 7
+broadcast.java                        | -w broadcast                       |        | 5
+broadcast.java                        | -w broadcast --max-msgs-per-op 0.1 | limits | 6
+broadcast.java                        | -w broadcast --max-latency 1       | limits | 6
 tests/broken/broadcast_to_itself.java | -w broadcast                       | lost   | 5
-counter.java                          | -w g-counter                       |        | 5
+counter.java                          | -w g-counter                       |        | 4
 """)
     void aReportMakesFewPasses(String program, String options, String firstError, int passes) throws Exception {
         RunReport report = officialReport(program, options + " --node-count 3 --time-limit 2 --rate 20 --latency 100");
