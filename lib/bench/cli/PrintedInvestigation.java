@@ -69,12 +69,7 @@ public final class PrintedInvestigation {
             CounterexampleSection.notReproducible("invalid", run.result().cause()).print(context.out());
             return false;
         }
-        Work<SavedScenario> saving =
-                monitored ->
-                        folder.isPresent()
-                                ? monitored.addScenario(run, folder.get())
-                                : monitored.storeWithScenario(run);
-        SavedScenario saved = interruptibly(run, saving);
+        SavedScenario saved = interruptibly(run, monitored -> monitored.saveScenario(run, folder));
 
         Explanations findings = saved.counterexample().replay().findings();
         Page errors = Page.builder().problems(findings, Extent.USUAL).build();

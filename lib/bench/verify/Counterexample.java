@@ -11,23 +11,28 @@ import bench.verify.TestSpec.Policy;
 /**
  * A failing run, and the explained replay of the smallest scenario that was found to fail in the same way.
  *
- * @param original     the run that failed first
- * @param shrunk       the smaller scenario; empty if the run was not shrunk, or if no scenario repeats its failure
- * @param toRemember   the scenario that later tests repeat. It is the smaller one, unless that names single stalls by
- *                     their source lines, which any edit of the program moves
- * @param mayBeSmaller whether a larger budget would probably give a smaller scenario
- * @param isOutOfTime  whether shrinking has used up the {@link TestSpec#shrinkTime}
- * @param replay       the run of the smaller scenario, or else of the original options
- * @param race         present if the replay fails only when threads stall
+ * @param original the run that failed first
+ * @param replay   the run of the smaller scenario, or else of the original options
+ * @param race     present if the replay fails only when threads stall
  */
-public record Counterexample(
-        RunResult original,
-        Optional<ShrinkResult> shrunk,
-        Optional<TestOptions> toRemember,
-        boolean mayBeSmaller,
-        boolean isOutOfTime,
-        RunReport replay,
-        Optional<Race> race) {
+public record Counterexample(RunResult original, Shrinking shrinking, RunReport replay, Optional<Race> race) {
+
+    /**
+     * What shrinking has achieved.
+     *
+     * @param result       the smaller scenario; empty if the run was not shrunk, or if no scenario repeats its failure
+     * @param toRemember   the scenario that later tests repeat. It is the smaller one, unless that names single stalls
+     *                     by their source lines, which any edit of the program moves
+     * @param mayBeSmaller whether a larger budget would probably give a smaller scenario
+     * @param isOutOfTime  whether shrinking has used up the {@link TestSpec#shrinkTime}
+     */
+    public record Shrinking(
+            Optional<ShrinkResult> result,
+            Optional<TestOptions> toRemember,
+            boolean mayBeSmaller,
+            boolean isOutOfTime) {
+        public static final Shrinking NONE = new Shrinking(Optional.empty(), Optional.empty(), false, false);
+    }
 
     /** Whether a test automatically shrinks this simulated run. This is the only place that decides it. */
     public static boolean shouldShrink(TestSpec spec, RunResult run) {
@@ -64,9 +69,14 @@ public record Counterexample(
         return hasLimitOnAverage || hasOfficialOptions;
     }
 
+    /** Returns the smaller scenario, if there is one. */
+    public Optional<ShrinkResult> shrunk() {
+        return shrinking.result;
+    }
+
     /** Returns the options of the smallest run that shows the failure. */
     public TestOptions smallestOptions() {
-        return shrunk.map(ShrinkResult::after).orElse(original.test());
+        return shrunk().map(ShrinkResult::after).orElse(original.test());
     }
 
     /** Whether the replay has failed in the same way as the original run. */

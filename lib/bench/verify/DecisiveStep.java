@@ -32,19 +32,20 @@ public record DecisiveStep(NoReturn.Answer answer, Steps steps) {
         return !answer.isCertainFromTheStart() && answer.after().failures() > answer.before().failures();
     }
 
-    /** Returns the answer in a sentence, which has two lines if it names a step. */
-    public String sentence() {
+    /** Returns the answer, which has two lines if it names a step, and otherwise one. */
+    public List<String> lines() {
         if (answer.isCertainFromTheStart()) {
-            return "No single step decides it. Every continuation fails: no fault or late message is needed.";
+            return List.of("No single step decides it. Every continuation fails: no fault or late message is needed.");
         }
         if (!isFound()) {
-            return "No single step decides it: there is no moment after which the run fails more often.";
+            return List.of("No single step decides it: there is no moment after which the run fails more often.");
         }
         Chance after = answer.after();
         Optional<Event> event = steps.at(after.nanos()).stream().min(Comparator.comparingInt(DecisiveStep::rank));
         String step = event.map(this::describe).orElse("the run began");
-        return "At %s s, when %s,\n%d of %d continuations fail; a moment before, %d.".formatted(
-                Times.exact(after.nanos()), step, after.failures(), after.futures(), answer.before().failures());
+        String chance = "%d of %d continuations fail; a moment before, %d.".formatted(
+                after.failures(), after.futures(), answer.before().failures());
+        return List.of("At %s s, when %s,".formatted(Times.exact(after.nanos()), step), chance);
     }
 
     /**
@@ -58,7 +59,7 @@ public record DecisiveStep(NoReturn.Answer answer, Steps steps) {
         answer.chances().forEach(chance -> put(chances.addObject(), chance));
         put(json.putObject("before"), answer.before());
         put(json.putObject("after"), answer.after());
-        json.put("sentence", sentence().replace('\n', ' '));
+        json.put("sentence", String.join(" ", lines()));
         Files.writeString(folder.resolve("why.json"), json.toPrettyString() + "\n");
     }
 

@@ -110,7 +110,7 @@ public final class CounterexampleSection {
         if (!counterexample.isReproduced()) {
             page.add(notReproducible(original.cause().toString(), counterexample.replay().run().reason()));
         }
-        if (counterexample.isOutOfTime()) {
+        if (counterexample.shrinking().isOutOfTime()) {
             page.note("shrinking has used up its --shrink-time, so a smaller run may fail, too");
         }
         // A short randomized run is not held to all limits of the official run.

@@ -170,7 +170,7 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             page.add(search.rememberedFailures());
             addMetricsOfOfficialRun(page);
             addCaveatsAndNotes(page, failure, result.findings());
-            if (failure.counterexample().filter(Counterexample::mayBeSmaller).isPresent()) {
+            if (failure.counterexample().filter(found -> found.shrinking().mayBeSmaller()).isPresent()) {
                 page.note("a smaller run may fail, too; --shrink spends more time on shrinking");
             }
             if (result.report().isPresent()) {

@@ -12,30 +12,9 @@ import bench.run.result.RunResult;
  * nowhere. This class first looks for a short run that fails, and shrinks that. If there is none, it shrinks the
  * original run up to its violation.
  */
-final class ElectionBugShrinker {
+record ElectionBugShrinker(CounterexampleSearch search, ShrinkBudget budget) {
     /** This fraction of the budget may go into finding a short run that fails. The rest is kept for shrinking it. */
     private static final double SHORT_RUN_BUDGET_FRACTION = 0.7;
-
-    private final Function<TestOptions, Optional<Failure>> trial;
-    private final Consumer<TestOptions> onSmaller;
-    private final BooleanSupplier isOver;
-    private final ShrinkBudget budget;
-
-    /**
-     * @param trial runs a scenario unless its result is cached. Returns empty unless it fails like the original run
-     * @param onSmaller gets each smaller scenario that keeps the bug
-     * @param isOver whether the budget for shrinking is used up
-     */
-    ElectionBugShrinker(
-            Function<TestOptions, Optional<Failure>> trial,
-            Consumer<TestOptions> onSmaller,
-            BooleanSupplier isOver,
-            ShrinkBudget budget) {
-        this.trial = trial;
-        this.onSmaller = onSmaller;
-        this.isOver = isOver;
-        this.budget = budget;
-    }
 
     /**
      * Whether a failure may depend on elections, and a short run could show it as well. Only a wrong answer or a failed
@@ -72,11 +51,11 @@ final class ElectionBugShrinker {
             return Optional.empty();
         }
         TestOptions truncated = slices.getLast(); // the widest slice has every call up to the violation
-        boolean stillFails = trial.apply(truncated).isPresent();
+        boolean stillFails = search.attempt(truncated).isPresent();
         if (!stillFails) {
             return Optional.empty();
         }
-        onSmaller.accept(truncated);
+        search.adoptAsSmallest(truncated);
         return Optional.of(shrinkShortRun(fingerprinted, evidence));
     }
 
@@ -87,12 +66,12 @@ final class ElectionBugShrinker {
                 slices.stream().filter(slice -> slice.plan().calls().size() <= Shrinker.SMALL_SLICE);
         Iterator<TestOptions> shortRuns = Stream.concat(smallSlices, RunWindows.of(scenario, evidence)).iterator();
 
-        Shrinker shrinker = new Shrinker(candidate -> trial.apply(candidate).map(Failure::evidence), onSmaller, isOver);
+        Shrinker shrinker = search.newShrinker();
         while (shortRuns.hasNext() && hasBudgetForShortRuns()) {
             TestOptions shortRun = shortRuns.next();
-            Optional<Failure> failure = trial.apply(shortRun);
+            Optional<Failure> failure = search.attempt(shortRun);
             if (failure.isPresent()) {
-                onSmaller.accept(shortRun);
+                search.adoptAsSmallest(shortRun);
                 return shrinker.shrink(shortRun, failure.get().evidence());
             }
         }
@@ -100,6 +79,6 @@ final class ElectionBugShrinker {
     }
 
     private boolean hasBudgetForShortRuns() {
-        return !isOver.getAsBoolean() && budget.spentFraction() < SHORT_RUN_BUDGET_FRACTION;
+        return !search.isBudgetUsedUp() && budget.spentFraction() < SHORT_RUN_BUDGET_FRACTION;
     }
 }

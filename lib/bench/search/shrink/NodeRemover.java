@@ -17,31 +17,18 @@ final class NodeRemover {
     private static final long LONG_PAUSE_NANOS = 2_000_000_000;
 
     private final TestOptions withAllNodes;
-    private final Function<TestOptions, Optional<Failure>> trial;
-    private final Consumer<TestOptions> onSmaller;
-    private final BooleanSupplier isOver;
+    private final CounterexampleSearch search;
     private TestOptions smallest;
 
-    /**
-     * @param withAllNodes a scenario with all nodes of the original run, which needs each of its steps to fail
-     * @param trial runs a scenario unless its result is cached. Returns empty unless it fails like the original run
-     * @param onSmaller gets each scenario with fewer nodes that keeps the bug
-     * @param isOver whether the budget for shrinking is used up
-     */
-    NodeRemover(
-            TestOptions withAllNodes,
-            Function<TestOptions, Optional<Failure>> trial,
-            Consumer<TestOptions> onSmaller,
-            BooleanSupplier isOver) {
+    /** @param withAllNodes a scenario with all nodes of the original run, which needs each of its steps to fail */
+    NodeRemover(TestOptions withAllNodes, CounterexampleSearch search) {
         this.withAllNodes = withAllNodes;
-        this.trial = trial;
-        this.onSmaller = onSmaller;
-        this.isOver = isOver;
+        this.search = search;
         this.smallest = withAllNodes;
     }
 
     void removeIdleNodes() {
-        DeltaDebugging.reduce(this::idleNodes, this::tryRemove, isOver);
+        DeltaDebugging.reduce(this::idleNodes, this::tryRemove, search::isBudgetUsedUp);
     }
 
     /** Returns the nodes without requests. The last node comes first, because the first node is often a leader. */
@@ -65,7 +52,7 @@ final class NodeRemover {
         boolean keepsBug = testForSameBug(candidate);
         if (keepsBug) {
             smallest = candidate;
-            onSmaller.accept(candidate);
+            search.adoptAsSmallest(candidate);
         }
         return keepsBug;
     }
@@ -76,7 +63,7 @@ final class NodeRemover {
         if (!kindsOfFaults(candidate.plan()).equals(kindsOfFaults(withAllNodes.plan()))) {
             return false;
         }
-        Optional<Failure> failure = trial.apply(candidate);
+        Optional<Failure> failure = search.attempt(candidate);
         if (failure.isEmpty() || !keepsRoles(candidate.settings().nodes(), failure.get())) {
             return false;
         }
@@ -102,7 +89,7 @@ final class NodeRemover {
 
     /** Whether each of the remaining nodes does in this failing run what it did in the run with all nodes. */
     private boolean keepsRoles(List<String> remainingNodes, Failure failure) {
-        Optional<Failure> failureWithAllNodes = trial.apply(withAllNodes);
+        Optional<Failure> failureWithAllNodes = search.attempt(withAllNodes);
         if (failureWithAllNodes.isEmpty()) {
             return false;
         }
@@ -165,11 +152,11 @@ final class NodeRemover {
 
     /** Runs a scenario, and returns whether it lacks the bug. Returns false if there is no budget left to find out. */
     private boolean runsAndPasses(TestOptions scenario) {
-        return !isOver.getAsBoolean() && trial.apply(scenario).isEmpty();
+        return !search.isBudgetUsedUp() && search.attempt(scenario).isEmpty();
     }
 
     /** Runs a scenario, and returns whether it shows the bug. Returns false if there is no budget left to find out. */
     private boolean runsAndFails(TestOptions scenario) {
-        return !isOver.getAsBoolean() && trial.apply(scenario).isPresent();
+        return !search.isBudgetUsedUp() && search.attempt(scenario).isPresent();
     }
 }

@@ -6,7 +6,7 @@ import bench.finding.Finding;
 
 /**
  * The checklist that the author of an unfinished Raft sees: which properties of its elections hold, fail, or have not
- * been tested. {@link ElectionTrials} fills it in.
+ * been tested. {@link ElectionCheck} fills it in.
  */
 final class ElectionChecklist {
 

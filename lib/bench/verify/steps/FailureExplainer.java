@@ -64,10 +64,10 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
     private TestResult show(RecordedRun failed, ShownRun.Origin origin) throws IOException, InterruptedException {
         Counterexample counterexample = new Investigation(runs).explainInStore(failed);
         if (counterexample.isReproduced()) {
-            new FixCheck(runs, remembered).saveScenario(counterexample);
+            remembered.saveScenario(counterexample);
         }
         RunReport report = counterexample.replay();
-        runs.reporter.writeHtmlReport(report);
+        runs.writeHtmlReport(report);
 
         ShownRun shown = new ShownRun(origin, runs.engines.sim(), report, Optional.of(counterexample));
         TestResult result = TestResult.of(runs.plan.spec(), shown);

@@ -22,7 +22,7 @@ import bench.verify.TestState;
 import bench.verify.TestState.StepResult;
 import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
-import bench.verify.steps.FixCheck.Replay;
+import bench.verify.steps.RememberedRuns.Replay;
 
 /**
  * The steps that look for a failure that the official run may miss: they replay saved failures, make the randomized
@@ -111,10 +111,9 @@ final class FailureSearch {
 
     /** Replays the saved failures in order, up to and including the first that still gives a wrong answer. */
     private List<Replay> replayUntilWrongAnswer() {
-        FixCheck fixCheck = new FixCheck(runs, remembered);
         List<Replay> replays = new ArrayList<>();
         for (FailureMemory.Entry entry : remembered.savedFailuresExceptOfficial()) {
-            Replay replay = fixCheck.replay(entry);
+            Replay replay = remembered.replay(entry);
             replays.add(replay);
             if (hasWrongAnswer(replay)) {
                 break;

@@ -25,7 +25,9 @@ import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.ShrinkResult;
 import bench.search.shrink.StallRemover;
 import bench.search.why.NoReturn;
+import bench.search.why.RaceDiagnosis;
 import bench.verify.Counterexample;
+import bench.verify.Counterexample.Shrinking;
 import bench.verify.DecisiveStep;
 import bench.verify.SavedScenario;
 import bench.verify.SearchResult;
@@ -60,11 +62,6 @@ public final class Investigation {
         RunResult replay(TestOptions options) throws IOException, InterruptedException;
     }
 
-    /** The result of shrinking, with the stalls that the seed draws. See {@link Counterexample}. */
-    private record Smallest(Optional<ShrinkResult> shrunk, boolean mayBeSmaller, boolean isOutOfTime) {
-        static final Smallest NOT_SHRUNK = new Smallest(Optional.empty(), false, false);
-    }
-
     private final TestRuns runs;
     private final TestSpec spec;
 
@@ -82,8 +79,8 @@ public final class Investigation {
 
     /** Simulates, explains and stores the run that the plan's options describe. */
     public RunReport storeRun() throws IOException, InterruptedException {
-        RunReport report = runs.reporter.explainer.explain(runs.simulate(spec.options())).storeResults();
-        runs.reporter.writeHtmlReport(report);
+        RunReport report = runs.explainer.explain(runs.simulate(spec.options())).storeResults();
+        runs.writeHtmlReport(report);
         return report;
     }
 
@@ -98,19 +95,21 @@ public final class Investigation {
     }
 
     /**
-     * Adds a scenario to the folder in which a failing run is stored. The scenario is shrunk if the user has asked for
-     * that.
+     * Saves a failing run as a scenario, which is shrunk if the user has asked for that.
+     *
+     * @param wholeRun the folder in which the run is stored, and which gets the scenario. If the run is not stored yet,
+     *                 it is stored as it is
      */
-    public SavedScenario addScenario(RecordedRun failed, Path folder) throws IOException, InterruptedException {
-        Counterexample counterexample = explainInScratchFolder(failed, spec.asksForShrink());
-        TraceFile traceFile = spec.asksForShrink() ? TraceFile.ofShrunkRunIn(folder) : TraceFile.in(folder);
+    public SavedScenario saveScenario(RecordedRun failed, Optional<Path> wholeRun)
+            throws IOException, InterruptedException {
+        if (wholeRun.isEmpty()) {
+            return saveWithReplay(explain(failed, /* shrinks= */ false, runs::simulate), failed);
+        }
+        boolean shrinks = spec.asksForShrink();
+        Counterexample counterexample = explainInScratchFolder(failed, shrinks);
         Scenario scenario = scenarioOf(counterexample, failed);
-        return new SavedScenario(counterexample, scenario, save(scenario, folder), traceFile, Optional.empty());
-    }
-
-    /** Stores a failing run as it is, together with its scenario. */
-    public SavedScenario storeWithScenario(RecordedRun failed) throws IOException, InterruptedException {
-        return storeWithScenario(explain(failed, /* shrinks= */ false, runs::simulate), failed);
+        TraceFile traceFile = shrinks ? TraceFile.ofShrunkRunIn(wholeRun.get()) : TraceFile.in(wholeRun.get());
+        return new SavedScenario(counterexample, scenario, save(scenario, wholeRun.get()), traceFile, Optional.empty());
     }
 
     /**
@@ -121,7 +120,7 @@ public final class Investigation {
         Counterexample counterexample = explain(failed, !failed.test().hasPlan(), runs::simulate);
         DecisiveStep step = findDecisiveStep(replayedScenario(counterexample, failed), failed.result());
         step.write(counterexample.replay().folder()); // the HTML report reads this file
-        return new Why(storeWithScenario(counterexample, failed), step);
+        return new Why(saveWithReplay(counterexample, failed), step);
     }
 
     /** Tries all runs of the scenario in which at most this many messages are lost or late, within the given time. */
@@ -143,33 +142,23 @@ public final class Investigation {
     private Counterexample explain(RecordedRun failed, boolean shrinks, Replayer replayer)
             throws IOException, InterruptedException {
         RunResult original = failed.result();
-        Optional<Deadline> usersLimit = spec.shrinkTime().map(Deadline::in);
-        BooleanSupplier isOutOfTime = () -> usersLimit.isPresent() && usersLimit.get().hasPassed();
-        Smallest smallest = shrinks ? shrink(failed, isOutOfTime) : Smallest.NOT_SHRUNK;
-        Optional<ShrinkResult> shown = smallest.shrunk.map(shrunk -> withFewStalls(shrunk, isOutOfTime));
+        Shrinking shrinking = shrinks ? shrink(failed) : Shrinking.NONE;
 
         RunResult replay;
-        if (shown.isPresent()) {
-            replay = replayer.replay(shown.get().after());
+        if (shrinking.result().isPresent()) {
+            replay = replayer.replay(shrinking.result().get().after());
         } else if (original.store().isPresent()) {
-            runs.reporter.awaitHtmlReports(); // the original's report is about to be replaced
+            runs.awaitHtmlReports(); // the original's report is about to be replaced
             replay = original;
         } else {
             replay = replayer.replay(original.test());
         }
         if (original.failsLike(replay)) {
-            replay = withNoteOnSizes(replay, smallest);
+            replay = withNoteOnSizes(replay, shrinking);
         }
 
-        RunReport report = runs.reporter.explainer.explainShrunk(original, replay).storeResults();
-        return new Counterexample(
-                original,
-                shown,
-                smallest.shrunk.map(ShrinkResult::after),
-                smallest.mayBeSmaller,
-                smallest.isOutOfTime,
-                report,
-                runs.reporter.findRace(report));
+        RunReport report = runs.explainer.explainShrunk(original, replay).storeResults();
+        return new Counterexample(original, shrinking, report, findRace(report));
     }
 
     private Counterexample explainInScratchFolder(RecordedRun failed, boolean shrinks)
@@ -185,20 +174,24 @@ public final class Investigation {
         }
     }
 
-    /** Shrinks a run within the command's budget, and then tries to give it small keys and values. */
-    private Smallest shrink(RecordedRun failed, BooleanSupplier isOutOfTime) {
+    /** Shrinks a run within the command's budget, and then tries to give it small values and few stalls. */
+    private Shrinking shrink(RecordedRun failed) {
+        Optional<Deadline> usersLimit = spec.shrinkTime().map(Deadline::in);
+        BooleanSupplier isOutOfTime = () -> usersLimit.isPresent() && usersLimit.get().hasPassed();
+
         runs.listener.on(new TestEvent.ShrinkingBegan(failed.result()));
         CounterexampleSearch search = searchWithBudget(failed, isOutOfTime);
         Optional<ShrinkResult> shrunk = search.shrink();
-
-        boolean isSmallEnough = shrunk.isPresent() && shrunk.get().operationsAfter() <= FEW_OPERATIONS;
-        boolean mayBeSmaller = search.isBudgetUsedUp() && !isSmallEnough;
+        boolean isBudgetUsedUp = search.isBudgetUsedUp();
         boolean wasOutOfTime = isOutOfTime.getAsBoolean();
         if (!wasOutOfTime) {
             shrunk = shrunk.map(search::withSmallNumbers);
         }
+        Optional<ShrinkResult> smallest = shrunk.map(result -> withFewStalls(result, isOutOfTime));
         runs.listener.on(new TestEvent.Idle());
-        return new Smallest(shrunk, mayBeSmaller, wasOutOfTime);
+
+        boolean isSmallEnough = smallest.isPresent() && smallest.get().operationsAfter() <= FEW_OPERATIONS;
+        return new Shrinking(smallest, shrunk.map(ShrinkResult::after), isBudgetUsedUp && !isSmallEnough, wasOutOfTime);
     }
 
     /**
@@ -254,14 +247,26 @@ public final class Investigation {
      * Adds a note on the sizes that a failure needs, such as the number of overlapping requests. There is none for a
      * run whose shrinking does not reduce these sizes.
      */
-    private static RunResult withNoteOnSizes(RunResult replay, Smallest smallest) {
+    private static RunResult withNoteOnSizes(RunResult replay, Shrinking shrinking) {
         Optional<String> sizes = replay.test().rules().shrinksSizes() ? replay.describeSizes() : Optional.empty();
         if (sizes.isEmpty()) {
             return replay;
         }
-        boolean isMinimal = smallest.shrunk.isPresent() && !smallest.mayBeSmaller;
+        boolean isMinimal = shrinking.result().isPresent() && !shrinking.mayBeSmaller();
         String placeholder = isMinimal ? "needed" : "so-far"; // selects the note's sentence in findings.txt
         return replay.with(Finding.of(Code.NEEDED_SIZES).with(placeholder, sizes.get()));
+    }
+
+    /**
+     * Returns the race behind a failure, if the run fails only when its threads stall. A stale read of a store does not
+     * count: without stalls, requests reach the store in another order, and it may answer with the newest value by
+     * chance.
+     */
+    private Optional<RaceDiagnosis.Race> findRace(RunReport report) {
+        if (report.run().isRunaway() || report.failsByStaleRead()) {
+            return Optional.empty();
+        }
+        return RaceDiagnosis.diagnose(runs.engines.sim(), runs.requestWith(report.run().test()));
     }
 
     /** Continues a scenario from each moment in many ways, and counts how often it fails like the original run. */
@@ -288,11 +293,11 @@ public final class Investigation {
     // ---- scenario files ----
 
     /** Writes the scenario and the HTML report into the folder of a stored replay. */
-    private SavedScenario storeWithScenario(Counterexample counterexample, RecordedRun failed) throws IOException {
+    private SavedScenario saveWithReplay(Counterexample counterexample, RecordedRun failed) throws IOException {
         Path folder = counterexample.replay().folder();
         Scenario scenario = scenarioOf(counterexample, failed);
         Path file = save(scenario, folder);
-        runs.reporter.writeHtmlReport(counterexample.replay());
+        runs.writeHtmlReport(counterexample.replay());
         Optional<Path> report = Optional.of(folder.resolve("report.html")).filter(Files::exists);
         return new SavedScenario(counterexample, scenario, file, TraceFile.in(folder), report);
     }

@@ -18,7 +18,7 @@ import bench.verify.TestState;
 import bench.verify.TestState.StepResult;
 import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
-import bench.verify.steps.FixCheck.Replay;
+import bench.verify.steps.RememberedRuns.Replay;
 
 /**
  * The steps that make the official run of a test, which is the run with exactly the test's options. The run is repeated
@@ -73,8 +73,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         }
         TestResult result = admitted.get().result();
 
-        Optional<Replay> replay =
-                savedFailure.flatMap(saved -> new FixCheck(runs, remembered).checkAfterOfficialRun(saved, result));
+        Optional<Replay> replay = savedFailure.flatMap(saved -> remembered.checkAfterOfficialRun(saved, result));
         TestState next = state.withOfficialRun(result, admitted.get().number());
         if (replay.isPresent() && replay.get().failure().isPresent()) {
             return search.failBy(replay.get(), next.with(result));
@@ -188,7 +187,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         Optional<FailureMemory.Entry> savedFailure = runs.plan.rememberedOfficialRun();
         if (savedFailure.isPresent()) {
             // The run replays a saved wrong answer. Unless that is fixed, a stop would hide it behind the limit.
-            boolean stillFails = new FixCheck(runs, remembered).scenarioStillFails(savedFailure.get());
+            boolean stillFails = remembered.scenarioStillFails(savedFailure.get());
             if (stillFails) {
                 return request;
             }

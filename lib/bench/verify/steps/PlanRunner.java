@@ -89,7 +89,7 @@ public final class PlanRunner {
             }
         } finally {
             search.cancelEarlySearch();
-            runs.reporter.awaitHtmlReports();
+            runs.awaitHtmlReports();
         }
         return new Finished(state.with(finalResult(state)));
     }

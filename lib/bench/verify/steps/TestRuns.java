@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
+import bench.base.os.BackgroundTask;
 import bench.check.Status;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
@@ -14,6 +15,7 @@ import bench.engine.sim.Player;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Event;
+import bench.report.RunExplainer;
 import bench.report.RunReport;
 import bench.report.explain.Explanations;
 import bench.run.TestOptions;
@@ -31,7 +33,7 @@ import bench.verify.plan.TestPlan;
 
 /**
  * Makes the runs of one test for its steps, and keeps the test's listener informed about them. It also holds what all
- * steps share: the plan, the engines, the parity gate and the reporter.
+ * steps share: the plan, the engines, the parity gate and the explainer.
  *
  * <p>A <i>fallback</i> is a finding that says that the nodes run in a weaker or slower way than the bench prefers, for
  * example in real time. Each fallback is reported once, and is also part of the test's result.
@@ -45,13 +47,16 @@ public final class TestRuns {
     final TestPlan plan;
     final TestListener listener;
     final ParityGate parity;
-    final RunReporter reporter;
+    final RunExplainer explainer;
 
     private final long beginNanos = System.nanoTime();
     private final Set<Finding> reportedFallbacks = new LinkedHashSet<>();
 
     /** The actions that wait until the nodes of a run have started. The thread of that run may take them. */
     private final Queue<Runnable> waitingForStart = new ConcurrentLinkedQueue<>();
+
+    /** The task that writes an HTML report in the background. It returns a finding if that fails. */
+    private Optional<BackgroundTask<Optional<Finding>>> pendingHtmlReport = Optional.empty();
 
     /** Creates the runs of a test without a parity check. */
     public TestRuns(Engines engines, TestPlan plan, TestListener listener) {
@@ -64,7 +69,7 @@ public final class TestRuns {
         this.plan = plan;
         this.listener = listener;
         this.parity = parity;
-        this.reporter = new RunReporter(engines, plan.request(), plan.spec().level(), this::reportFinding);
+        this.explainer = new RunExplainer(engines.sim(), plan.request(), plan.spec().level());
     }
 
     // ---- making runs ----
@@ -93,7 +98,7 @@ public final class TestRuns {
                 var _ = context.activities().begin("running the quiet run")) {
             RunResult run = engine.run(request, scratch.path(), (_, event) -> watchForStart(event));
             reportFallbacks(engine, request);
-            return reporter.explainer.explainOfficial(run, /* isReplayed= */ false);
+            return explainer.explainOfficial(run, /* isReplayed= */ false);
         }
     }
 
@@ -191,9 +196,9 @@ public final class TestRuns {
         // The HTML report comes last, so that the user need not wait for it to see the verdict.
         listener.on(new TestEvent.RunEnded(engine, report));
         if (getsShrunk || precedesSearch) {
-            reporter.writeHtmlReportInBackground(report);
+            writeHtmlReportInBackground(report);
         } else {
-            reporter.writeHtmlReport(report);
+            writeHtmlReport(report);
         }
         return TestResult.of(plan.spec(), ShownRun.of(engine, report));
     }
@@ -205,7 +210,30 @@ public final class TestRuns {
     private RunReport explain(Engine engine, RunResult run, boolean getsShrunk) throws IOException {
         boolean isReplaced = getsShrunk || plan.spec().testsElectionsAfter(run);
         boolean isSeen = !isReplaced || plan.request().has(RunFlag.JSON_RESULT);
-        return reporter.explainer.explainOfficial(run, engine.isRepeatable() && isSeen);
+        return explainer.explainOfficial(run, engine.isRepeatable() && isSeen);
+    }
+
+    // ---- HTML reports ----
+
+    /** Writes the HTML report of a run, with its profile and its explanations. */
+    void writeHtmlReport(RunReport report) {
+        try (var _ = context.activities().begin("writing the report")) {
+            report.storeHtmlReport(context.installation()).ifPresent(this::reportFinding);
+        }
+    }
+
+    /** Starts writing the HTML report of a run, so that shrinking or the search can go on meanwhile. */
+    private void writeHtmlReportInBackground(RunReport report) throws IOException {
+        awaitHtmlReports();
+        pendingHtmlReport = Optional.of(BackgroundTask.start(() -> report.storeHtmlReport(context.installation())));
+    }
+
+    /** Waits until no report is being written in the background. */
+    void awaitHtmlReports() throws IOException {
+        if (pendingHtmlReport.isPresent()) {
+            pendingHtmlReport.get().await().ifPresent(this::reportFinding);
+            pendingHtmlReport = Optional.empty();
+        }
     }
 
     // ---- informing the listener ----

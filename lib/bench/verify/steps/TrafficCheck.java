@@ -58,7 +58,8 @@ record TrafficCheck(TestRuns runs) {
         }
 
         RunResult faultless = runs.simulate(options.withoutFaults());
-        RunReport report = runs.reporter.store(runs.reporter.explainer.explain(faultless));
+        RunReport report = runs.explainer.explain(faultless).storeResults();
+        runs.writeHtmlReport(report);
         if (!faultless.isRunaway()) {
             return Optional.empty();
         }

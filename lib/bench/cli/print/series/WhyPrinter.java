@@ -84,7 +84,8 @@ public final class WhyPrinter {
             printChart(out, step.answer().chances());
             out.println();
         }
-        out.println(step.sentence() + "\n");
+        step.lines().forEach(out::println);
+        out.println();
     }
 
     /** Prints one column for each moment, however close the moments are in time, so that a quick jump is visible. */
