@@ -338,6 +338,11 @@ public final class Selection {
                 }
             }
         }
+        if (!proof.namesMessages() && trail.isEmpty()) {
+            // It is not known which messages pass the request on, so the next to the node of the failure are a sample.
+            Stream<MessageEntry> later = messages.stream().filter(next -> next.begin.position() >= request.position());
+            reachFirstInputs(proof.lastNode(), later);
+        }
     }
 
     /**

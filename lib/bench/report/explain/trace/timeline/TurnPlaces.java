@@ -67,8 +67,10 @@ final class TurnPlaces {
             return new Place(begin, end, nextOrder());
         }
 
-        Optional<MessageEntry> cause = messageDeliveredIn(turn);
-        long earliest = cause.isPresent() ? cause.get().position() + 1 : timeline.positionAt(turn.nanos());
+        Optional<MessageEntry> cause =
+                messageDeliveredIn(turn).or(() -> timeline.message(turn.cause()).filter(MessageEntry::hasArrived));
+        long afterCause = cause.isPresent() ? cause.get().position() + 1 : 0;
+        long earliest = Math.max(afterCause, timeline.positionAt(turn.nanos()));
         Moment moment = new Moment(Math.max(previousEnd, earliest), turn.nanos());
         return new Place(moment, moment, nextOrder());
     }
