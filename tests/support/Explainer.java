@@ -14,7 +14,9 @@ import bench.report.explain.Run;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.ViolationFindings;
 import bench.report.explain.Wording;
+import bench.report.explain.log.Abort;
 import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.source.SourceFiles;
 import bench.report.explain.trace.Trace;
 import bench.run.result.RunResult;
 
@@ -47,7 +49,9 @@ record Explainer(Run run) {
     }
 
     Explanation tell(NodeFailure broken, List<String> log) {
-        return new CrashExplainer(broken, run, String.join("\n", log), Optional.empty()).explain(List.of());
+        Abort abort = new CrashExplainer(broken, run, String.join("\n", log), Optional.empty());
+        Wording wording = new Wording(run, Optional.of(abort), () -> new SourceFiles(List.of(), Path.of("")));
+        return wording.explainAll(List.of(abort.finding()), Evidence.NONE, List.of()).ranked().getFirst();
     }
 
     /** An explanation with this title and trace, which points to these lines. */

@@ -24,7 +24,6 @@ import bench.report.explain.Run;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.ViolationFindings;
 import bench.report.explain.Wording;
-import bench.report.explain.advice.Advice;
 import bench.report.explain.advice.Facts;
 import bench.report.explain.log.Abort;
 import bench.report.explain.log.CrashExplainer;
@@ -43,7 +42,7 @@ import bench.run.result.RunResult;
 import bench.run.storage.Store;
 
 /**
- * Takes the runs of one test from their verdicts to their reports. {@link #takeSteps} has all steps,
+ * Takes the runs of one test from their verdicts to their reports. {@link #explain(RunResult, Occasion)} has all steps,
  * in their order: facts come first, and the sentences are made once, at the end.
  *
  * @param test  the program, and the options of the whole test. Its quiet run and its shrunk runs lack some faults
@@ -71,8 +70,8 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
     private record Occasion(
             boolean isReplayed, boolean isOfficial, Optional<RunResult> original, List<String> remarks) {}
 
-    /** An explanation with its trace, and notes on why that trace lacks source lines. */
-    public record Traced(Explanation explanation, List<Finding> notes) {}
+    /** An explanation with its trace, and a note if that trace lacks source lines. */
+    public record Traced(Explanation explanation, Optional<Finding> note) {}
 
     /** Explains a simulated run, with source lines in its trace or in its profile. */
     public RunReport explain(RunResult run) throws IOException {
@@ -102,47 +101,43 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
 
     private RunReport explain(RunResult run, Occasion occasion) throws IOException {
         try (var _ = sim.context().activities().begin("explaining the run")) {
-            return takeSteps(run, occasion);
+            // Diagnose: read the run, and rank what is wrong with it.
+            Run recorded = readJournalAndLogs(run);
+            Optional<Abort> abort = run.failure().map(failure -> readAbort(failure, run, recorded));
+            List<Finding> diagnosed = new Diagnosis(run, recorded, abort).findings(occasion.original);
+
+            // Trace the first finding, and replay the traced steps to see inside the nodes. An exceeded limit needs no
+            // replay, because the profile explains it.
+            boolean failsByCost = RunReport.failsByCost(run, diagnosed);
+            boolean needsReplay = occasion.isReplayed && (!failsByCost || abort.isPresent());
+            Evidence evidence = gatherEvidence(diagnosed, run, recorded, abort, needsReplay);
+
+            // Refine: the replay may reveal a deadlock, and has the last facts that advice depends on.
+            List<Finding> findings = new ArrayList<>(Diagnosis.withDeadlock(diagnosed, evidence));
+            List<Finding> fallbacks = occasion.isReplayed && run.ending().isFailure() ? sim.fallbacks(test) : List.of();
+            Facts facts = new Facts(findings, run, recorded, evidence, abort, test, level, fallbacks);
+            List<String> closingLines = new ArrayList<>(occasion.remarks);
+            facts.advice().ifPresent(closingLines::add);
+            evidence.note().ifPresent(findings::add);
+
+            // A scenario that passes has no finding to trace, but its steps are shown all the same.
+            boolean showsPass = occasion.isOfficial && occasion.isReplayed && evidence.trace().steps().isEmpty();
+            Optional<Traced> pass = showsPass ? tracePassingScenario(run, recorded) : Optional.empty();
+            pass.flatMap(Traced::note).ifPresent(findings::add);
+
+            // Put everything into words.
+            Wording wording = new Wording(recorded, abort, new Lazy<>(() -> SourceFiles.of(test, sim.context())));
+            Explanations explanations = wording.explainAll(findings, evidence, closingLines);
+
+            boolean showsProfile = occasion.isReplayed && (!run.ending().isFailure() || failsByCost);
+            Supplier<Profile> profile =
+                    showsProfile
+                            ? () -> CostSampler.profile(sim, requestFor(run), recorded, run, failsByCost)
+                            : () -> recorded.profiler().profile(Sample.NONE);
+            Optional<String> levelOfRun = occasion.isOfficial && !run.test().isQuietRun() ? level : Optional.empty();
+            return new RunReport(
+                    run, recorded, explanations, levelOfRun, new Lazy<>(profile), pass.map(Traced::explanation));
         }
-    }
-
-    private RunReport takeSteps(RunResult run, Occasion occasion) throws IOException {
-        // Diagnose: read the run, and rank what is wrong with it.
-        Run recorded = readJournalAndLogs(run);
-        Optional<Abort> abort = run.failure().map(failure -> readAbort(failure, run, recorded));
-        List<Finding> diagnosed = new Diagnosis(run, recorded, abort).findings(occasion.original);
-        Wording wording = new Wording(recorded, abort, new Lazy<>(() -> SourceFiles.of(test, sim.context())));
-
-        // Trace the first finding, and replay the traced steps to see inside the nodes. A limit needs no replay,
-        // because the profile explains it.
-        boolean failsByCost = RunReport.failsByCost(run, diagnosed);
-        boolean onlyExceedsLimit = failsByCost && run.failure().isEmpty();
-        Optional<SourceLocator> locator =
-                occasion.isReplayed && !onlyExceedsLimit ? Optional.of(locatorFor(run, recorded)) : Optional.empty();
-        Evidence evidence = gatherEvidence(diagnosed, run, wording, locator);
-
-        // Refine: the replay may reveal a deadlock, and has the last facts that advice depends on.
-        List<Finding> findings = new ArrayList<>(Diagnosis.withDeadlock(diagnosed, evidence));
-        findings.addAll(evidence.notes(/* areLinesExpected= */ run.failure().isEmpty()));
-        List<String> closingLines = new ArrayList<>(occasion.remarks);
-        adviceOn(findings, run, wording, evidence, occasion).ifPresent(closingLines::add);
-
-        // A scenario that passes has no finding to trace, but its steps are shown all the same.
-        boolean showsPass = occasion.isOfficial && occasion.isReplayed && evidence.trace().steps().isEmpty();
-        Optional<Traced> pass = showsPass ? tracePassingScenario(run, recorded) : Optional.empty();
-        pass.ifPresent(traced -> findings.addAll(traced.notes));
-
-        // Put everything into words.
-        Explanations explanations = wording.explainAll(findings, evidence, closingLines);
-
-        boolean showsProfile = occasion.isReplayed && (!run.ending().isFailure() || failsByCost);
-        Supplier<Profile> profile =
-                showsProfile
-                        ? () -> CostSampler.profile(sim, requestFor(run), recorded, run, failsByCost)
-                        : () -> recorded.profiler().profile(Sample.NONE);
-        Optional<String> levelOfRun = occasion.isOfficial && !run.test().isQuietRun() ? level : Optional.empty();
-        return new RunReport(
-                run, recorded, explanations, levelOfRun, new Lazy<>(profile), pass.map(Traced::explanation));
     }
 
     // ---- the steps ----
@@ -178,22 +173,23 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
                 failure, recorded, log, BinAdvice.hintAfterCrash(test.program().file(), sim.context()));
     }
 
-    /** Returns the trace of the first finding, with all that a replay adds to it if there is a locator. */
-    private static Evidence gatherEvidence(
-            List<Finding> findings, RunResult run, Wording wording, Optional<SourceLocator> locator) {
+    /** Returns the trace of the first problem, with all that a replay adds to it. */
+    private Evidence gatherEvidence(
+            List<Finding> findings, RunResult run, Run recorded, Optional<Abort> abort, boolean isReplayed) {
         if (findings.isEmpty() || findings.getFirst().severity() == Severity.NOTE) {
             return Evidence.NONE;
         }
         Finding first = findings.getFirst();
-        Function<Replay, Trace> tracer = _ -> Trace.NONE;
-        if (deservesTrace(first)) {
-            List<String> raftNodes = RaftCheck.couldReadMessages(run) ? run.test().settings().nodes() : List.of();
-            tracer = Tracer.of(wording.run(), first, wording.abort(), raftNodes);
-        }
-        if (locator.isEmpty()) {
-            return Evidence.withoutReplay(tracer.apply(Replay.NONE));
-        }
-        return locator.get().locate(first, wording.quoteOwnLines(first), tracer);
+        Function<Replay, Trace> tracer =
+                deservesTrace(first) ? new Tracer(recorded, first, abort, raftNodesOf(run))::trace : _ -> Trace.NONE;
+        return isReplayed
+                ? locatorFor(run, recorded).locate(first, tracer)
+                : Evidence.withoutReplay(tracer.apply(Replay.NONE));
+    }
+
+    /** Returns the nodes whose Raft state a trace shows. There are none without {@code --invariants raft}. */
+    private static List<String> raftNodesOf(RunResult run) {
+        return RaftCheck.couldReadMessages(run) ? run.test().settings().nodes() : List.of();
     }
 
     /**
@@ -207,17 +203,6 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
         return finding.severity() == Severity.ERROR && finding.kind() != Finding.Kind.MISUSE;
     }
 
-    /** Returns the line that says what to try next, if the run has an error for which {@code advice.txt} has one. */
-    private Optional<String> adviceOn(
-            List<Finding> findings, RunResult run, Wording wording, Evidence evidence, Occasion occasion) {
-        if (findings.isEmpty() || findings.getFirst().severity() != Severity.ERROR) {
-            return Optional.empty();
-        }
-        List<Finding> fallbacks = occasion.isReplayed ? sim.fallbacks(test) : List.of();
-        Facts facts = new Facts(findings, run, wording.run(), evidence, wording.abort(), test, level, fallbacks);
-        return Advice.on(findings.getFirst(), facts.collect());
-    }
-
     /** Returns the steps of a scenario that has passed. Empty for any other run, and for a long scenario. */
     private Optional<Traced> tracePassingScenario(RunResult run, Run recorded) {
         if (!run.test().hasPlan() || run.ending() != Status.VALID) {
@@ -225,8 +210,7 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
         }
         boolean isReplayed = run.operations() <= MAX_REPLAYED_REQUESTS;
         Optional<SourceLocator> locator = isReplayed ? Optional.of(locatorFor(run, recorded)) : Optional.empty();
-        List<String> raftNodes = RaftCheck.couldReadMessages(run) ? run.test().settings().nodes() : List.of();
-        Traced traced = explainAlone(Finding.of(Code.SCENARIO_PASSES), recorded, raftNodes, locator);
+        Traced traced = explainAlone(Finding.of(Code.SCENARIO_PASSES), recorded, raftNodesOf(run), locator);
         if (traced.explanation.trace().steps().isEmpty()) {
             return Optional.empty();
         }
@@ -235,7 +219,7 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
         }
         String reason = "this scenario passes, and has more than " + MAX_REPLAYED_REQUESTS + " requests";
         Finding noLines = Finding.of(Code.NO_SOURCE_LINES).with("reason", reason);
-        return Optional.of(new Traced(traced.explanation, List.of(noLines)));
+        return Optional.of(new Traced(traced.explanation, Optional.of(noLines)));
     }
 
     private SourceLocator locatorFor(RunResult run, Run recorded) {
@@ -256,13 +240,13 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
      */
     public static Traced explainAlone(
             Finding finding, Run recorded, List<String> raftNodes, Optional<SourceLocator> locator) {
-        Function<Replay, Trace> tracer = Tracer.of(recorded, finding, Optional.empty(), raftNodes);
+        Tracer tracer = new Tracer(recorded, finding, Optional.empty(), raftNodes);
         Evidence evidence =
                 locator.isPresent()
-                        ? locator.get().locate(finding, List.of(), tracer)
-                        : Evidence.withoutReplay(tracer.apply(Replay.NONE));
+                        ? locator.get().locate(finding, tracer::trace)
+                        : Evidence.withoutReplay(tracer.trace(Replay.NONE));
         Explanations explained = Wording.withoutSources(recorded).explainAll(List.of(finding), evidence, List.of());
-        return new Traced(explained.ranked().getFirst(), evidence.notes(/* areLinesExpected= */ false));
+        return new Traced(explained.ranked().getFirst(), evidence.note());
     }
 
     /** Explains only the incidents, such as logged exceptions, of a run that no checker can judge, as in JUnit. */

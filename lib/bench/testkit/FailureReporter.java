@@ -46,7 +46,7 @@ record FailureReporter(
         Optional<SourceLocator> locator = newLocator.map(make -> make.apply(run));
         RunExplainer.Traced explained = RunExplainer.explainAlone(cause(failure), run, List.of(), locator);
         Explanation traced = explained.explanation();
-        Explanations otherFindings = nodeErrors.mergedWith(Explanations.of(explained.notes()));
+        Explanations otherFindings = nodeErrors.mergedWith(Explanations.of(explained.note().stream().toList()));
 
         Path folder = store(new Explanations(List.of(traced)).mergedWith(otherFindings));
 

@@ -13,24 +13,17 @@ import bench.report.explain.trace.Trace;
  * @param excerpts        the lines of the user's program that the replay points to
  * @param endlessLockWait where a thread waits for a lock that nobody can release any more
  * @param turns           what the nodes did in the replay, in the order of time
- * @param gap             why some or all source lines are missing
+ * @param note            says why some or all source lines are missing
  */
 public record Evidence(
         Trace trace,
         List<SourceExcerpt> excerpts,
         Optional<SourceExcerpt> endlessLockWait,
         List<Turn> turns,
-        Optional<Gap> gap) {
+        Optional<Finding> note) {
 
     /** The evidence of a run that has nothing to trace. */
     public static final Evidence NONE = withoutReplay(Trace.NONE);
-
-    /**
-     * Says why source lines are missing.
-     *
-     * @param isAlwaysShown whether the reason matters even to a user who does not miss the lines
-     */
-    public record Gap(Finding note, boolean isAlwaysShown) {}
 
     /** The detail of a deadlock in which a thread waits at this place for a lock that nobody can release. */
     public record EndlessWait(SourceExcerpt place) implements Detail {}
@@ -41,13 +34,8 @@ public record Evidence(
     }
 
     /** Returns the evidence after a replay that has found nothing. */
-    public static Evidence withoutLines(Trace trace, Optional<Gap> gap) {
-        return new Evidence(trace, List.of(), Optional.empty(), List.of(), gap);
-    }
-
-    /** Returns the note on missing source lines, if the user should read it. */
-    public List<Finding> notes(boolean areLinesExpected) {
-        return gap.filter(found -> areLinesExpected || found.isAlwaysShown).map(Gap::note).stream().toList();
+    public static Evidence withoutLines(Trace trace, Optional<Finding> note) {
+        return new Evidence(trace, List.of(), Optional.empty(), List.of(), note);
     }
 
     /** Returns the excerpt of the first step of the trace that proves a deadlock. */

@@ -8,6 +8,7 @@ import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.finding.Finding;
+import bench.report.explain.Wording.Sentences;
 import bench.report.explain.trace.Trace;
 import bench.run.log.LoggedNodeErrors;
 import bench.run.result.Figures;
@@ -75,10 +76,24 @@ public record FindingText(Finding finding, Map<String, Object> values) {
 
     /** Explains a finding of a run that the test does not show. The command repeats that run. */
     public static Explanation ofOtherRun(Finding finding, String command) {
-        return new FindingText(finding, finding.textValues()).render(TEMPLATES_BY_CODE.get(finding.code()), command);
+        Sentences sentences = sentencesOf(finding);
+        return new Explanation(
+                finding,
+                sentences.label(),
+                sentences.text(),
+                sentences.hint(),
+                "",
+                List.of(),
+                List.of(),
+                Trace.NONE,
+                command);
     }
 
-    private Explanation render(Template template, String repeatCommand) {
+    static Sentences sentencesOf(Finding finding) {
+        return new FindingText(finding, finding.textValues()).render(TEMPLATES_BY_CODE.get(finding.code()));
+    }
+
+    private Sentences render(Template template) {
         List<String> textLines = new ArrayList<>();
         List<String> adviceLines = new ArrayList<>();
         for (String line : template.lines) {
@@ -93,8 +108,7 @@ public record FindingText(Finding finding, Map<String, Object> values) {
         List<String> text = filledText.isEmpty() ? List.of(finding.code()) : filledText;
         List<String> filledLabel = fill(template.label);
         String label = filledLabel.isEmpty() ? text.getFirst() : filledLabel.getFirst();
-        return new Explanation(
-                finding, label, text, fill(adviceLines), "", List.of(), List.of(), Trace.NONE, repeatCommand);
+        return new Sentences(label, text, fill(adviceLines), /* value= */ "", /* log= */ List.of());
     }
 
     /** Fills in the lines that have all their values, and drops the others. A value may span several lines. */

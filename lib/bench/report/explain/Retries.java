@@ -97,19 +97,7 @@ public record Retries(LinkedMessage first, LinkedMessage last, int count, String
         return new Retries(sent.getFirst(), sent.getLast(), sent.size(), request.error, rivalOperations.size());
     }
 
-    /** Describes the retries, and suggests backoff if other operations kept getting the same error. */
-    List<String> sentences() {
-        if (rivals == 0 || error.isEmpty()) {
-            return List.of(describe());
-        }
-        String advice =
-                Nouns.count(rivals, "other operation")
-                        + " kept getting that error, too. If they block "
-                        + "each other, wait a random time before each retry (backoff with jitter).";
-        return List.of(describe(), advice);
-    }
-
-    private String describe() {
+    String describe() {
         String type = Phrases.plain(first.type());
         String key = first.header().key();
         String forKey = key.isEmpty() ? "" : " for key \"" + Phrases.plain(key) + "\"";

@@ -16,6 +16,7 @@ import bench.history.format.Json;
 import bench.report.cost.Profile;
 import bench.report.cost.Route;
 import bench.report.cost.Sample;
+import bench.report.explain.Wording.Sentences;
 import bench.report.explain.trace.Trace;
 import bench.report.index.LinkedMessage;
 import bench.run.result.Judge;
@@ -35,7 +36,7 @@ record ViolationText(Run run, Finding finding, ViolationDetail detail) {
             "Its stable latency is shorter, because that ends at the last read that missed it.";
 
     /** @param trace shows the operations, and gives their clients names. If it has no steps, the text lists them */
-    Explanation explain(Trace trace) {
+    Sentences explain(Trace trace) {
         Violation violation = detail.violation();
         List<String> text = new ArrayList<>(describeProof(trace));
         describeOtherOperations().ifPresent(text::add);
@@ -49,8 +50,7 @@ record ViolationText(Run run, Finding finding, ViolationDetail detail) {
         }
 
         Anomaly anomaly = Anomaly.named(violation.anomaly());
-        return new Explanation(
-                finding, anomaly.noun(), text, anomaly.hint(), followedValue(), List.of(), List.of(), Trace.NONE, "");
+        return new Sentences(anomaly.noun(), text, anomaly.hint(), followedValue(), /* log= */ List.of());
     }
 
     /** Returns the checker's claim and its reasons. A node that keeps refusing a commit only looks stuck to it. */
@@ -154,7 +154,7 @@ record ViolationText(Run run, Finding finding, ViolationDetail detail) {
      */
     private List<String> describeFailedRequest(Op failed, Optional<Retries> retries) {
         List<String> facts = new ArrayList<>();
-        retries.map(Retries::sentences).ifPresent(facts::addAll);
+        retries.map(Retries::describe).ifPresent(facts::add);
         if (Run.timedOut(failed)) {
             whyNoReply(failed).ifPresent(facts::add);
         }

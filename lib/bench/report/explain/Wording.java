@@ -22,6 +22,9 @@ import bench.report.explain.trace.Trace;
  */
 public record Wording(Run run, Optional<Abort> abort, Supplier<SourceFiles> sources) {
 
+    /** What an {@link Explanation} says of its finding, apart from the trace and the source lines. */
+    public record Sentences(String label, List<String> text, List<String> hint, String value, List<String> log) {}
+
     /** Returns the wording for findings that have no stack. */
     public static Wording withoutSources(Run run) {
         return new Wording(run, Optional.empty(), () -> new SourceFiles(List.of(), Path.of("")));
@@ -59,11 +62,11 @@ public record Wording(Run run, Optional<Abort> abort, Supplier<SourceFiles> sour
     /** @param besideText the trace that shows the finding's operations, so that the text need not list them */
     private Explanation explain(Finding finding, Trace besideText, Evidence evidence, List<String> closingLines) {
         List<SourceExcerpt> ownLines = quoteOwnLines(finding);
-        Explanation sentences =
+        Sentences sentences =
                 switch (finding.detail()) {
                     case ViolationDetail detail -> new ViolationText(run, finding, detail).explain(besideText);
                     case NodeFailure _ -> abort.orElseThrow().explain(ownLines);
-                    default -> FindingText.of(finding.withStack(framesOf(ownLines))); // it names only what is shown
+                    default -> FindingText.sentencesOf(finding.withStack(framesOf(ownLines))); // only what is shown
                 };
 
         List<String> text = new ArrayList<>(sentences.text());
@@ -84,11 +87,11 @@ public record Wording(Run run, Optional<Abort> abort, Supplier<SourceFiles> sour
                 sentences.log(),
                 List.copyOf(source),
                 evidence.trace(),
-                sentences.repeat());
+                /* repeat= */ "");
     }
 
     /** Quotes the line to which a finding itself points, such as the user's innermost line in a logged stack trace. */
-    public List<SourceExcerpt> quoteOwnLines(Finding finding) {
+    private List<SourceExcerpt> quoteOwnLines(Finding finding) {
         if (finding.detail() instanceof Evidence.EndlessWait(SourceExcerpt place)) {
             return List.of(place);
         }

@@ -12,7 +12,7 @@ import bench.run.log.ClientRequests.Request;
 
 /**
  * Decides whether an exception in a node is the reason why a client's request has failed. Both the verdict ({@code
- * HandlerChecker}) and the choice of the primary error ({@code CauseRanker}) rely on this decision.
+ * HandlerChecker}) and the choice of the primary error ({@code Blame}) rely on this decision.
  *
  * <p>A handler or a timer may work for many clients, as in a batch. So an exception may be to blame for any request
  * that was waiting when it was thrown, unless the node has demonstrably recovered.

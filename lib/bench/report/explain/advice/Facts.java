@@ -2,6 +2,7 @@ package bench.report.explain.advice;
 
 import module java.base;
 
+import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Stats;
 import bench.check.Violation;
@@ -10,6 +11,7 @@ import bench.engine.Engine.Request;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
+import bench.finding.Finding.Severity;
 import bench.finding.NodeError;
 import bench.history.Event;
 import bench.history.FaultType.Property;
@@ -73,9 +75,14 @@ public record Facts(
         }
     }
 
+    /** Returns the line that says what to try next, if the run has an error for which the table has a row. */
+    public Optional<String> advice() {
+        Optional<Finding> error = findings.stream().findFirst().filter(first -> first.severity() == Severity.ERROR);
+        return error.flatMap(first -> Advice.on(first, collect(first)));
+    }
+
     /** Returns the facts that hold, each with its value, or with {@code true} if it has none. */
-    public Map<String, Object> collect() {
-        Finding error = findings.getFirst();
+    private Map<String, Object> collect(Finding error) {
         Sheet facts = new Sheet(new HashMap<>());
         addFactsOfTest(facts);
         facts.addIf(error.nodes().size() == 1, "one-node");
@@ -157,6 +164,10 @@ public record Facts(
         Optional<Retries> refusedCas = detail.retries().filter(retries -> retries.error().equals(PRECONDITION_FAILED));
         facts.addIf(refusedCas.isPresent() && refusedCas.get().rivals() == 0, "endless-cas");
 
+        // Other operations kept getting the same error as this one's retries.
+        Optional<Retries> contended = detail.retries().filter(tries -> tries.rivals() > 0 && !tries.error().isEmpty());
+        facts.add("rivals", contended.map(tries -> Nouns.count(tries.rivals(), "other operation")));
+
         if (detail.violation().anomaly().equals(Stats.NEVER_SUCCEEDED)) {
             // Every request of the kind was made during a fault.
             facts.addIf(Starvation.isCausedByFaults(run.history, failed.f()), "starved");
@@ -179,6 +190,8 @@ public record Facts(
         Violation violation = detail.violation();
         addMishaps(facts);
         detail.spread().flatMap(Spread::progress).ifPresent(facts::add);
+        facts.add("unsent-from", evidence.trace().trail().flatMap(Trace.Trail::unsentFrom));
+        facts.addIf(violation.operations().stream().allMatch(op -> op.f().equals("send")), "only-sends");
         facts.addIf(detail.isStaleRead(), "stale-read");
         facts.addIf(detail.needsOtherNodes(), "between-nodes");
         facts.addIf(detail.refusedCommit().isPresent(), "refused-commit");

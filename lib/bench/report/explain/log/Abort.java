@@ -3,8 +3,8 @@ package bench.report.explain.log;
 import module java.base;
 
 import bench.finding.Finding;
-import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.Wording.Sentences;
 import bench.report.explain.trace.Crash;
 
 /** What a run shows about the node that has aborted it, by crashing or by sending too many messages. */
@@ -17,5 +17,5 @@ public sealed interface Abort permits CrashExplainer, RunawayExplainer {
     Optional<Crash> crash();
 
     /** Returns the sentences about the failure, which stand above this excerpt of the finding's stack, if any. */
-    Explanation explain(List<SourceExcerpt> code);
+    Sentences explain(List<SourceExcerpt> code);
 }

@@ -13,13 +13,12 @@ import bench.history.Thrown;
 import bench.net.Exit;
 import bench.net.Message;
 import bench.node.NodeFailure;
-import bench.report.explain.Explanation;
 import bench.report.explain.Run;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.Wording.Sentences;
 import bench.report.explain.trace.Crash;
 import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;
-import bench.report.explain.trace.Trace;
 import bench.run.log.LoggedNodeErrors;
 import bench.run.log.SourceLocation;
 
@@ -73,7 +72,7 @@ public final class CrashExplainer implements Abort {
 
     /** Says what has happened, which message came last, and which other nodes have crashed. */
     @Override
-    public Explanation explain(List<SourceExcerpt> code) {
+    public Sentences explain(List<SourceExcerpt> code) {
         List<String> log = LastWords.linesToShow(wholeLog);
         boolean hasCrashed = evidence.crashNanos().isPresent() && hasExited(failure);
         List<String> otherCrashedNodes =
@@ -91,7 +90,7 @@ public final class CrashExplainer implements Abort {
         List<String> hints = startHint.isPresent() ? List.of(startHint.get()) : hints(log, code);
         boolean quotesFrame = hasExited(failure) && !code.isEmpty();
         List<String> shownLog = quotesFrame ? LastWords.linesToShowWithFrame(wholeLog, code.getFirst().frame()) : log;
-        return new Explanation(finding(), text.getFirst(), text, hints, "", shownLog, code, Trace.NONE, "");
+        return new Sentences(text.getFirst(), text, hints, /* value= */ "", shownLog);
     }
 
     /** Returns the title, and possibly a second sentence, from the best evidence that there is. */
@@ -161,8 +160,7 @@ public final class CrashExplainer implements Abort {
         List<String> hints = new ArrayList<>();
         LoggedNodeErrors.cause(logText).ifPresent(hints::add);
 
-        Optional<SourceLocation> location =
-                SourceLocation.innermostIn(logText).or(() -> SourceLocation.innermostIn(failure.reason()));
+        Optional<SourceLocation> location = SourceLocation.innermostIn(logText);
         if (location.isPresent() && code.isEmpty()) {
             String format = "Begin with line %d of %s: that is where it failed.";
             hints.add(format.formatted(location.get().line(), location.get().file()));

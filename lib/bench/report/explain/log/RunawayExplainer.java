@@ -7,9 +7,9 @@ import bench.base.text.Times;
 import bench.finding.Finding;
 import bench.net.Message;
 import bench.node.NodeFailure;
-import bench.report.explain.Explanation;
 import bench.report.explain.Run;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.Wording.Sentences;
 import bench.report.explain.log.TrafficCounter.Series;
 import bench.report.explain.trace.Crash;
 import bench.report.index.LinkedMessage;
@@ -72,7 +72,7 @@ public final class RunawayExplainer implements Abort {
     }
 
     @Override
-    public Explanation explain(List<SourceExcerpt> code) {
+    public Sentences explain(List<SourceExcerpt> code) {
         List<String> text = new ArrayList<>();
         text.add(failure.node() + " " + failure.reason());
         text.add("The run was stopped at %s.".formatted(Times.seconds(run.index.endNanos())));
@@ -85,7 +85,7 @@ public final class RunawayExplainer implements Abort {
             text.add(describeSelfLoop());
         }
         usualReply().map(this::describeUsualReply).ifPresent(text::addAll);
-        return new Explanation(finding(), text.getFirst(), text, List.of());
+        return new Sentences(text.getFirst(), text, /* hint= */ List.of(), /* value= */ "", /* log= */ List.of());
     }
 
     private String describeShare(Series ofType) {

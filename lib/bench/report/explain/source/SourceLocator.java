@@ -50,15 +50,28 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
             Finding finding,
             List<SourceExcerpt> quoted,
             Function<Replay, Trace> tracer,
-            Optional<NodeFailure> culprit) {}
+            Optional<NodeFailure> culprit) {
+
+        /**
+         * Returns a note on missing lines, unless nobody will miss them: the finding has a line of its own, or is about
+         * a node's failure, a scenario that passes, or an assertion of the user's test.
+         */
+        Optional<Finding> noteOnGap(Code code, String reason) {
+            boolean blamesNoStep =
+                    finding.detail() instanceof NodeFailure
+                            || finding.is(Code.SCENARIO_PASSES)
+                            || finding.is(Code.FAILED_TEST);
+            boolean areLinesMissed = quoted.isEmpty() && !blamesNoStep;
+            return areLinesMissed ? Optional.of(Finding.of(code).with("reason", reason)) : Optional.empty();
+        }
+    }
 
     /**
      * Returns the trace of a finding, with the source lines and the values of fields that a replay finds.
      *
-     * @param quoted the lines to which the finding points without any replay
      * @param tracer makes the finding's trace from what a replay has recorded
      */
-    public Evidence locate(Finding finding, List<SourceExcerpt> quoted, Function<Replay, Trace> tracer) {
+    public Evidence locate(Finding finding, Function<Replay, Trace> tracer) {
         Trace outline = tracer.apply(Replay.NONE);
         Optional<NodeFailure> failure = finding.detail(NodeFailure.class);
         Optional<NodeFailure> culprit = failure.filter(this::needsReplayOfFailedNode);
@@ -71,13 +84,17 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
         }
 
         try (var _ = engine.context().activities().begin("replaying the run for its source lines")) {
+            List<SourceExcerpt> quoted =
+                    finding.stack().isEmpty()
+                            ? List.of()
+                            : SourceFiles.of(request, engine.context()).quoteLoggedStack(finding.stack());
             Target target = new Target(finding, quoted, tracer, culprit);
             Evidence first = replay(target, outline);
 
             // A lost write in a large run may take two replays: only the first shows which steps have stored and lost
             // the write, and the second then records the lines of those steps.
             Trace trace = first.trace();
-            boolean mayLackLines = trace.extent() == Trace.Extent.SELECTION || first.gap().isPresent();
+            boolean mayLackLines = trace.extent() == Trace.Extent.SELECTION || first.note().isPresent();
             return trace.namesStoringSteps() && mayLackLines ? replay(target, trace) : first;
         }
     }
@@ -110,7 +127,7 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
         Replayer replayer = new Replayer(engine, request);
         Optional<String> whyNoStacks = replayer.whyNoStacks();
         if (whyNoStacks.isPresent()) {
-            return Evidence.withoutLines(outline, gap(target, Code.NO_SOURCE_LINES, whyNoStacks.get()));
+            return Evidence.withoutLines(outline, target.noteOnGap(Code.NO_SOURCE_LINES, whyNoStacks.get()));
         }
 
         ReplayPlan plan = planFor(outline, target.culprit.map(NodeFailure::node), replayer.costModel());
@@ -127,11 +144,11 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
             recording = replayer.replayForTrace(plan, target.culprit.flatMap(NodeFailure::loopingTurn));
         } catch (IOException | UncheckedIOException e) {
             String reason = "stacks could not be recorded: " + e.getMessage();
-            return Evidence.withoutLines(outline, gap(target, Code.NO_SOURCE_LINES, reason));
+            return Evidence.withoutLines(outline, target.noteOnGap(Code.NO_SOURCE_LINES, reason));
         }
         if (plan.replayBudget().isExhausted()) {
             Finding note = Finding.of(Code.NO_SOURCE_LINES).with("reason", OUT_OF_BUDGET);
-            return Evidence.withoutLines(outline, Optional.of(new Evidence.Gap(note, /* isAlwaysShown= */ true)));
+            return Evidence.withoutLines(outline, Optional.of(note));
         }
 
         SourceFiles files = replayer.findSourceFiles();
@@ -143,26 +160,20 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
         Optional<String> whyIncomplete = whyIncomplete(recording, coversTrace);
         boolean hasExcerpts = !target.quoted.isEmpty() || !excerpts.isEmpty() || endlessWait.isPresent();
         boolean isPrebuiltJava = engine.runsInProcess(request) && request.build().isEmpty();
-        Optional<Evidence.Gap> gap = Optional.empty();
+        Optional<Finding> note = Optional.empty();
         if (isPrebuiltJava && !files.hasFoundUserFile()) {
-            gap = gap(target, Code.NO_SOURCE_LINES, NO_SOURCES); // without its sources, a jar still shows its fields
+            note =
+                    target.noteOnGap(
+                            Code.NO_SOURCE_LINES, NO_SOURCES); // without its sources, a jar still shows its fields
         } else if (!hasExcerpts && !hasLinesOrFields(trace)) {
             String reason = whyIncomplete.orElseGet(annotator::whyNoLines);
-            return Evidence.withoutLines(outline, gap(target, Code.NO_SOURCE_LINES, reason));
+            return Evidence.withoutLines(outline, target.noteOnGap(Code.NO_SOURCE_LINES, reason));
         } else if (whyIncomplete.isPresent()) {
-            gap = gap(target, Code.SOURCE_LINES_MISSING, whyIncomplete.get());
+            note = target.noteOnGap(Code.SOURCE_LINES_MISSING, whyIncomplete.get());
         } else if (plan.stateBudget().hasRefused()) {
-            gap = gap(target, Code.SOURCE_LINES_MISSING, withAdviceToShrink(LARGE_STATE));
+            note = target.noteOnGap(Code.SOURCE_LINES_MISSING, withAdviceToShrink(LARGE_STATE));
         }
-        return new Evidence(trace, excerpts, endlessWait, annotator.replay().turns(), gap);
-    }
-
-    /** Returns a note on missing lines, unless the finding has a line of its own, so that the user will miss none. */
-    private static Optional<Evidence.Gap> gap(Target target, Code code, String reason) {
-        Finding note = Finding.of(code).with("reason", reason);
-        return target.quoted.isEmpty()
-                ? Optional.of(new Evidence.Gap(note, /* isAlwaysShown= */ false))
-                : Optional.empty();
+        return new Evidence(trace, excerpts, endlessWait, annotator.replay().turns(), note);
     }
 
     /** Returns why a replay has not recorded all steps of the trace, or empty if it has. */

@@ -8,12 +8,12 @@ import bench.history.Journal;
 import bench.report.explain.Run;
 
 /**
- * Adds to each step of a trace a {@link RaftTable}: the role, term and log of every node after that step.
+ * Makes for each step of a trace a {@link RaftTable}: the role, term and log of every node after that step.
  *
  * <p>The run's journal is fed into a {@link RaftChecker}, which infers the nodes' state from their messages. Whenever
  * the journal has passed the end of a step, the checker's current table is saved for that step.
  */
-public final class RaftTables implements Journal {
+final class RaftTables implements Journal {
 
     /**
      * What a node does within this time after a step still belongs to the step. The value is one millisecond, the
@@ -35,13 +35,13 @@ public final class RaftTables implements Journal {
         this.steps = steps;
     }
 
-    /** Returns the trace with its tables, or unchanged if no node has sent a Raft request up to the last step. */
-    public static Trace addTo(Trace trace, Run run, List<String> nodes) {
-        RaftTables collector = run.replay(new RaftTables(nodes, trace.steps()));
+    /** Returns a table for each step, or none if no node has sent a Raft request up to the last step. */
+    static List<RaftTable> after(List<Trace.Step> steps, Run run, List<String> nodes) {
+        RaftTables collector = run.replay(new RaftTables(nodes, steps));
         while (collector.hasStepsLeft()) {
             collector.endStep();
         }
-        return collector.checker.requestCount() == 0 ? trace : trace.withRaftTables(collector.tables);
+        return collector.checker.requestCount() == 0 ? List.of() : collector.tables;
     }
 
     @Override

@@ -1,10 +1,12 @@
 package bench.report.explain.trace;
 
 import module java.base;
+
 import bench.check.raft.RaftTable;
 import bench.finding.Frame;
 import bench.node.go.LineOutline;
 import bench.report.explain.SourceExcerpt;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
@@ -63,10 +65,6 @@ public record Trace(
         this(steps, messageCount, extent, listing, clients, coverage, Optional.empty(), List.of(), OptionalInt.empty());
     }
 
-    Trace withRaftTables(List<RaftTable> tables) {
-        return new Trace(steps, messageCount, extent, listing, clients, coverage, trail, tables, crashStep);
-    }
-
     /** Whether the trail has sentences that name the steps in which a missed write was stored. */
     public boolean namesStoringSteps() {
         return trail.isPresent() && !trail.get().sentences.isEmpty();
@@ -89,8 +87,15 @@ public record Trace(
      * @param beginNanos when the write was requested
      * @param sentences  say in which steps the written value was stored and lost. Empty if the steps are few, or if
      *                   the nodes' fields were not recorded
+     * @param unsentFrom the field, such as {@code n0.pending}, that the value has left without having been sent. It is
+     *                   not stored
      */
-    public record Trail(long beginNanos, List<String> sentences) {}
+    public record Trail(long beginNanos, List<String> sentences, @JsonIgnore Optional<String> unsentFrom) {
+
+        public Trail {
+            unsentFrom = Objects.requireNonNullElse(unsentFrom, Optional.empty());
+        }
+    }
 
     /** Which source lines a replay has recorded. That depends on the program's language. */
     public enum Coverage {

@@ -23,7 +23,7 @@ import bench.report.explain.trace.timeline.TurnEntries;
  * describes the most important steps.
  *
  * <p>A trace is made twice: first from the run's journal alone, and then with the source lines from a {@link Replay}.
- * So the constructor does all work that needs only the journal, and both calls of {@link #buildTrace} share its
+ * So the constructor does all work that needs only the journal, and both calls of {@link #trace} share its
  * results.
  */
 public final class Tracer {
@@ -33,21 +33,26 @@ public final class Tracer {
     /** The events that the finding names as its evidence. */
     private final ProofEvents proof;
 
+    /** Present if the failure that the trace is to explain is a crash. */
+    private final Optional<Crash> crash;
+
+    private final List<String> raftNodes;
+
     /**
-     * Returns the function that makes a finding's trace from what a replay has recorded. A finding that has caused a
-     * violation gets the trace of that violation.
+     * Prepares the trace of a finding. One that has caused a violation gets the trace of that violation.
      *
      * @param abort     how a node has aborted the run, if one has
      * @param raftNodes the nodes whose Raft state the trace shows. Empty without {@code --invariants raft}
      */
-    public static Function<Replay, Trace> of(Run run, Finding finding, Optional<Abort> abort, List<String> raftNodes) {
-        Optional<Crash> crash = crashOf(finding, abort);
+    public Tracer(Run run, Finding finding, Optional<Abort> abort, List<String> raftNodes) {
+        this.run = run;
+        this.crash = crashOf(finding, abort);
+        this.raftNodes = raftNodes;
+
         Finding shown = finding.detail() instanceof Detail.CauseOf(Finding violation) ? violation : finding;
-        Tracer tracer = new Tracer(run, shown);
-        return replay -> {
-            Trace trace = tracer.buildTrace(replay, crash);
-            return raftNodes.isEmpty() ? trace : RaftTables.addTo(trace, run, raftNodes);
-        };
+        List<Op> invocations = ProofEvents.invocationsOf(run, shown);
+        this.timeline = new Timeline(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(shown));
+        this.proof = new ProofEvents(timeline, shown, invocations);
     }
 
     /** Returns when a node threw or exited, if that is what a finding reports. */
@@ -60,14 +65,6 @@ public final class Tracer {
             return Optional.empty();
         }
         return Optional.of(new Crash(finding.nodes().getFirst(), finding.nanos().getAsLong(), isLogged));
-    }
-
-    private Tracer(Run run, Finding finding) {
-        this.run = run;
-
-        List<Op> invocations = ProofEvents.invocationsOf(run, finding);
-        this.timeline = new Timeline(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding));
-        this.proof = new ProofEvents(timeline, finding, invocations);
     }
 
     /**
@@ -85,10 +82,8 @@ public final class Tracer {
      *
      * <p>A replay needs to know which messages the trace shows. So call this first with {@link Replay#NONE}, and then
      * once with the real replay.
-     *
-     * @param crash present if the failure that the trace is to explain is a crash
      */
-    private Trace buildTrace(Replay replay, Optional<Crash> crash) {
+    public Trace trace(Replay replay) {
         TurnEntries turnEntries = new TurnEntries(timeline, replay);
         Selection selection = Selection.of(run, timeline, proof, turnEntries);
         List<Fold> allFolds = Folding.foldEvents(selection);
@@ -111,7 +106,7 @@ public final class Tracer {
                 builder.clientNames(),
                 coverageOf(turnEntries, replay),
                 trail,
-                List.of(), // RaftTables adds the tables later
+                raftNodes.isEmpty() ? List.of() : RaftTables.after(steps, run, raftNodes),
                 crashStep);
     }
 
@@ -134,10 +129,10 @@ public final class Tracer {
         boolean isShort = extent == Extent.WHOLE && steps.size() <= Folding.FEW_STEPS;
         boolean hasPeriodicStep = steps.stream().anyMatch(fold -> fold.form == Fold.Form.PERIODIC);
         if (isShort && !hasPeriodicStep) {
-            return new Trace.Trail(trail.beginNanos(), List.of());
+            return new Trace.Trail(trail.beginNanos(), List.of(), trail.unsentFrom());
         }
 
         List<String> sentences = trail.sentences(steps.stream().map(Fold::effects).toList());
-        return new Trace.Trail(trail.beginNanos(), sentences);
+        return new Trace.Trail(trail.beginNanos(), sentences, trail.unsentFrom());
     }
 }

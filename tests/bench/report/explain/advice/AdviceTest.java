@@ -234,6 +234,52 @@ class AdviceTest {
     }
 
     @Test
+    void aBatchThatIsClearedAfterAWaitIsToldWhereTheValueLeftIt() throws Exception {
+        String code =
+                """
+                record Broadcast(long message) {}
+                record BroadcastOk() {}
+                record Read() {}
+                record ReadOk(Set<Long> messages) {}
+                record Topology() {}
+                record TopologyOk() {}
+                record Gossip(Set<Long> values) {}
+                record GossipOk() {}
+                Set<Long> seen = new HashSet<>();
+                Set<Long> batch = new HashSet<>();
+                void main() {
+                    Maelstrom.serve(node -> {
+                        node.on(Topology.class, _ -> new TopologyOk());
+                        node.on(Read.class, _ -> new ReadOk(seen));
+                        node.on(Gossip.class, gossip -> { seen.addAll(gossip.values()); return new GossipOk(); });
+                        node.on(Broadcast.class, request -> {
+                            seen.add(request.message());
+                            batch.add(request.message());
+                            return new BroadcastOk();
+                        });
+                        node.every(100, () -> {
+                            if (batch.isEmpty()) return;
+                            node.rpc(node.peers().getFirst(), new Gossip(batch), GossipOk.class);
+                            batch.clear();
+                        });
+                    });
+                }
+                """;
+        Files.writeString(
+                folder.resolve("run.scenario"),
+                """
+                test -w broadcast --nodes n0,n1 --latency 200 --seed 1
+                ----
+                2.0 s  n0 broadcast 1
+                2.3 s  n0 broadcast 2
+                12 s  n1 read nil :final?
+                """);
+        String node = script(code).toString();
+        String out = MaelstromCommand.run(folder, "test", "--scenario", "run.scenario", "--bin", node).out();
+        assertTrue(out.contains("Next: The value left n0.batch without having been sent."), out);
+    }
+
+    @Test
     void aCasThatIsRepeatedIsNotBlamedForAWrongSum() throws Exception {
         TestResult test = failure("4", script(COUNTER.formatted("while (!tryAdd(node, 2 * add.delta())) {}")));
         assertTrue(adviceOf(test).contains("exactly once"), test.findings()::toString);

@@ -106,7 +106,7 @@ class ReplayedTurnsTest {
         Violation violation = new Violation("failed-requests", List.of(), last, _ -> List.of("It fails."));
         Map<String, Verdict> verdicts = Map.of("workload", Verdict.of(Map.of(), List.of(violation)));
         Finding finding = new ViolationFindings(run, verdicts).create().getFirst();
-        Trace trace = Tracer.of(run, finding, Optional.empty(), List.of()).apply(replay());
+        Trace trace = new Tracer(run, finding, Optional.empty(), List.of()).trace(replay());
         return trace.steps().stream().map(step -> step.wording().text()).toList();
     }
 }

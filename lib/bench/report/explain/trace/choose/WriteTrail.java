@@ -246,6 +246,11 @@ public final class WriteTrail {
 
     // ---- results ----
 
+    /** Returns the field that the write has left without having been sent, if there is one. */
+    public Optional<String> unsentFrom() {
+        return losses.stream().filter(this::isUnsent).map(loss -> loss.removal.field().toString()).findFirst();
+    }
+
     /** Returns the events in which the write left a field for good. */
     List<Entry> lossEvents() {
         return losses.stream().map(loss -> loss.removal.event).toList();
