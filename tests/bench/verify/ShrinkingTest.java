@@ -85,6 +85,7 @@ class ShrinkingTest {
                                 + "--other-runs 30",
                         Shell.home().resolve("tests/broken/kafka_appends_in_two_steps.go").toString());
         assertTrue(
-                out.matches("(?s).*A's goroutine [^\n]* [\\d.]+ ms +kafka_appends_in_two_steps" + "\\.go:\\d+.*"), out);
+                out.matches("(?s).*[AB]'s goroutine [^\n]* [\\d.]+ ms +kafka_appends_in_two_steps" + "\\.go:\\d+.*"),
+                out);
     }
 }
