@@ -14,7 +14,7 @@ public final class Recording implements Journal, AutoCloseable {
 
     /** An event takes about 100 bytes, so these take a twelfth of the heap, and at least 200 MB. */
     private static final int MAX_EVENTS = Math.clamp(Runtime.getRuntime().maxMemory() / 1_200, 2_000_000, 20_000_000);
-    /** The report of a large run makes about eight passes over all events, which is fastest from memory. */
+    /** The report of a large run makes about six passes over all events, which is fastest from memory. */
     private static final long MAX_CHARACTERS = Math.max(100_000_000, Runtime.getRuntime().maxMemory() / 10);
 
     /**

@@ -11,7 +11,7 @@ import bench.history.format.JournalFile;
  * the end of its line, where it stands verbatim, and skips the rest. Only log lines are parsed, because their text has
  * escapes.
  *
- * <p>The outlines add little to the memory that a report needs. Its graph of messages shares their names and causes,
+ * <p>The outlines add little to the memory that a report needs. Its index of the run shares their names and causes,
  * and would otherwise hold the parser's copies of them for each message.
  */
 final class SpilledEvents {

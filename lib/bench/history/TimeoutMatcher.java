@@ -24,9 +24,6 @@ public enum TimeoutMatcher {
      */
     LENIENT("(?i)time(?:d)?[ _-]?out|deadline|elapsed|cancel|queue\\.Empty|rpc[ _]?(?:error|exception)");
 
-    /** Maelstrom's error code for a timeout. */
-    private static final int TIMEOUT_CODE = 0;
-
     /** Finds the programming errors of Java, Python and Go, such as a null pointer or an index out of bounds. */
     private static final Pattern PROGRAMMING_ERROR =
             Pattern.compile("NullPointer|OutOfBounds|ConcurrentModification|IndexError|changed size|runtime error");
@@ -45,7 +42,7 @@ public enum TimeoutMatcher {
     /** Whether the exception reports a timeout. */
     public boolean matches(Thrown thrown) {
         if (thrown.rpcError().isPresent()) {
-            return thrown.rpcError().get().code() == TIMEOUT_CODE;
+            return thrown.rpcError().get().code() == OpError.TIMED_OUT;
         }
         if (!matches(thrown.text())) {
             return false;

@@ -77,7 +77,7 @@ record FailureReporter(
         Store store = Store.create(context.absoluteFolder(), StoredRun.JUNIT_FOLDER);
         try (Recording recording = store.recording();
                 RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
-            run.replay(Journal.all(List.of(recording, logs)));
+            run.index.replay(Journal.all(List.of(recording, logs)));
         }
 
         EdnMap results = EdnMap.NONE.with("valid?", false);

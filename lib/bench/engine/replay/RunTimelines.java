@@ -20,9 +20,6 @@ final class RunTimelines implements Journal {
     /** A crashed node is killed this much later in a replay, so that it gets to the turn in which it may loop. */
     private static final long CRASH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Maelstrom's error code for a timeout. */
-    private static final int TIMEOUT_CODE = 0;
-
     private final CostModel costs;
     private final double budgetMillis;
 
@@ -121,7 +118,7 @@ final class RunTimelines implements Journal {
 
     private void recordOperation(Op op, String node) {
         NodeTimeline timeline = timelines.get(node);
-        boolean gotTimeoutReply = op.error() instanceof OpError.Reply(int code, _) && code == TIMEOUT_CODE;
+        boolean gotTimeoutReply = op.error() instanceof OpError.Reply(int code, _) && code == OpError.TIMED_OUT;
         if (op.error() instanceof OpError.Timeout || gotTimeoutReply) {
             timeline.markTimeout();
         }

@@ -22,19 +22,21 @@ import bench.report.index.RunIndex;
 import bench.run.log.LoggedNodeErrors;
 import bench.run.log.LostReplies;
 
-/** What explanations need to know about a run, such as which client belongs to which node, and the faults. */
+/**
+ * A run that has ended, as explanations see it: its history, the {@link RunIndex} of its journal, and the errors in its
+ * logs. It also says what became of a client's operation, and keeps what is costly to derive, such as the profile.
+ */
 public final class Run {
 
     public final History history;
-    public final KeyAccess.Reader accesses;
     public final RunIndex index;
     /** Whether a user or the shrinker has chosen each of its faults. */
     public final boolean isScenario;
     public final LoggedNodeErrors log = new LoggedNodeErrors();
-    private final Supplier<LostReplies> replies = new Lazy<>(() -> replay(new LostReplies()));
+    private final Supplier<LostReplies> replies = new Lazy<>(this::readReplies);
     private final Supplier<ValuePropagation> propagation;
     private final Supplier<Profiler> profiler;
-    private Optional<Violation> leftOver;
+    private final Supplier<Optional<Violation>> leftOver;
     /** Messages count up to this position: until the last operation ends or the run breaks, and not in the audit. */
     private final long countedEnd;
 
@@ -57,7 +59,7 @@ public final class Run {
                 boolean isStopped) {
         this.isScenario = isScenario;
         this.history = history;
-        this.accesses = accesses;
+        this.leftOver = new Lazy<>(() -> DurabilityChecker.leftOver(history, accesses));
         this.index = new RunIndex(events, log);
         this.countedEnd = isStopped ? Long.MAX_VALUE : positionOfLastOperationOrCrash();
         this.propagation = new Lazy<>(() -> new ValuePropagation(index, isStopped));
@@ -71,12 +73,11 @@ public final class Run {
 
     /** Values that were there before anybody had written them. */
     Optional<Violation> leftOver() {
-        leftOver = leftOver == null ? DurabilityChecker.leftOver(history, accesses) : leftOver;
-        return leftOver;
+        return leftOver.get();
     }
 
-    public <T extends Journal> T replay(T listener) {
-        return index.replay(listener);
+    private LostReplies readReplies() {
+        return index.replay(new LostReplies());
     }
 
     public LostReplies replies() {
@@ -87,7 +88,7 @@ public final class Run {
         return index.nodes();
     }
 
-    /** The profile has this, too, but a verdict does not wait for that. */
+    /** Returns the bytes between servers per operation. The profile has this, too, but takes longer. */
     public double bytesPerOperation() {
         long bytes = index.messages().stream()
                 .filter(message -> message.isBetweenServers() && message.sent().position() < countedEnd)
@@ -217,26 +218,6 @@ public final class Run {
                 return of(op) + " at " + Times.seconds(timedOut(op) ? history.invocationOf(op).time() : replyNanos(op));
             }
         };
-    }
-
-    /** Whether any server has sent a message to another one. */
-    private boolean nodesTalked() {
-        return index.messages().stream()
-                .anyMatch(message -> message.isBetweenServers() && !message.src().equals(message.dest()));
-    }
-
-    /** A sentence if several nodes had no way to learn from each other. */
-    Optional<String> silence() {
-        return nodesTalked() || nodes().size() == 1 ? Optional.empty()
-                : Optional.of("The nodes never sent each other a message.");
-    }
-
-    /** A sentence if the nodes had stopped talking for good by the last operation or fault. */
-    Optional<String> finalSilence() {
-        long lastNanos = index.messages().stream().filter(LinkedMessage::isBetweenServers)
-                .mapToLong(LinkedMessage::nanos).max().orElse(0);
-        return !nodesTalked() || lastNanos > history.ops().getLast().time() ? Optional.empty()
-                : Optional.of("No node sent a server message after " + Times.seconds(lastNanos) + ".");
     }
 
     public boolean wentDeaf(String node) {

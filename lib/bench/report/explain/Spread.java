@@ -69,7 +69,7 @@ public final class Spread {
     private final Set<LinkedMessage> carriers = new LinkedHashSet<>();
 
     /** The messages between servers that may have the write in a form that is not certain. */
-    private final List<LinkedMessage> possibleCarriers = new ArrayList<>();
+    private final Set<LinkedMessage> possibleCarriers = new LinkedHashSet<>();
 
     /** Follows a write. This takes one pass over the journal, which must show the write's operation. */
     public Spread(MissedWrite write, Run run) {
@@ -101,7 +101,9 @@ public final class Spread {
                 (message, body) -> {
                     Presence presence =
                             presenceByHash.computeIfAbsent(message.contentHash(), _ -> presenceIn(body, run));
-                    if (presence == Presence.CERTAIN) {
+                    boolean isWriteItself =
+                            message.isClientRequest() && message.operation().equals(Optional.of(invocation));
+                    if (presence == Presence.CERTAIN || isWriteItself) {
                         carriers.add(message);
                     } else if (presence == Presence.POSSIBLE && message.isBetweenServers()) {
                         possibleCarriers.add(message);
@@ -175,6 +177,10 @@ public final class Spread {
 
     public boolean isCarriedBy(LinkedMessage message) {
         return carriers.contains(message);
+    }
+
+    public boolean mayBeCarriedBy(LinkedMessage message) {
+        return carriers.contains(message) || possibleCarriers.contains(message);
     }
 
     /** Whether a node may have sent the write in a form that is not certain. Nobody may then say that it has not. */

@@ -133,7 +133,29 @@ record ViolationText(Run run, Finding finding, ViolationDetail detail) {
      * reason for the first failure does not matter here.
      */
     private Optional<String> whyNotRecovered() {
-        return detail.failedOp().flatMap(this::describeDeafNode).or(run::finalSilence);
+        return detail.failedOp().flatMap(this::describeDeafNode).or(this::describeFinalSilence);
+    }
+
+    /** Says if the nodes had stopped talking for good by the last operation or fault. */
+    private Optional<String> describeFinalSilence() {
+        if (!haveServersTalked()) {
+            return Optional.empty();
+        }
+        long lastNanos =
+                run.index.messages().reversed().stream()
+                        .filter(LinkedMessage::isBetweenServers)
+                        .findFirst()
+                        .orElseThrow()
+                        .nanos();
+        if (lastNanos > run.history.ops().getLast().time()) {
+            return Optional.empty();
+        }
+        return Optional.of("No node sent a server message after " + Times.seconds(lastNanos) + ".");
+    }
+
+    private boolean haveServersTalked() {
+        return run.index.messages().stream()
+                .anyMatch(message -> message.isBetweenServers() && !message.src().equals(message.dest()));
     }
 
     /** Names the most frequent type of message. The profile shows it too, but some users see only the findings. */
@@ -167,8 +189,8 @@ record ViolationText(Run run, Finding finding, ViolationDetail detail) {
         List<String> facts = new ArrayList<>();
         // Nodes can generate unique ids without talking, so their silence does not explain a duplicate.
         boolean isSolvedWithoutMessages = detail.violation().anomaly().equals("duplicate-id");
-        if (detail.needsOtherNodes() && !isSolvedWithoutMessages) {
-            run.silence().ifPresent(facts::add);
+        if (detail.needsOtherNodes() && !isSolvedWithoutMessages && !haveServersTalked()) {
+            facts.add("The nodes never sent each other a message.");
         }
         Optional<Violation> leftOver = run.leftOver();
         if (leftOver.isPresent() && !detail.violation().anomaly().equals("left-over")) {

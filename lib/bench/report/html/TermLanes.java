@@ -36,7 +36,7 @@ final class TermLanes implements Journal {
         if (!wasRaftChecked(findings)) {
             return Optional.empty();
         }
-        TermLanes lanes = run.replay(new TermLanes(run.nodes()));
+        TermLanes lanes = run.index.replay(new TermLanes(run.nodes()));
         boolean hasTerms = lanes.checker.requestCount() != 0 && lanes.checker.canReadTerms();
         return hasTerms ? Optional.of(lanes.toMap()) : Optional.empty();
     }

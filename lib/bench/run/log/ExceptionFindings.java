@@ -6,6 +6,7 @@ import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.finding.Frame;
+import bench.history.OpError;
 import bench.history.Thrown;
 import bench.history.Thrown.Fate;
 import bench.run.log.LoggedNodeErrors.Printed;
@@ -13,9 +14,6 @@ import bench.run.log.Occurrence.Effect;
 
 /** Turns the exceptions in the nodes' logs into findings, and counts an exception only once if it is logged twice. */
 final class ExceptionFindings {
-
-    /** Maelstrom's error code "timeout". */
-    private static final int TIMEOUT_CODE = 0;
 
     /** Bounds the memory that a node can fill by logging. */
     private static final int MAX_UNCAUGHT_TIMEOUTS = 1_000;
@@ -92,7 +90,7 @@ final class ExceptionFindings {
     }
 
     private void rememberIfTimeout(Thrown thrown) {
-        boolean isTimeout = thrown.rpcError().isPresent() && thrown.rpcError().get().code() == TIMEOUT_CODE;
+        boolean isTimeout = thrown.rpcError().isPresent() && thrown.rpcError().get().code() == OpError.TIMED_OUT;
         if (isTimeout && timeoutMillisByText.size() < MAX_UNCAUGHT_TIMEOUTS) {
             timeoutMillisByText.putIfAbsent(thrown.text(), thrown.rpcError().get().waitedMillis());
         }

@@ -125,7 +125,7 @@ public record Facts(
 
     /** Adds the first read of stdin that got several lines, and the first that ended inside a line. */
     private void addBulkReads(Sheet facts) {
-        run.replay((nanos, event) -> {
+        run.index.replay((nanos, event) -> {
             if (event instanceof Event.Log log && log.line().startsWith(NodeStdin.BULK_READ_PREFIX)) {
                 String read = log.line().substring(NodeStdin.BULK_READ_PREFIX.length());
                 String description = "%s, at %s s, %s".formatted(log.node(), Times.exact(nanos), read);
@@ -207,7 +207,7 @@ public record Facts(
         }
     }
 
-    /** Returns the completion of the operation that has failed. After a timeout or a deadlock, a later finding has it. */
+    /** Returns the completion of the failed operation. After a timeout or a deadlock, a later finding has it. */
     private Optional<Op> failedOperation(Finding error) {
         boolean isCause = error.is(Code.UNCAUGHT_TIMEOUT) || error.is(Code.DEADLOCK);
         List<Finding> candidates = isCause ? findings : List.of(error);

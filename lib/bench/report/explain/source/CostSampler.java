@@ -88,7 +88,7 @@ public final class CostSampler {
         }
 
         CostModel costs = replayer.costModel();
-        ReplayPlan plan = new ReplayPlan(run::replay, examples, ReplayPlan.Scope.SAMPLE, Optional.empty(), costs);
+        ReplayPlan plan = new ReplayPlan(run.index::replay, examples, ReplayPlan.Scope.SAMPLE, Optional.empty(), costs);
         plan.limitStateReading();
         RecordedStacks stacks;
         try {

@@ -136,7 +136,7 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
         if (!coversTrace && firstTry.isPresent()) {
             // A request was retried too often to replay all tries. The first try still shows the line that sent it.
             List<Long> messages = List.of(firstTry.get());
-            plan = new ReplayPlan(run::replay, messages, Scope.FIRST_TRY, Optional.empty(), replayer.costModel());
+            plan = new ReplayPlan(run.index::replay, messages, Scope.FIRST_TRY, Optional.empty(), replayer.costModel());
         }
 
         Replayer.Recording recording;
@@ -192,7 +192,7 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
     /** Plans a replay of the steps of a trace. */
     private ReplayPlan planFor(Trace trace, Optional<String> culpritNode, CostModel costs) {
         Scope scope = scopeOf(trace);
-        ReplayPlan plan = new ReplayPlan(run::replay, trace.messages(), scope, culpritNode, costs);
+        ReplayPlan plan = new ReplayPlan(run.index::replay, trace.messages(), scope, culpritNode, costs);
         trace.trail().ifPresent(trail -> plan.followWriteFrom(trail.beginNanos()));
 
         boolean showsFailure = trace.steps().stream().anyMatch(step -> step.role() == Trace.Role.FAILURE);

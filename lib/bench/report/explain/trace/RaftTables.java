@@ -37,7 +37,7 @@ final class RaftTables implements Journal {
 
     /** Returns a table for each step, or none if no node has sent a Raft request up to the last step. */
     static List<RaftTable> after(List<Trace.Step> steps, Run run, List<String> nodes) {
-        RaftTables collector = run.replay(new RaftTables(nodes, steps));
+        RaftTables collector = run.index.replay(new RaftTables(nodes, steps));
         while (collector.hasStepsLeft()) {
             collector.endStep();
         }

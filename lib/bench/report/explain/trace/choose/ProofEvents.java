@@ -9,6 +9,7 @@ import bench.history.Op;
 import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.Run;
+import bench.report.explain.Spread;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
@@ -54,6 +55,9 @@ public final class ProofEvents {
     /** In order: the requests and replies of these operations, and the other events that the finding points to. */
     final List<Entry> namedEvents;
 
+    /** Where a write went, if the finding is that somebody has missed it. */
+    final Optional<Spread> spread;
+
     /** Whether only the state in which the run ends proves the finding. */
     final boolean showsAtEnd;
 
@@ -79,6 +83,7 @@ public final class ProofEvents {
         this.invocations = invocations;
         this.values = valuesOf(finding, invocations);
         this.violatingTurn = momentOf(finding, Violation.NodeTurn.class);
+        this.spread = finding.detail(ViolationDetail.class).flatMap(ViolationDetail::spread);
         this.showsAtEnd = violationOf(finding).filter(Violation::showsAtEnd).isPresent();
 
         this.entriesByOperation = groupByOperation(timeline.entries);

@@ -2,21 +2,22 @@ package bench.report.explain.trace.choose;
 
 import module java.base;
 import bench.base.text.Nouns;
-import bench.check.linear.RegisterCall;
+import bench.base.text.Printable;
 import bench.engine.replay.FieldPath;
 import bench.engine.replay.Snapshot;
 import bench.engine.replay.Turn.Effect;
 import bench.history.FaultType.Property;
 import bench.history.format.Json;
 import bench.report.explain.Run;
+import bench.report.explain.Spread;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.TurnEntries;
 
 /**
  * Follows a write that a later read has missed through the nodes' fields, as far as a replay has recorded them. A
- * change that puts the write into a field is a <i>gain</i>, and one that removes it is a <i>loss</i>. A message with
- * the write is a <i>carrier</i>.
+ * change that puts the write into a field is a <i>gain</i>, and one that removes it is a <i>loss</i>. The
+ * {@link Spread} says which messages have carried the write.
  *
  * <p>The trail lets a trace say, for example: "The value 7, with key 2, appears in n0.log (step 4). It disappears from
  * n0.log (step 9)."
@@ -31,7 +32,7 @@ public final class WriteTrail {
     /** Whether the write sets a key. Otherwise it adds an element to a set or a log. */
     final boolean canBeOverwritten;
 
-    private final MissedWrite write;
+    private final Spread write;
     private final List<String> nodes;
     private final TurnEntries turnEntries;
 
@@ -80,24 +81,20 @@ public final class WriteTrail {
         }
     }
 
-    private WriteTrail(MissedWrite write, List<String> nodes, TurnEntries turnEntries) {
+    private WriteTrail(Spread write, List<String> nodes, TurnEntries turnEntries) {
         this.write = write;
         this.nodes = nodes;
         this.turnEntries = turnEntries;
-        this.canBeOverwritten = RegisterCall.isRegisterCall(write.operation()) || write.operation().f().equals("txn");
+        this.canBeOverwritten = write.access.hasKey() && !write.invocation.f().equals("send");
     }
 
     /** Returns the trail if the failure is a missed write, given the events of its run in order. */
     static Optional<WriteTrail> find(Run run, ProofEvents proof, List<Entry> entries, TurnEntries turnEntries) {
-        if (proof.showsAtEnd || proof.isPassingScenario() || proof.namedEvents.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<MissedWrite> write = MissedWrite.find(run, proof.invocations);
-        if (write.isEmpty()) {
+        if (proof.spread.isEmpty() || proof.showsAtEnd || proof.namedEvents.isEmpty()) {
             return Optional.empty();
         }
 
-        WriteTrail trail = new WriteTrail(write.get(), run.nodes(), turnEntries);
+        WriteTrail trail = new WriteTrail(proof.spread.get(), run.nodes(), turnEntries);
         for (Entry entry : entries) {
             if (entry.begin.nanos() >= trail.beginNanos()) {
                 trail.noteIfCarrier(entry);
@@ -113,8 +110,8 @@ public final class WriteTrail {
     // ---- following the write ----
 
     private void noteIfCarrier(Entry entry) {
-        if (entry instanceof MessageEntry message && write.appearsIn(message.body())) {
-            if (!message.involvesClient()) {
+        if (entry instanceof MessageEntry message && write.mayBeCarriedBy(message.linked)) {
+            if (write.isCarriedBy(message.linked) && !message.involvesClient()) {
                 carriers.add(message);
             }
             if (message.hasArrived()) {
@@ -241,7 +238,7 @@ public final class WriteTrail {
     }
 
     private boolean isUnsent(Loss loss) {
-        return isFromOutbox(loss) && triesOf(loss).findAny().isEmpty();
+        return isFromOutbox(loss) && triesOf(loss).findAny().isEmpty() && !write.mayHaveOtherCarriersFrom(loss.node());
     }
 
     // ---- results ----
@@ -283,12 +280,12 @@ public final class WriteTrail {
 
     /** Returns a list whose only element is the written value, which may be null. */
     public List<Object> writtenValueAsList() {
-        return Collections.singletonList(write.access().value());
+        return Collections.singletonList(write.access.value());
     }
 
     /** Returns when the write was requested. */
     public long beginNanos() {
-        return write.operation().time();
+        return write.invocation.time();
     }
 
     /** Returns the text of an effect. If that text was shortened and lacks the write, the write's element is added. */
@@ -319,12 +316,19 @@ public final class WriteTrail {
 
         List<String> sentences = new ArrayList<>();
         if (!storedAt.isEmpty()) {
-            sentences.add("%s appears in %s.".formatted(write.asSubject(), Nouns.list(storedAt)));
+            sentences.add("%s appears in %s.".formatted(describeWrite(), Nouns.list(storedAt)));
             if (!lostAt.isEmpty()) {
                 sentences.add("It disappears from %s.".formatted(Nouns.list(lostAt)));
             }
         }
         return sentences;
+    }
+
+    /** Returns the subject of a sentence about the write, such as {@code The value 7, with key 2,}. */
+    private String describeWrite() {
+        String value = "The value " + Json.write(write.access.value());
+        String key = write.access.hasKey() ? ", with key " + Json.write(write.access.key()) + "," : "";
+        return Printable.text(value + key);
     }
 
     /** Returns a phrase such as {@code n0.log (step 4)}, if a step of the trace shows the move. */
