@@ -2,7 +2,6 @@ package bench.cli;
 
 import module java.base;
 import bench.base.Context;
-import bench.cli.course.Levels;
 import bench.cli.print.Block;
 import bench.cli.print.Block.Extent;
 import bench.cli.print.CounterexampleSection;
@@ -12,6 +11,7 @@ import bench.cli.print.progress.TestMonitor;
 import bench.cli.print.series.WhyPrinter;
 import bench.course.LevelCommand;
 import bench.course.Progress;
+import bench.course.ProgressFiles;
 import bench.report.RunReport;
 import bench.report.StoredRun;
 import bench.report.explain.Explanations;
@@ -117,7 +117,8 @@ public final class PrintedInvestigation {
     private void printVerdict(RunResult replay) throws IOException {
         boolean testsOnlyElections = spec.options().checksRaft() && replay.operations() == 0;
         if (testsOnlyElections && replay.cause().isValid()) {
-            Progress progress = Levels.progress(context).read();
+            Consumer<String> printNote = note -> Page.builder().note(note).print(context.out());
+            Progress progress = new ProgressFiles(context.folder(), printNote).read();
             Optional<LevelCommand> level = LevelCommand.forElections(context, spec.options().workload(), progress);
             if (level.isPresent()) {
                 WhyPrinter.printElectionsNotJudged(context.out(), level.get().arguments(spec, List.of()));

@@ -54,7 +54,7 @@ record KotlinCoroutine(Field label, Map<Slot, String> variables) {
         return Optional.empty();
     }
 
-    /** Reads the annotation from the class file. Reflection would load classes into the node, and so might change it. */
+    /** Reads the annotation from the class file. Reflection would load classes into the node, and might change it. */
     private static Optional<Annotation> findMetadata(Class<?> type) {
         try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
             if (in == null) {

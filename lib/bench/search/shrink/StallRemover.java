@@ -15,8 +15,8 @@ import bench.search.why.RaceDiagnosis;
  * thread or a goroutine, so that others overtake it. A stressed run has many of them. Without the unnecessary ones, its
  * trace shows the race and little else.
  *
- * <p>The result names stalls by their source lines, which any edit moves. So it is shown to the user, but not remembered as
- * a regression test.
+ * <p>The result names stalls by their source lines, which any edit moves. So it is shown to the user, but not
+ * remembered as a regression test.
  */
 public final class StallRemover {
     /** This search may take this fraction of the usual budget for shrinking, in addition to that budget. */

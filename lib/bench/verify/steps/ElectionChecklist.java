@@ -66,8 +66,8 @@ final class ElectionChecklist {
     }
 
     /**
-     * Returns the finding that tells the author what to do next, for when no item has failed. Exactly one of its last four
-     * values is set, and selects the sentences in {@code findings.txt}.
+     * Returns the finding that tells the author what to do next, for when no item has failed. Exactly one of its last
+     * four values is set, and selects the sentences in {@code findings.txt}.
      */
     Finding nextStage() {
         boolean isComplete = results.size() == Item.values().length;

@@ -3,7 +3,8 @@ package bench.node.threads.stall;
 import module java.base;
 
 /**
- * One stall of a thread or a goroutine, identified so exactly that it can be repeated without the other stalls of its run.
+ * One stall of a thread or a goroutine, identified so exactly that it can be repeated without the other stalls of its
+ * run.
  *
  * <p>Its text form is a value of {@code --stall-at}. For example, {@code Node.java:12@n0/3+2.5ms} means: stall for
  * 2.5 ms before the third step that node n0 makes on line 12 of {@code Node.java}.
