@@ -40,7 +40,7 @@ class RunBudgetTest {
     private void assertFails(Shell.Result result, String hint, String comment) throws IOException {
         assertEquals(1, result.status(), result::toString);
         assertFalse(result.out().contains("real time"), result::out);
-        assertTrue(story().hint().getFirst().startsWith(hint), story().toString());
+        assertTrue(story().text().getLast().startsWith("Next: " + hint), story().toString());
         SourceExcerpt source = story().source().getFirst();
         assertTrue(source.code().get(source.line() - source.firstLine()).endsWith(comment), result::out);
     }
@@ -55,7 +55,7 @@ class RunBudgetTest {
                     3d | storm    | Forward only new values  | forwards
                     3b | leak     | Start a repeating timer  | ticks
                     3b | resend   | Start a repeating timer  | repeats
-                    3c | pingpong | Check what makes the     | returns
+                    3c | pingpong | Give each message a      | returns
                     3b | append   | A message needs each     | ticks
                     4  | leak     | Start a repeating timer  | ticks
                     """)
@@ -76,7 +76,7 @@ class RunBudgetTest {
     void messagesToItselfAreBlamedOnlyIfTheyKeepTheStormGoing(String mode, String fact, String hint, String comment)
             throws IOException {
         assertFails(run("challenge 3b", "java", mode), hint, comment);
-        assertTrue(story().lines().getLast().contains(fact), story().toString());
+        assertTrue(story().lines().stream().anyMatch(line -> line.contains(fact)), story().toString());
     }
 
     @Tag("slow")

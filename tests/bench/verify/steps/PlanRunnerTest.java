@@ -3,11 +3,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+
 import bench.finding.Code;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /** What follows a step that has failed, or that cannot run on its engine. */
 class PlanRunnerTest {
@@ -124,9 +126,19 @@ class PlanRunnerTest {
 
         run(1, "challenge 3c --seed 1 --json out.json --bin " + node);
         JsonNode level = json();
-        for (String field : List.of("stats", "workload", "net", "msgs-per-op", "max-ms", "story", "findings")) {
+        for (String field : List.of("stats", "workload", "net", "msgs-per-op", "max-ms")) {
             assertEquals(named.get(field), level.get(field), field);
         }
+
+        // The level adds only its advice.
+        ArrayNode lines = (ArrayNode) level.at("/findings/0/lines");
+        String advice = lines.remove(lines.size() - 1).asString();
+        assertTrue(advice.startsWith("Next: "), advice);
+        assertEquals(named.get("findings"), level.get("findings"));
+        List<JsonNode> story =
+                level.get("story").valueStream().filter(line -> !line.asString().equals(advice)).toList();
+        assertEquals(named.get("story").valueStream().toList(), story);
+
         for (JsonNode run : List.of(level, level.get("shrunk"))) {
             Path results = Path.of(run.get("store").asString(), "results.json");
             assertEquals(FakeNode.JSON.readTree(results).get("stats"), run.get("stats"));
