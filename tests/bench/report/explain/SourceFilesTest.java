@@ -21,6 +21,15 @@ class SourceFilesTest {
     }
 
     @Test
+    void aRelativePathIsFoundInTheProjectAboveTheProgram() throws IOException {
+        Path project = folder.toRealPath();
+        Files.writeString(Files.createDirectory(project.resolve("src")).resolve("main.rs"), "fn main() {}\n");
+        Path program = Files.createFile(Files.createDirectories(project.resolve("target/debug")).resolve("node"));
+        SourceFiles files = new SourceFiles(List.of(program), project);
+        assertEquals("src/main.rs", shownName(Path.of("src/main.rs"), files));
+    }
+
+    @Test
     void aFileOfAnotherModuleNeverTakesTheNameOfTheProgramsOwn() throws IOException {
         Path own = write("app");
         Path other = write("store");

@@ -32,12 +32,6 @@ record SourceFileFinder(
     /** A file that every installation of Go has below its {@code src} folder. */
     private static final String GO_RUNTIME_FILE = "runtime/proc.go";
 
-    /** How many levels are searched for a {@code src} folder: enough to get from {@code target/debug/node} to it. */
-    private static final int MAX_LEVELS_UP = 4;
-
-    /** The search in a {@code src} folder stops after this many files, so that a huge folder does not hold it up. */
-    private static final int MAX_PROJECT_FILES = 10_000;
-
     /** Returns a finder for a program whose classpath and Go modules are not known. */
     static SourceFileFinder withoutClasspath(List<Path> knownFiles, Path workingFolder) {
         JvmSources jvmSources = new JvmSources(knownFiles, /* classpath= */ List.of(), /* searchPlaces= */ List.of());
@@ -64,35 +58,20 @@ record SourceFileFinder(
         return known.or(() -> findInProject(name));
     }
 
-    /** Returns the file in the project's {@code src} folder whose path ends with this name, if there is just one. */
+    /**
+     * Returns the file whose path ends with this name, if there is just one in the nearest {@code src} folder around the
+     * program, or else around the working folder.
+     */
     private Optional<Path> findInProject(Path name) {
-        Optional<Path> sourceFolder = findSourceFolder();
-        if (sourceFolder.isEmpty()) {
-            return Optional.empty();
-        }
-        try (Stream<Path> files = Files.walk(sourceFolder.get())) {
-            List<Path> matches = files.limit(MAX_PROJECT_FILES).filter(file -> file.endsWith(name)).toList();
-            return matches.size() == 1 ? Optional.of(matches.getFirst()) : Optional.empty();
-        } catch (IOException | UncheckedIOException e) {
-            return Optional.empty(); // the explanation still quotes the node's exception, only without its code
-        }
-    }
-
-    /** Returns the nearest {@code src} folder around the program, or else around the working folder. */
-    private Optional<Path> findSourceFolder() {
-        Optional<Path> nearProgram = knownFiles.isEmpty() ? Optional.empty() : sourceFolderAbove(knownFiles.getFirst());
-        return nearProgram.or(() -> sourceFolderAbove(workingFolder));
-    }
-
-    private static Optional<Path> sourceFolderAbove(Path start) {
-        Path folder = start;
-        for (int level = 0; level < MAX_LEVELS_UP && folder != null; level++) {
-            if (Files.isDirectory(folder.resolve("src"))) {
-                return Optional.of(folder.resolve("src"));
-            }
-            folder = folder.getParent();
-        }
-        return Optional.empty();
+        Optional<Path> sourceFolder =
+                Stream.concat(knownFiles.stream().limit(1), Stream.of(workingFolder))
+                        .flatMap(place -> ProjectFolders.enclosingFolders(place).stream())
+                        .map(folder -> folder.resolve("src"))
+                        .filter(Files::isDirectory)
+                        .findFirst();
+        List<Path> files = sourceFolder.map(ProjectFolders::listFiles).orElse(List.of());
+        List<Path> matches = files.stream().filter(file -> file.endsWith(name)).toList();
+        return matches.size() == 1 ? Optional.of(matches.getFirst()) : Optional.empty();
     }
 
     private boolean isLibrary(Path file) {
