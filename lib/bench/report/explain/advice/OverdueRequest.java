@@ -106,9 +106,9 @@ record OverdueRequest(RunIndex index, LinkedMessage request, long failureNanos) 
     }
 
     /**
-     * Returns the last call to each peer, if its answer has not arrived in time. The journal may not say which request a
-     * retry serves, so all messages count that have the type of one that is known to serve this request. If a call has
-     * arrived, and nobody ever answers its type, then the node cannot have expected an answer.
+     * Returns the last call to each peer, if its answer has not arrived in time. The journal may not say which request
+     * a retry serves, so all messages count that have the type of one that is known to serve this request. If a call
+     * has arrived, and nobody ever answers its type, then the node cannot have expected an answer.
      */
     private Stream<LinkedMessage> unconfirmedCalls() {
         List<LinkedMessage> calls =

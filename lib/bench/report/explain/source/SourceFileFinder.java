@@ -59,8 +59,8 @@ record SourceFileFinder(
     }
 
     /**
-     * Returns the file whose path ends with this name, if there is just one in the nearest {@code src} folder around the
-     * program, or else around the working folder.
+     * Returns the file whose path ends with this name, if there is just one in the nearest {@code src} folder around
+     * the program, or else around the working folder.
      */
     private Optional<Path> findInProject(Path name) {
         Optional<Path> sourceFolder =
