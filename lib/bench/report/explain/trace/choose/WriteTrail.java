@@ -301,26 +301,29 @@ public final class WriteTrail {
     }
 
     /**
-     * Returns up to two sentences, which name the steps in which the write was stored and lost.
+     * Returns the sentences that name the steps in which the write was stored and lost.
      *
      * @param effectsByStep the effects of each step of the trace
      */
     public List<String> sentences(List<List<Effect>> effectsByStep) {
         List<String> storedAt = gains.stream().flatMap(gain -> describePlace(gain, effectsByStep).stream()).toList();
-        List<String> lostAt = new ArrayList<>();
+        if (storedAt.isEmpty()) {
+            return List.of();
+        }
+
+        // Losses share a sentence if it ends in the same way for them.
+        Map<String, List<String>> lostAtByEnding = new LinkedHashMap<>();
         for (Loss loss : losses) {
             String receiver = receiverOf(loss).map(" to "::concat).orElse("");
-            String unsent = isUnsent(loss) ? " without having been sent" + receiver : "";
-            describePlace(loss.removal, effectsByStep).ifPresent(place -> lostAt.add(place + unsent));
+            String ending = isUnsent(loss) ? " without having been sent" + receiver : "";
+            describePlace(loss.removal, effectsByStep)
+                    .ifPresent(place -> lostAtByEnding.computeIfAbsent(ending, _ -> new ArrayList<>()).add(place));
         }
 
         List<String> sentences = new ArrayList<>();
-        if (!storedAt.isEmpty()) {
-            sentences.add("%s appears in %s.".formatted(describeWrite(), Nouns.list(storedAt)));
-            if (!lostAt.isEmpty()) {
-                sentences.add("It disappears from %s.".formatted(Nouns.list(lostAt)));
-            }
-        }
+        sentences.add("%s appears in %s.".formatted(describeWrite(), Nouns.list(storedAt)));
+        lostAtByEnding.forEach(
+                (ending, places) -> sentences.add("It disappears from " + Nouns.list(places) + ending + "."));
         return sentences;
     }
 
