@@ -8,8 +8,7 @@ import bench.report.RunReport;
 import bench.run.result.RunResult;
 
 /**
- * A run that has been explained and stored for the user, with the part of the test that it comes from. The verdict of a
- * test is based on one such run, which is called the <i>deciding run</i>.
+ * A run that has been explained and stored for the user, with the part of the test that it comes from.
  *
  * @param report         the run with its findings. After shrinking, this is the replay of the counterexample
  * @param counterexample present if the report is the replay of a counterexample

@@ -52,8 +52,8 @@ public record TestService(Engines engines, int cores) {
     }
 
     /**
-     * Runs a whole test, and returns its last state. Restarts the test with separate processes if the program behaves differently in-process, and
-     * with one run at a time if a run fails only in parallel with others.
+     * Runs a whole test, and returns its last state. Restarts the test with separate processes if the program behaves
+     * differently in-process, and with one run at a time if a run fails only in parallel with others.
      */
     public TestState runToEnd(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
         TestPlan plan = Planner.plan(engines, spec, listener);

@@ -143,10 +143,6 @@ public final class Screen implements AutoCloseable {
         return offset == 0;
     }
 
-    public synchronized Tty.Size size() {
-        return size;
-    }
-
     private int pageHeight() {
         return Math.max(1, size.rows() - STATUS_BAR_ROWS);
     }

@@ -57,7 +57,7 @@ public final class TerminalStream extends PrintStream {
         return new TerminalStream(out, isSmartTerminal, hasColours, windowSize, System.nanoTime());
     }
 
-    /** Returns a stream that formats like this one, but writes elsewhere, so that output can be filtered or held. */
+    /** Returns a stream that formats like this one, but writes elsewhere, such as into a buffer. */
     public TerminalStream redirectedTo(OutputStream target) {
         return new TerminalStream(target, isTerminal, hasColours, windowSize, openedNanos);
     }

@@ -77,10 +77,12 @@ public final class WhyCommand extends Subcommand {
             if (run.isComplete() && run.ending().filter(Status.VALID::equals).isEmpty()) {
                 try {
                     String command = ShellWords.join(requireSimulated(run).command());
-                    Page.builder().verbatim("Run", run.folder() + " (maelstrom " + command + ")").print(context().out());
+                    String description = run.folder() + " (maelstrom " + command + ")";
+                    Page.builder().verbatim("Run", description).print(context().out());
                     return run;
                 } catch (LenientText.Unreadable e) {
-                    Page.builder().note(context().shown(e.getMessage()) + "; this run is skipped").print(context().out());
+                    String note = context().shown(e.getMessage()) + "; this run is skipped";
+                    Page.builder().note(note).print(context().out());
                 }
             }
         }

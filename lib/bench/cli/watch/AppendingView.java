@@ -109,9 +109,7 @@ final class AppendingView implements CourseView {
 
     @Override
     public void showAllSteps() {
-        if (state.isResultOutdated()) {
-            new CoursePrinter(out).printResultOutdated(state.exercise.fileName());
-        }
+        state.warningOnOutdatedResult().ifPresent(out::println);
         pager.show(pageOut -> FinishedTest.allSteps(state.lastTest).print(pageOut, Medium.PAGER), PROMPT_ROWS);
     }
 

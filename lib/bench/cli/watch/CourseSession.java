@@ -3,6 +3,7 @@ package bench.cli.watch;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
+import bench.base.term.TerminalStream;
 import bench.check.Status;
 import bench.cli.course.HintPrinter;
 import bench.cli.course.Levels;
@@ -13,10 +14,10 @@ import bench.cli.print.progress.TestUpdate;
 import bench.cli.watch.CourseState.Trigger;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
+import bench.course.Lesson;
 import bench.course.Progress;
 import bench.course.ProgressFiles;
 import bench.course.RunRetention;
-import bench.course.Solution;
 import bench.engine.RunFlag;
 import bench.run.storage.Store;
 import bench.verify.TestResult;
@@ -30,13 +31,33 @@ import bench.verify.TestSpec;
  */
 final class CourseSession implements WatchLoop.Session {
 
+    private static final String KEYS =
+            """
+            w        the result of the last save; if that is in view, all of its steps
+            r        test again, and show all details
+            h        the next hint
+            t        the task of this level
+            p        what your nodes have printed
+            o        open the report in a browser
+            l        the list of levels
+            c        create the file of this level, if it is missing
+            Space    the next page; on a full screen also ↑, ↓, Page Up and Page Down
+            n        the next level, after a pass
+            q        quit
+
+            After a pass, or after the last hint:
+            s        our solution, and its cost beside yours
+            d        how our solution differs from that of the previous level
+            f        the full solution, at 3e, 5c and 6c
+            """;
+
     private final Context context;
     private final Set<RunFlag> flags;
     private final CourseState state;
     private final CourseView view;
     private final WatchRunner runner;
     private final WatchLoop loop;
-    private final CoursePrinter printer;
+    private final TerminalStream out;
     private final LevelMenu levelMenu;
     private final SolutionViewer solutionViewer;
     private final RunRetention retention;
@@ -60,8 +81,8 @@ final class CourseSession implements WatchLoop.Session {
         this.flags = flags;
         this.context = view.context();
         this.progressFiles = Levels.progress(context);
-        this.printer = new CoursePrinter(context.out());
-        this.levelMenu = new LevelMenu(printer, this::enterLevel);
+        this.out = context.out();
+        this.levelMenu = new LevelMenu(out, this::enterLevel);
         this.solutionViewer = new SolutionViewer(loop, state, view, runner);
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
 
@@ -105,7 +126,7 @@ final class CourseSession implements WatchLoop.Session {
             suggestOtherLevel(otherLevels);
         } else {
             view.clearAnswers();
-            context.out().println("\n" + context.out().dim(description));
+            out.println("\n" + out.dim(description));
             startTest(Trigger.FILE_SAVED);
         }
     }
@@ -117,7 +138,8 @@ final class CourseSession implements WatchLoop.Session {
                 levels.stream().filter(other -> !passed.contains(other.level())).findFirst().orElse(levels.getFirst());
         if (Files.exists(suggested.file())) { // a deletion also counts as a save
             view.clearAnswers();
-            printer.printFileOfOtherLevel(suggested);
+            String format = "%s belongs to level %s. To go there, press l and type %<s.%n";
+            out.printf(format, suggested.fileName(), suggested.level());
         }
     }
 
@@ -167,16 +189,7 @@ final class CourseSession implements WatchLoop.Session {
         state.endTest(test);
         view.onTestEnded();
         if (result.isValid() && state.countedBytes() > 0 && view.redraws()) {
-            measureBytesOf(tested.lesson().solution());
-        }
-    }
-
-    /** Runs our solution in the background, so that the page of a pass can show its bytes beside the learner's. */
-    private void measureBytesOf(Solution solution) {
-        if (!state.referenceBytes.containsKey(solution)) {
-            loop.submit(
-                    () -> runner.measureSolution(solution),
-                    ours -> state.referenceBytes.put(solution, ours.bytesPerOperation()));
+            solutionViewer.measure(tested.lesson().solution(), _ -> {}); // the page of the pass then shows its bytes
         }
     }
 
@@ -185,7 +198,7 @@ final class CourseSession implements WatchLoop.Session {
         try {
             retention.markPassed(run, level);
         } catch (IOException e) {
-            Page.builder().note("this run cannot be kept: " + Store.reason(e)).print(context.out());
+            Page.builder().note("this run cannot be kept: " + Store.reason(e)).print(out);
         }
     }
 
@@ -223,12 +236,12 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void showStatement() {
-        Exercise shown = state.exercise; // the view may print the page again after the level has changed
-        view.show(out -> new CoursePrinter(out).printStatement(shown));
+        Lesson lesson = Lesson.of(state.exercise.level());
+        view.show(page -> page.println(lesson.shortStatement(page.columns())));
     }
 
     private void showKeys() {
-        view.show(out -> new CoursePrinter(out).printKeys());
+        view.show(page -> page.print(KEYS));
         view.prompt();
     }
 
@@ -243,20 +256,18 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void openReport() {
-        warnIfResultIsOutdated();
+        state.warningOnOutdatedResult().ifPresent(out::println);
         WatchLoop.openReport(context, state.lastResult());
     }
 
-    private void warnIfResultIsOutdated() {
-        if (state.isResultOutdated()) {
-            printer.printResultOutdated(state.exercise.fileName());
-        }
-    }
-
     private void showHint() {
-        context.out().println();
+        out.println();
         if (state.error.isPresent()) {
-            printer.printFixErrorFirst(state.exercise);
+            String advice =
+                    state.exercise.fileName()
+                            + " could not be tested. Fix the first error, and save: the others often follow from it. "
+                            + "Press r to see it again, or t for the task.";
+            out.println(out.fitted(advice, /* indent= */ 0));
         } else {
             printAdviceAndNextHint();
         }
@@ -274,7 +285,7 @@ final class CourseSession implements WatchLoop.Session {
         hints.next(state.exercise.lesson(), progressFiles);
         state.progress = progressFiles.read();
         if (hasSeenAllHints()) {
-            printer.offerSolution();
+            out.println("There are no more hints. Press s for our solution.");
         }
     }
 
@@ -288,28 +299,29 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void showNodeLogs() {
-        warnIfResultIsOutdated();
+        state.warningOnOutdatedResult().ifPresent(out::println);
         List<String> nodes = state.exercise.challenge().test().settings().nodes();
         Optional<Path> run = state.lastResult().flatMap(TestResult::store);
         if (run.isPresent()) {
-            view.show(out -> new NodeLogPrinter(context.withStdout(out)).print(run.get(), nodes));
+            view.show(page -> new NodeLogPrinter(context.withStdout(page)).print(run.get(), nodes));
         } else {
-            context.out().println("There is no run yet.");
+            out.println("There is no run yet.");
         }
         view.prompt();
     }
 
     private void showLevelMenu() {
         Progress current = progressFiles.read();
-        view.show(out -> new CoursePrinter(out).printLevelMenu(state.exercise, current));
+        view.show(page -> LevelMenu.print(page, state.exercise, current));
         levelMenu.open();
     }
 
     private void enterNextLevel() {
         if (state.passOfLevel().isPresent()) {
-            state.exercise.nextLevel().ifPresentOrElse(this::enterLevel, printer::printNoNextLevel);
+            state.exercise.nextLevel().ifPresentOrElse(this::enterLevel, () -> out.println(SavePage.LAST_LEVEL));
         } else {
-            printer.printNextLevelLocked(state.exercise);
+            String level = state.exercise.level();
+            out.println("Pass level " + level + " first. Press h for a hint, or l to choose another level.");
         }
     }
 
@@ -318,7 +330,8 @@ final class CourseSession implements WatchLoop.Session {
         if (state.passOfLevel().isPresent() || hasSeenAllHints()) {
             solutionViewer.show(state.exercise.lesson().solution(), form);
         } else {
-            printer.printSolutionLocked(state.exercise);
+            String level = state.exercise.level();
+            out.println("Pass level " + level + " first, or read all of its hints. Press h for the next one.");
         }
     }
 
@@ -329,7 +342,7 @@ final class CourseSession implements WatchLoop.Session {
             view.onTestEnded();
         } else {
             // The failed task was a run of our solution, which says nothing about the learner's file.
-            context.out().println(context.out().bad(text));
+            out.println(out.bad(text));
         }
     }
 

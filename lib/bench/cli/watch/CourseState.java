@@ -66,8 +66,8 @@ final class CourseState {
     /** Why the file could not be tested at all. If this is present, {@link #lastTest} is of an earlier version. */
     Optional<String> error = Optional.empty();
 
-    /** The bytes per operation of this project's solutions. A solution is absent until it has been measured. */
-    final Map<Solution, Double> referenceBytes = new HashMap<>();
+    /** The results of those of our solutions that have been measured. Tasks read this map on their own thread. */
+    final Map<Solution, TestResult> referenceResults = new ConcurrentHashMap<>();
 
     void enterLevel(Exercise entered) {
         exercise = entered;
@@ -123,9 +123,13 @@ final class CourseState {
         return lastTest.map(FinishedTest::result);
     }
 
-    /** Whether the last result is of an earlier version of the file, because the latest one could not be tested. */
-    boolean isResultOutdated() {
-        return error.isPresent() && lastTest.isPresent();
+    /** Returns a warning if the last result is of an earlier save, because the latest one could not be tested. */
+    Optional<String> warningOnOutdatedResult() {
+        if (error.isEmpty() || lastTest.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "This run is from an earlier save: " + exercise.fileName() + " could not be tested as it is now.");
     }
 
     /** Returns the learner's latest pass of the current level, which may be from an earlier session. */

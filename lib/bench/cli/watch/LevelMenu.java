@@ -1,25 +1,48 @@
 package bench.cli.watch;
 
 import module java.base;
+import bench.base.term.TerminalStream;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
+import bench.course.Lesson;
+import bench.course.Progress;
 
 /**
- * Reads the number of a level key by key, after {@code maelstrom watch} has listed the levels. For example, 3 fits
+ * Lists the levels in {@code maelstrom watch}, and then reads the number of a level key by key. For example, 3 fits
  * several levels, so the menu asks for a letter, and b then chooses level 3b. No number is a prefix of another, so the
  * user never needs to press Enter.
  */
 final class LevelMenu {
 
-    private final CoursePrinter printer;
+    private final TerminalStream out;
     private final Consumer<Challenge> onChosen;
 
     /** What has been typed so far, such as "" or "3". Absent while the menu is closed. */
     private Optional<String> typedSoFar = Optional.empty();
 
-    LevelMenu(CoursePrinter printer, Consumer<Challenge> onChosen) {
-        this.printer = printer;
+    LevelMenu(TerminalStream out, Consumer<Challenge> onChosen) {
+        this.out = out;
         this.onChosen = onChosen;
+    }
+
+    /** Prints all levels, with an arrow at the current one and a mark at those that are passed. */
+    static void print(TerminalStream out, Exercise current, Progress progress) {
+        out.println("To go to a level, type its number, such as 3b.");
+        for (Challenge challenge : Catalogue.levels()) {
+            String level = challenge.level();
+            Progress.Pass pass = progress.passed().get(level);
+
+            String arrow = challenge.equals(current.challenge()) ? ">" : " ";
+            String mark = pass == null ? " " : markOf(out, pass);
+            String origin = challenge.isFlyIos() ? "" : out.dim(" (beyond fly.io)");
+            String caveat = pass != null && pass.lacksSearch() ? " (passed without a search)" : "";
+            out.printf("%s %s %-3s %s%s%s%n", arrow, mark, level, Lesson.of(level).title(), origin, caveat);
+        }
+    }
+
+    /** Returns the sign of a pass for the menu, in a warning colour unless the pass is clean. */
+    private static String markOf(TerminalStream out, Progress.Pass pass) {
+        return pass.isClean() ? out.good(pass.sign()) : out.doubtful(pass.sign());
     }
 
     void open() {
@@ -51,7 +74,8 @@ final class LevelMenu {
             onChosen.accept(matches.getFirst());
         } else {
             typedSoFar = Optional.of(typed);
-            printer.askForLetter(matches);
+            String levels = matches.stream().map(Challenge::level).collect(Collectors.joining(", "));
+            out.println("Now type the letter: " + levels);
         }
         return true;
     }

@@ -168,14 +168,15 @@ record SavePage(CourseState state, Medium medium) {
      * Adds the messages per operation, if there were any. At the levels that count bytes, it adds the latency and the
      * bytes, beside those of our solution as soon as these have been measured.
      */
-    private void addCost(Page.Builder page, Solution ours) {
+    private void addCost(Page.Builder page, Solution solution) {
         Figures metrics = result().figures();
         double bytes = state.countedBytes();
-        Double ourBytes = state.referenceBytes.get(ours);
+        TestResult ours = state.referenceResults.get(solution);
         if (metrics.msgsPerOp() != null && metrics.msgsPerOp() > 0) {
             String messages = Figures.digits(metrics.msgsPerOp()) + " messages";
             String size = bytes == 0 ? "" : " and " + Figures.digits(bytes) + " bytes";
-            String ourSize = ourBytes == null || bytes == 0 ? "" : " (ours: " + Figures.digits(ourBytes) + " bytes)";
+            String ourSize =
+                    ours == null || bytes == 0 ? "" : " (ours: " + Figures.digits(ours.bytesPerOperation()) + " bytes)";
             page.fact("Cost", messages + size + " per operation" + ourSize);
         }
         if (bytes > 0 && metrics.maxMillis() != null) {

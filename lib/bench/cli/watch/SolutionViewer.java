@@ -2,9 +2,12 @@ package bench.cli.watch;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.term.TerminalStream;
+import bench.base.text.Printable;
 import bench.course.Progress;
 import bench.course.Solution;
 import bench.program.BuildException;
+import bench.run.result.Figures;
 import bench.verify.TestResult;
 
 /**
@@ -21,12 +24,22 @@ final class SolutionViewer {
         DIFF
     }
 
+    /** A row of the comparison: the name of a metric, the learner's value, and ours. */
+    private static final String ROW_FORMAT = "%-32s %8s %8s%n";
+
+    /**
+     * Matches the comment lines that say how to build and test a script: the shebang, JBang directives such as
+     * {@code //DEPS}, {@code // test:} lines, and sample commands. They would fill the first page of a solution.
+     */
+    private static final Pattern BUILD_AND_TEST_LINE =
+            Pattern.compile("(?m)^//(?:/usr|[A-Z]| test(?: \\d\\w?)?:| maelstrom (?:test|challenge)).*\\R");
+
     private final WatchLoop loop;
     private final CourseState state;
     private final CourseView view;
     private final WatchRunner runner;
     private final Context context;
-    private final SolutionPrinter solutionPrinter;
+    private final TerminalStream out;
 
     /** The solution that is on the screen and is still being measured, for a comparison with the learner's metrics. */
     private Optional<Solution> awaitingMetrics = Optional.empty();
@@ -35,7 +48,7 @@ final class SolutionViewer {
         this.loop = loop;
         this.view = view;
         this.context = view.context();
-        this.solutionPrinter = new SolutionPrinter(context.out());
+        this.out = context.out();
         this.state = state;
         this.runner = runner;
     }
@@ -50,10 +63,10 @@ final class SolutionViewer {
             } else if (form == Form.DIFF && solution.buildsOn().isPresent()) {
                 showDiff(solution, solution.buildsOn().get());
             } else {
-                new CoursePrinter(context.out()).printNoSuchSolutionView();
+                out.println("That key shows nothing at this level. Press s for our solution.");
             }
         } catch (IOException | BuildException e) {
-            context.out().println(context.out().bad("Our solution cannot be read: " + e.getMessage()));
+            out.println(out.bad("Our solution cannot be read: " + e.getMessage()));
         }
     }
 
@@ -63,9 +76,14 @@ final class SolutionViewer {
     }
 
     private void showSolution(Solution solution) throws IOException {
-        String source = solution.readSource(context);
-        view.show(out -> new SolutionPrinter(out).printSource(solution, source));
-        solutionPrinter.offerOtherViews(solution);
+        String heading = "Our solution for level " + solution.level() + ", " + solution.script() + ":";
+        String code = BUILD_AND_TEST_LINE.matcher(solution.readSource(context)).replaceAll("").strip();
+        view.show(page -> page.println(heading + "\n" + page.reflowed(code)));
+
+        if (solution.buildsOn().isPresent()) {
+            String ending = solution.fullSolution().isPresent() ? ", or f for the full solution." : ".";
+            out.println("Press d for what has changed since level " + solution.buildsOn().get() + ending);
+        }
 
         Optional<Progress.Pass> pass = state.passOfLevel();
         if (pass.isPresent()) {
@@ -82,15 +100,51 @@ final class SolutionViewer {
                 ours -> {
                     if (awaitingMetrics.equals(Optional.of(solution))) {
                         awaitingMetrics = Optional.empty();
-                        solutionPrinter.printComparison(pass, ours);
+                        printComparison(pass, ours);
                     }
                 };
-        loop.submit(() -> runner.measureSolution(solution), printIfStillAwaited);
+        measure(solution, printIfStillAwaited);
+    }
+
+    /** Hands over the result of a solution as a task of the loop. The solution runs only if it has no result yet. */
+    void measure(Solution solution, Consumer<TestResult> onResult) {
+        loop.submit(
+                () -> {
+                    TestResult known = state.referenceResults.get(solution);
+                    return known != null ? known : runner.measureSolution(solution);
+                },
+                ours -> {
+                    state.referenceResults.put(solution, ours);
+                    onResult.accept(ours);
+                });
+    }
+
+    /** Prints a table with the metrics of the learner's pass beside those of our solution. */
+    private void printComparison(Progress.Pass yours, TestResult ours) {
+        if (!ours.isValid()) {
+            out.println(
+                    out.bad("Our solution did not pass here: " + Printable.text(ours.explanationLines().getFirst())));
+            return;
+        }
+
+        out.printf(ROW_FORMAT, "Official run of level " + ours.test(), "yours", "ours");
+        out.printf(ROW_FORMAT, "engine", yours.engine(), ours.engine());
+        printRow("server messages per operation", yours.msgsPerOp(), ours.figures().msgsPerOp());
+        printRow("median latency (ms)", yours.medianMillis(), ours.figures().medianMillis());
+        printRow("largest latency (ms)", yours.maxMillis(), ours.figures().maxMillis());
+    }
+
+    /** Prints one row, unless a value is null because the workload does not have that metric. */
+    private void printRow(String metric, Double yours, Double ours) {
+        if (yours != null && ours != null) {
+            out.printf(ROW_FORMAT, metric, Figures.digits(yours), Figures.digits(ours));
+        }
     }
 
     private void showDiff(Solution solution, String earlierLevel) throws IOException {
         List<String> diff = solution.diffFrom(Solution.of(earlierLevel), context);
-        view.show(out -> new SolutionPrinter(out).printDiff(earlierLevel, diff));
+        String noChange = "The solution of level " + earlierLevel + " passes this level, too.";
+        view.show(page -> page.println(diff.isEmpty() ? noChange : String.join("\n", diff)));
         view.prompt();
     }
 }

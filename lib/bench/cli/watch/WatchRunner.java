@@ -23,9 +23,6 @@ public final class WatchRunner implements AutoCloseable {
     private final Context context;
     private final Worker worker;
 
-    /** The results of this project's solutions that have been run in this session. */
-    private final Map<Solution, TestResult> referenceResults = new ConcurrentHashMap<>();
-
     public WatchRunner(Context context, CommandLauncher launcher) {
         this.context = context;
         this.worker = new Worker(context, launcher, Worker.Purpose.WATCH, output -> forward(output, context));
@@ -52,14 +49,10 @@ public final class WatchRunner implements AutoCloseable {
         return FinishedTest.fromJson(worker.run(job, Worker.NO_TIMEOUT));
     }
 
-    /** Returns the result of one of this project's solutions. Each solution is run only once in a session. */
+    /** Runs one of this project's solutions, and returns its result. */
     TestResult measureSolution(Solution solution) throws IOException, InterruptedException {
-        if (!referenceResults.containsKey(solution)) {
-            ReferenceJob job = new ReferenceJob(solution);
-            String json = context.isDebugged() ? job.run(context) : worker.run(job, Worker.NO_TIMEOUT);
-            referenceResults.put(solution, TestResult.fromJson(json));
-        }
-        return referenceResults.get(solution);
+        ReferenceJob job = new ReferenceJob(solution);
+        return TestResult.fromJson(context.isDebugged() ? job.run(context) : worker.run(job, Worker.NO_TIMEOUT));
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** However a test of several runs fails, it prints one verdict, one report and one command. */
 class ResultPageTest {
@@ -40,6 +41,19 @@ class ResultPageTest {
 
         String again = fail(only("Repeat ", out));
         assertTrue(only("✗ Invalid: ", again).contains(verdict.split("[ ,]")[0]), again);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--once", "--search-seed 1 --log-net-send"})
+    void aShrunkFailureHasTheSameFormWithoutASearchAndWithLogs(String options) {
+        Path node = Shell.home().resolve("tests/broken/echo_in_upper_case.java");
+        String test = "maelstrom test -w echo --rate 200 --time-limit 2 --engine sim %s --bin '%s'";
+        String out = fail(test.formatted(options, node));
+
+        String verdict = "✗ Invalid: .*; shrunk from \\d+ operations to \\d\\)";
+        assertTrue(out.lines().anyMatch(line -> line.matches(verdict)), out);
+        assertTrue(Files.exists(folder.resolve(only("Report ", out))), out);
+        fail(only("Repeat ", out));
     }
 
     private String fail(String command) {

@@ -1,4 +1,5 @@
 /**
- * Shows what the bench is doing while a command runs, and what the runs have shown so far.
+ * Shows what the bench is doing while a command runs. {@link TestMonitor} turns the events of a test into {@link
+ * TestUpdate}s, which an {@link UpdatePrinter} prints on a console, and {@code watch} shows on its screen.
  */
 package bench.cli.print.progress;

@@ -32,7 +32,7 @@ public record LastScreen(List<String> headline, List<String> head, TraceTable ta
     private static final int CAPTION_ROWS = 3;
 
     /** Whether the failure fills the screen, so that whatever was printed before it scrolls away. */
-    public boolean exceedsScreen() {
+    private boolean exceedsScreen() {
         return rowsInNaturalOrder().size() > ROWS;
     }
 
