@@ -791,6 +791,17 @@ class ReportBrowserTest {
     }
 
     @Test
+    void overlappingPartitionsEndTogether() throws IOException {
+        open();
+        assertEquals(List.of(4_000_000L, 4_000_000L), browser.executeScript(JOURNAL + """
+                say(1, "fault", {fault: "partition", state: "begin", value: ["one", {n0: ["n1"]}]});
+                say(2, "fault", {fault: "partition", state: "begin", value: ["one", {n2: ["n0"]}]});
+                say(4, "fault", {fault: "partition", state: "end"});
+                return read().faults.map(fault => fault.ended);
+                """));
+    }
+
+    @Test
     void theShutdownAtTheEndIsNoKill() throws IOException {
         open();
         assertEquals(List.of("n0 1 of 1 all", "n1 1 of 1 all", "n2 0 of 1 lacks value 7"), views());
