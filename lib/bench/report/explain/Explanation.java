@@ -29,6 +29,9 @@ public record Explanation(
         Trace trace,
         String repeat) {
 
+    /** What an explanation says of its finding, apart from the trace and the source lines. */
+    public record Sentences(String label, List<String> text, List<String> hint, String value, List<String> log) {}
+
     /** Creates an explanation that has only sentences: no value, log, source or trace. */
     public Explanation(Finding finding, String label, List<String> text, List<String> hint) {
         this(finding, label, text, hint, "", List.of(), List.of(), Trace.NONE, "");

@@ -1,14 +1,13 @@
 package bench.report.explain;
 
 import module java.base;
-
 import bench.base.io.Paragraph;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.finding.Finding;
-import bench.report.explain.Wording.Sentences;
+import bench.report.explain.Explanation.Sentences;
 import bench.report.explain.trace.Trace;
 import bench.run.log.LoggedNodeErrors;
 import bench.run.result.Figures;

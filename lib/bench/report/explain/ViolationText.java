@@ -1,7 +1,6 @@
 package bench.report.explain;
 
 import module java.base;
-
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Anomaly;
@@ -16,7 +15,7 @@ import bench.history.format.Json;
 import bench.report.cost.Profile;
 import bench.report.cost.Route;
 import bench.report.cost.Sample;
-import bench.report.explain.Wording.Sentences;
+import bench.report.explain.Explanation.Sentences;
 import bench.report.explain.trace.Trace;
 import bench.report.index.LinkedMessage;
 import bench.run.result.Judge;

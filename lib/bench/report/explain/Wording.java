@@ -1,12 +1,12 @@
 package bench.report.explain;
 
 import module java.base;
-
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.finding.Frame;
 import bench.node.NodeFailure;
+import bench.report.explain.Explanation.Sentences;
 import bench.report.explain.log.Abort;
 import bench.report.explain.source.SourceFiles;
 import bench.report.explain.trace.Trace;
@@ -21,9 +21,6 @@ import bench.report.explain.trace.Trace;
  * @param sources the user's program, which is looked up only if a finding has a stack
  */
 public record Wording(Run run, Optional<Abort> abort, Supplier<SourceFiles> sources) {
-
-    /** What an {@link Explanation} says of its finding, apart from the trace and the source lines. */
-    public record Sentences(String label, List<String> text, List<String> hint, String value, List<String> log) {}
 
     /** Returns the wording for findings that have no stack. */
     public static Wording withoutSources(Run run) {

@@ -1,10 +1,9 @@
 package bench.report.explain.log;
 
 import module java.base;
-
 import bench.finding.Finding;
+import bench.report.explain.Explanation.Sentences;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.Wording.Sentences;
 import bench.report.explain.trace.Crash;
 
 /** What a run shows about the node that has aborted it, by crashing or by sending too many messages. */

@@ -1,7 +1,6 @@
 package bench.report.explain.log;
 
 import module java.base;
-
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Phrases;
@@ -13,9 +12,9 @@ import bench.history.Thrown;
 import bench.net.Exit;
 import bench.net.Message;
 import bench.node.NodeFailure;
+import bench.report.explain.Explanation.Sentences;
 import bench.report.explain.Run;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.Wording.Sentences;
 import bench.report.explain.trace.Crash;
 import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;

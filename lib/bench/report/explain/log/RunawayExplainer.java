@@ -1,15 +1,14 @@
 package bench.report.explain.log;
 
 import module java.base;
-
 import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.finding.Finding;
 import bench.net.Message;
 import bench.node.NodeFailure;
+import bench.report.explain.Explanation.Sentences;
 import bench.report.explain.Run;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.Wording.Sentences;
 import bench.report.explain.log.TrafficCounter.Series;
 import bench.report.explain.trace.Crash;
 import bench.report.index.LinkedMessage;
