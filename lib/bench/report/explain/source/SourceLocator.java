@@ -29,6 +29,12 @@ import bench.report.explain.trace.Trace;
  */
 public record SourceLocator(SimEngine engine, Request request, Run run) {
 
+    /**
+     * In a large run, a write is followed through the fields of at most this many nodes. That needs a replay of every
+     * node, which for the 25 nodes of level 3d takes more memory than all the rest of the explanation.
+     */
+    private static final int MAX_NODES_OF_TRAIL = 10;
+
     // The reasons in the notes on missing lines.
     private static final String PARTIAL = "only a part of the run is replayed";
     private static final String LARGE_STATE = "in a run of this size, fields are read only for the main steps";
@@ -193,7 +199,9 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
     private ReplayPlan planFor(Trace trace, Optional<String> culpritNode, CostModel costs) {
         Scope scope = scopeOf(trace);
         ReplayPlan plan = new ReplayPlan(run.index::replay, trace.messages(), scope, culpritNode, costs);
-        trace.trail().ifPresent(trail -> plan.followWriteFrom(trail.beginNanos()));
+        if (scope != Scope.SELECTION) {
+            trace.trail().ifPresent(trail -> plan.followWriteFrom(trail.beginNanos()));
+        }
 
         boolean showsFailure = trace.steps().stream().anyMatch(step -> step.role() == Trace.Role.FAILURE);
         if (showsFailure) {
@@ -208,11 +216,11 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
         return plan;
     }
 
-    private static Scope scopeOf(Trace trace) {
+    private Scope scopeOf(Trace trace) {
         if (trace.extent() != Trace.Extent.SELECTION) {
             return Scope.WHOLE;
         }
-        boolean followsLostWrite = trace.trail().isPresent();
+        boolean followsLostWrite = trace.trail().isPresent() && run.nodes().size() <= MAX_NODES_OF_TRAIL;
         return followsLostWrite ? Scope.TRAIL : Scope.SELECTION;
     }
 
