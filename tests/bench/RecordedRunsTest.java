@@ -15,6 +15,7 @@ import bench.search.RecordedRun;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.SwarmPlan;
 import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmResult.Ending;
 import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +89,7 @@ class RecordedRunsTest {
             SwarmResult result = search.runUntil(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
             return "%d of %d runs, %d valid, %d cut short"
                     .formatted(
-                            result.endedRuns(), search.plan().size(), result.validRuns(), result.runsStoppedForCost());
+                            result.endedRuns(), search.plan().size(), result.validRuns(), result.count(Ending.STOPPED_FOR_COST));
         }
     }
 

@@ -8,6 +8,7 @@
 import bench.base.io.TemporaryFolder;
 import bench.engine.sim.Player;
 import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmResult.Ending;
 
 void main(String... args) throws IOException, InterruptedException {
     ToolArguments arguments = new ToolArguments(args);
@@ -34,5 +35,5 @@ boolean measure(RacyNode node, int seeds, int runs, Path folder) throws IOExcept
     IO.println("| %s | %s | %d/%d | %s | %d | %s |".formatted(node.name(), node.level().level(), detections.size(),
             seeds, detections.stream().sorted().toList(), twin.endedRuns(),
             twin.failures().isEmpty() ? "passes" : twin.failures().getFirst().run().result().cause()));
-    return 10 * detections.size() >= 9 * seeds && twin.failures().isEmpty() && twin.abandonedRuns() == 0;
+    return 10 * detections.size() >= 9 * seeds && twin.failures().isEmpty() && twin.count(Ending.ABANDONED) == 0;
 }

@@ -49,6 +49,11 @@ public record RecordedRun(RunResult result, ScheduleRecorder schedule, LogHead l
         return result.test();
     }
 
+    /** Whether the run has no wrong answer, but too many messages or too much latency. */
+    public boolean exceedsOnlyLimits() {
+        return result.cause().isOnlyLimits();
+    }
+
     /**
      * Returns a finding with this code that describes the run's failure. It is used if no replay reproduces the
      * failure. The values "breakdown" and "exception" are "" if no node ended the run or logged an exception.

@@ -16,6 +16,7 @@ import bench.scenario.SeedText;
 import bench.search.races.DataRace;
 import bench.search.races.RaceResult;
 import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmResult.Ending;
 import bench.verify.SearchResult;
 import bench.verify.TestSpec;
 
@@ -88,22 +89,20 @@ record SearchSection(Context context, TestSpec spec, SearchResult search) {
 
     /** Adds a note for each reason why runs have no verdict. */
     private static void addRunsWithoutVerdict(Page.Builder page, SwarmResult swarm) {
-        // The simulator has given up on some runs, and others were stopped for their cost. The remaining runs without a
-        // verdict had too little to check.
-        int uncheckable = swarm.unjudgedRuns() - swarm.abandonedRuns() - swarm.runsStoppedForCost();
+        int uncheckable = swarm.count(Ending.UNCHECKABLE);
         if (uncheckable > USUAL_UNCHECKABLE_FRACTION * swarm.endedRuns()) {
             addNoVerdict(page, uncheckable, "more run", "the history gave the checker too little to check");
         }
-        if (swarm.runsStoppedForCost() > 0) {
-            addNoVerdict(page, swarm.runsStoppedForCost(), "larger run", "the nodes sent more than the budget allows");
-        }
-        if (swarm.abandonedRuns() > 0) {
-            addNoVerdict(page, swarm.abandonedRuns(), "more run", "a node's behaviour is unsupported by the simulator");
-        }
+        int stopped = swarm.count(Ending.STOPPED_FOR_COST);
+        addNoVerdict(page, stopped, "larger run", "the nodes sent more than the budget allows");
+        int abandoned = swarm.count(Ending.ABANDONED);
+        addNoVerdict(page, abandoned, "more run", "a node's behaviour is unsupported by the simulator");
     }
 
     private static void addNoVerdict(Page.Builder page, int runs, String noun, String reason) {
-        page.note(Nouns.count(runs, noun) + " had no verdict, because " + reason);
+        if (runs > 0) {
+            page.note(Nouns.count(runs, noun) + " had no verdict, because " + reason);
+        }
     }
 
     // ---- remembered failures ----

@@ -3,6 +3,7 @@ package bench.search.pool;
 import module java.base;
 import bench.base.os.CpuAffinity;
 import bench.engine.sim.Player;
+import bench.run.Simulator;
 
 /**
  * A pool of threads that simulate runs of one program in parallel, within this JVM. Each thread has a {@link Player} of
@@ -10,20 +11,23 @@ import bench.engine.sim.Player;
  *
  * <p>The randomized runs, the exhaustive search and {@code maelstrom why} use this pool. Where runs must be isolated
  * from the bench, {@link SeedPool} does the same with processes.
+ *
+ * <p>A <i>carrier</i> is a platform thread on which virtual threads run. The virtual threads of one simulation take
+ * turns, so a simulation keeps exactly one carrier busy. With too few carriers, simulations wait for each other. With
+ * too many, idle carriers take threads from busy ones. So the pool adds carriers to the JVM for as long as it works.
  */
 public final class SimulationPool implements AutoCloseable {
 
     private final int size;
     private final ThreadLocal<Player> players;
     private final ThreadPoolExecutor threads;
-    private final CarrierReservation carriers;
+
+    /** How many carriers this pool has added to the JVM. */
+    private int addedCarriers;
 
     /** @param newPlayer is called once by each thread, before its first task */
     public SimulationPool(int size, Supplier<Player> newPlayer) {
         this.size = size;
-        // The pool's owner has a carrier already, and only waits while all of the pool's threads work. So a pool of
-        // four threads needs three more carriers.
-        this.carriers = new CarrierReservation(size - 1);
         this.players = ThreadLocal.withInitial(() -> prepareThread(newPlayer));
         this.threads =
                 new ThreadPoolExecutor(
@@ -58,7 +62,8 @@ public final class SimulationPool implements AutoCloseable {
     public <T> CompletableFuture<T> submit(Function<Player, T> task) {
         Supplier<T> withPlayer =
                 () -> {
-                    carriers.acquire();
+                    // The pool's owner has a carrier already, and only waits while all of the pool's threads work.
+                    setAddedCarriers(size - 1);
                     return task.apply(players.get());
                 };
         return CompletableFuture.supplyAsync(withPlayer, threads);
@@ -108,6 +113,13 @@ public final class SimulationPool implements AutoCloseable {
     public void close() {
         threads.shutdownNow();
         threads.close();
-        carriers.release();
+        setAddedCarriers(0);
+    }
+
+    private synchronized void setAddedCarriers(int count) {
+        if (count != addedCarriers) {
+            Simulator.reserveCarriers(count - addedCarriers); // a negative number removes carriers
+            addedCarriers = count;
+        }
     }
 }

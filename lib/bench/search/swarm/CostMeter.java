@@ -22,7 +22,7 @@ final class CostMeter implements Journal {
     private final double limitMillis;
     private double spentMillis;
 
-    /** What messages have cost beyond their usual size. */
+    /** What messages have cost beyond their usual size, in this attempt at the run and in earlier ones. */
     private double sizeMillis;
 
     private boolean hasFinalRead;
@@ -30,9 +30,10 @@ final class CostMeter implements Journal {
     /** Thrown out of the simulator to abort a run that has cost too much. */
     static final class ExceededException extends RuntimeException {}
 
-    CostMeter(CostModel costs, double limitMillis) {
+    CostMeter(CostModel costs, double limitMillis, double earlierSizeMillis) {
         this.costs = costs;
         this.limitMillis = limitMillis;
+        this.sizeMillis = earlierSizeMillis;
     }
 
     /** Returns what the run has cost so far. */

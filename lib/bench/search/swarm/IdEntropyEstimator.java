@@ -111,7 +111,7 @@ public record IdEntropyEstimator(String odds, boolean areProvenTooShort) {
     /** Returns a sentence with the odds of a duplicate, if such ids are too short for a run with this many requests. */
     public static Optional<String> odds(List<?> ids, double requests) {
         // Ids that do not look random count as infinitely many, so they are never too short.
-        double possibleIds = estimateDistinctIds(ids).orElse(Double.POSITIVE_INFINITY);
+        double possibleIds = IdStatistics.estimateDistinctIds(ids).orElse(Double.POSITIVE_INFINITY);
         // The birthday problem: n requests get a duplicate with a probability of 1 - exp(-n * n / 2 / possibleIds).
         double duplicateProbability = -Math.expm1(-requests * requests / 2 / possibleIds);
         double runsPerDuplicate = 1 / duplicateProbability;
@@ -122,14 +122,5 @@ public record IdEntropyEstimator(String odds, boolean areProvenTooShort) {
         return Optional.of(
                 "ids of about %.0f random bits are too short: in one run of %.0f, two requests get the same"
                         .formatted(bits, Math.max(1, runsPerDuplicate)));
-    }
-
-    /**
-     * Estimates how many different ids the node can give out. Returns empty if the ids do not look random.
-     *
-     * @param ids in the order in which the node gave them out
-     */
-    public static OptionalDouble estimateDistinctIds(List<?> ids) {
-        return IdStatistics.estimateDistinctIds(ids);
     }
 }

@@ -8,7 +8,7 @@ import module java.base;
  * <p>Random numbers spread evenly over their range, so the gaps between them reveal its size. For example, 1,000
  * numbers that are on average 4,000 apart come from about 4 million possible ones.
  */
-final class IdStatistics {
+public final class IdStatistics {
 
     /** The minimum number of ids that an estimate needs. */
     static final int MIN_SAMPLE = 100;
@@ -45,7 +45,7 @@ final class IdStatistics {
      *
      * @param ids in the order in which the node gave them out
      */
-    static OptionalDouble estimateDistinctIds(List<?> ids) {
+    public static OptionalDouble estimateDistinctIds(List<?> ids) {
         List<SplitId> splitIds = split(ids);
         boolean allEndInNumbers = splitIds.size() == ids.size();
         if (!allEndInNumbers || ids.size() < MIN_SAMPLE) {

@@ -9,6 +9,7 @@ import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.result.ServiceUseChecker;
 import bench.search.RecordedRun;
+import bench.search.swarm.SwarmResult.Ending;
 import bench.search.swarm.WorkBudget.Cost;
 import bench.workload.larger.Dimension;
 import bench.workload.larger.Sizes;
@@ -27,26 +28,30 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
         return switch (kind.size()) {
             case USUAL -> runUnmetered(options, player);
             case END_OF_RANGE -> runAsLargeAsAffordable(kind, options, player);
-            case DRAWN -> runMetered(kind, options, player, budget.costs);
+            case DRAWN -> runMetered(kind, options, player, /* hasFallenBack= */ false, /* earlierSizeMillis= */ 0);
         };
     }
 
     private RunOutcome runUnmetered(TestOptions options, Player player) {
         RaftObserver raft = new RaftObserver(plan.official(), options);
         RecordedRun run = RecordedRun.of(options, player, raft);
-        RunOutcome outcome = outcomeOf(run, raft, budget.costOf(run.result()), run.result().sizes());
         boolean hasFallenBack = ProcessFallback.reasonFor(run.result()).isPresent();
-        return hasFallenBack ? outcome.afterFallbackToProcesses() : outcome;
+        return judge(run, hasFallenBack, raft, budget.costOf(run.result()), run.result().sizes());
     }
 
     /** Repeats a run with fewer and fewer writes, until it is no longer stopped for its cost or cannot get smaller. */
-    private RunOutcome runAsLargeAsAffordable(RunKind kind, TestOptions options, Player player) {
-        RunOutcome outcome = runMetered(kind, options, player, budget.costs);
-        Optional<TestOptions> smaller = LargerRuns.withFewerWrites(options);
-        if (outcome.isCutShort() && smaller.isPresent()) {
-            return runAsLargeAsAffordable(kind, smaller.get(), player).afterAttempt(outcome);
+    private RunOutcome runAsLargeAsAffordable(RunKind kind, TestOptions largest, Player player) {
+        TestOptions options = largest;
+        double earlierSizeMillis = 0;
+        while (true) {
+            RunOutcome outcome = runMetered(kind, options, player, /* hasFallenBack= */ false, earlierSizeMillis);
+            Optional<TestOptions> smaller = LargerRuns.withFewerWrites(options);
+            if (outcome.ending() != Ending.STOPPED_FOR_COST || smaller.isEmpty()) {
+                return outcome;
+            }
+            options = smaller.get();
+            earlierSizeMillis = outcome.cost().sizeMillis();
         }
-        return outcome;
     }
 
     /**
@@ -55,39 +60,48 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
      * <p>In-process nodes may turn out to need separate processes. A player normally falls back to those by itself, but
      * then holds all events back until it knows which attempt counts. The meter must see events as they happen, so this
      * method makes the second attempt itself, with a new meter.
+     *
+     * @param hasFallenBack whether this is that second attempt
+     * @param earlierSizeMillis what large messages have cost in earlier attempts with more writes
      */
-    private RunOutcome runMetered(RunKind kind, TestOptions options, Player player, CostModel nodeCosts) {
-        CostMeter meter = budget.newMeter(kind, options, nodeCosts);
+    private RunOutcome runMetered(
+            RunKind kind, TestOptions options, Player player, boolean hasFallenBack, double earlierSizeMillis) {
+        CostModel nodeCosts = hasFallenBack ? CostModel.MANAGED : budget.costs;
+        double limitMillis = kind.size().maxExcess * budget.costs.searchBudgetMillis() + nodeCosts.millis(options);
+        CostMeter meter = new CostMeter(nodeCosts, limitMillis, earlierSizeMillis);
         ServiceUseChecker services = new ServiceUseChecker();
         RaftObserver raft = new RaftObserver(plan.official(), options);
         RecordedRun run;
         try {
             run = RecordedRun.of(options, player.withoutFallback(), Journal.all(List.of(meter, services, raft)));
         } catch (CostMeter.ExceededException _) {
-            return RunOutcome.cutShort(meter.cost());
+            return RunOutcome.withoutVerdict(Ending.STOPPED_FOR_COST, meter.cost());
         }
 
         Optional<Player> processes = player.replacementAfter(run.result());
         if (processes.isPresent()) {
-            return runMetered(kind, options, processes.get(), CostModel.MANAGED).afterFallbackToProcesses();
+            return runMetered(kind, options, processes.get(), /* hasFallenBack= */ true, earlierSizeMillis);
         }
         if (SwarmSearch.isOverwhelmed(run.result())) {
-            return RunOutcome.cutShort(meter.cost());
+            return RunOutcome.withoutVerdict(Ending.STOPPED_FOR_COST, meter.cost());
         }
 
         // Slow services have only been tested if the nodes use a service.
         Predicate<Dimension> isTested =
                 dimension -> dimension != Dimension.SERVICE_LATENCY || services.hasSeenServiceUse();
-        return outcomeOf(run, raft, meter.cost(), run.result().sizes().filterDimensions(isTested));
+        return judge(run, hasFallenBack, raft, meter.cost(), run.result().sizes().filterDimensions(isTested));
     }
 
-    private RunOutcome outcomeOf(RecordedRun run, RaftObserver raft, Cost cost, Sizes sizes) {
+    private RunOutcome judge(RecordedRun run, boolean hasFallenBack, RaftObserver raft, Cost cost, Sizes sizes) {
         Status status = SwarmSearch.status(run.result(), plan.official());
-        RunOutcome outcome = RunOutcome.of(run, status, cost, sizes);
-        if (status != Status.VALID) {
-            return outcome;
+        if (status.isFailure()) {
+            return RunOutcome.failed(run, cost);
         }
-        Optional<RunFinding> raftFinding = raft.check();
-        return raftFinding.isPresent() ? outcome.withFinding(raftFinding.get()) : outcome;
+        if (status == Status.VALID) {
+            Ending ending = hasFallenBack ? Ending.VALID_AS_PROCESSES : Ending.VALID;
+            return RunOutcome.valid(run.result(), ending, cost, sizes, raft.check());
+        }
+        boolean hasEndedEarly = run.result().failure().isPresent();
+        return RunOutcome.withoutVerdict(hasEndedEarly ? Ending.ABANDONED : Ending.UNCHECKABLE, cost);
     }
 }

@@ -1,83 +1,52 @@
 package bench.search.swarm;
 
 import module java.base;
-import bench.check.Status;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
+import bench.search.swarm.SwarmResult.Ending;
 import bench.search.swarm.WorkBudget.Cost;
 import bench.workload.larger.Sizes;
 
 /**
- * How one randomized run ended, reduced to what the search needs to count it.
+ * What the search needs to count one randomized run. The run itself is kept only if the user may be shown it, because
+ * histories take much memory.
  *
- * @param status the verdict as the search counts it. {@code UNKNOWN} means that the run says nothing about the node
- * @param gaveUp whether the simulator could not go on. If the status is valid, that happened only in-process, and the
- *     status is that of a second attempt with separate processes
- * @param isCutShort whether the run was stopped for its cost
- * @param sizes the sizes that the run has reached
+ * @param sizes the sizes that the run has reached, if it is valid
  * @param findings the warnings and notes that the search reports, if the run is valid
- * @param run the whole run, if it failed, or is valid and has something to report. Other runs are dropped, because
- *     their histories take much memory
+ * @param failure the run, if it has failed
+ * @param withToleratedException the run, if it is valid although a node threw an exception, because the exception's
+ *     text suggests a timeout
+ * @param hasTestedTornWrites whether the run is valid, and has tested torn writes
  */
 record RunOutcome(
-        Status status,
-        boolean gaveUp,
-        boolean isCutShort,
+        Ending ending,
         Cost cost,
         Sizes sizes,
         List<RunFinding> findings,
-        Optional<RecordedRun> run) {
+        Optional<RecordedRun> failure,
+        Optional<RunResult> withToleratedException,
+        boolean hasTestedTornWrites) {
 
-    /** Returns the outcome of a run that was not stopped for its cost. */
-    static RunOutcome of(RecordedRun run, Status status, Cost cost, Sizes sizes) {
-        boolean gaveUp = status == Status.UNKNOWN && run.result().failure().isPresent();
-        boolean isNeededLater = status.isFailure() || (status == Status.VALID && hasSomethingToReport(run.result()));
-        Optional<RecordedRun> kept = isNeededLater ? Optional.of(run) : Optional.empty();
-        List<RunFinding> findings = status == Status.VALID ? RunFinding.allIn(run.result()) : List.of();
-        return new RunOutcome(status, gaveUp, /* isCutShort= */ false, cost, sizes, findings, kept);
+    static final RunOutcome SKIPPED = withoutVerdict(Ending.SKIPPED, new Cost(0, 0));
+
+    static RunOutcome withoutVerdict(Ending ending, Cost cost) {
+        return new RunOutcome(ending, cost, Sizes.NONE, List.of(), Optional.empty(), Optional.empty(), false);
     }
 
-    /** Returns the outcome of a run that was stopped for its cost. */
-    static RunOutcome cutShort(Cost cost) {
-        return new RunOutcome(
-                Status.UNKNOWN,
-                /* gaveUp= */ false,
-                /* isCutShort= */ true,
-                cost,
-                Sizes.NONE,
-                List.of(),
-                Optional.empty());
+    static RunOutcome failed(RecordedRun run, Cost cost) {
+        return new RunOutcome(Ending.FAILED, cost, Sizes.NONE, List.of(), Optional.of(run), Optional.empty(), false);
     }
 
-    /** Returns this outcome of a retry, with the cost of the large messages in the earlier attempt added. */
-    RunOutcome afterAttempt(RunOutcome earlier) {
-        Cost combined = new Cost(cost.millis(), cost.sizeMillis() + earlier.cost.sizeMillis());
-        return new RunOutcome(status, gaveUp, isCutShort, combined, sizes, findings, run);
-    }
+    static RunOutcome valid(RunResult run, Ending ending, Cost cost, Sizes sizes, Optional<RunFinding> raftFinding) {
+        List<RunFinding> findings = Stream.concat(RunFinding.allIn(run).stream(), raftFinding.stream()).toList();
+        boolean hasException = !run.findings(Finding.Kind.EXCEPTION).isEmpty();
+        Optional<RunResult> withException = hasException ? Optional.of(run) : Optional.empty();
 
-    /** Returns this outcome of a run with separate processes, and notes that an in-process attempt was given up. */
-    RunOutcome afterFallbackToProcesses() {
-        return new RunOutcome(status, gaveUp || status == Status.VALID, isCutShort, cost, sizes, findings, run);
-    }
-
-    RunOutcome withFinding(RunFinding added) {
-        List<RunFinding> all = Stream.concat(findings.stream(), Stream.of(added)).toList();
-        return new RunOutcome(status, gaveUp, isCutShort, cost, sizes, all, run);
-    }
-
-    private static boolean hasSomethingToReport(RunResult validRun) {
-        return hasExcusedException(validRun) || hasTestedTornWrites(validRun);
-    }
-
-    /** Whether a run is valid although a node threw an exception, because the exception's text suggests a timeout. */
-    static boolean hasExcusedException(RunResult validRun) {
-        return !validRun.findings(Finding.Kind.EXCEPTION).isEmpty();
-    }
-
-    /** Whether a run has tested torn writes. A run with power failures that has not done so has a note on them. */
-    static boolean hasTestedTornWrites(RunResult run) {
-        return run.test().losesPower() && run.findings().stream().noneMatch(note -> note.is(Code.TORN_WRITES));
+        // A run with power failures that has not tested torn writes has a note on them.
+        boolean hasTestedTornWrites =
+                run.test().losesPower() && run.findings().stream().noneMatch(note -> note.is(Code.TORN_WRITES));
+        return new RunOutcome(ending, cost, sizes, findings, Optional.empty(), withException, hasTestedTornWrites);
     }
 }

@@ -5,13 +5,14 @@ import bench.base.Lazy;
 import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
+import bench.finding.Code;
 import bench.node.NodeFailure;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
-import bench.search.swarm.SwarmResult.Failure;
+import bench.search.swarm.SwarmResult.Ending;
 import bench.workload.UniqueIds;
 
 /**
@@ -40,12 +41,13 @@ public final class SwarmSearch {
 
     private static final SearchProgress NO_PROGRESS = (_, _) -> {};
 
-    private final Optional<IdEntropyEstimator> shortIds;
     private final Supplier<Boolean> hasLongRandomIds;
     private final WorkBudget budget;
     private final SwarmPlan plan;
     private final PlanExecutor executor;
-    private final SwarmTally tally;
+
+    /** What the runs that have been counted show. Only one thread at a time drives the search. */
+    private SwarmResult soFar;
 
     /** The runs that were submitted and are not yet counted. An outcome is null if the run was no longer allowed. */
     private final Map<Task, Future<RunOutcome>> pending = new HashMap<>();
@@ -83,12 +85,11 @@ public final class SwarmSearch {
             CostModel costs,
             Optional<IdEntropyEstimator> shortIds,
             Supplier<Boolean> hasLongRandomIds) {
-        this.shortIds = shortIds;
         this.hasLongRandomIds = hasLongRandomIds;
         this.budget = new WorkBudget(costs, official);
         this.plan = SwarmPlan.of(official, table, budget);
         this.executor = new PlanExecutor(plan, budget);
-        this.tally = new SwarmTally(shortIds, hasLongRandomIds);
+        this.soFar = SwarmResult.initial(shortIds);
     }
 
     /** Plans the usual search of a test; see {@link RunTable}. May run the node, to measure its ids or its timeouts. */
@@ -109,7 +110,7 @@ public final class SwarmSearch {
 
     /** Returns the evidence that the node's random ids are too short. It counts even if no run fails. */
     public Optional<IdEntropyEstimator> shortIds() {
-        return shortIds;
+        return soFar.shortIds();
     }
 
     public SwarmPlan plan() {
@@ -124,7 +125,7 @@ public final class SwarmSearch {
      */
     public SwarmResult runUntil(OptionalInt count, Until until, SimulationPool pool, SearchProgress progress)
             throws InterruptedException {
-        Predicate<SwarmResult> stopsEarly = soFar -> until == Until.FAILURE && soFar.failure().isPresent();
+        BooleanSupplier stopsEarly = () -> until == Until.FAILURE && soFar.failure().isPresent();
         return runUpTo(count.orElse(plan.size()), allowedKinds(count), stopsEarly, pool, progress);
     }
 
@@ -147,7 +148,7 @@ public final class SwarmSearch {
     public SwarmResult runStressedOnly(int count, Predicate<RunKind> isChosen, SimulationPool pool)
             throws InterruptedException {
         Predicate<RunKind> isAllowed = kind -> kind.test().stress() && isChosen.test(kind) && budget.allows(kind);
-        Predicate<SwarmResult> neverStopsEarly = _ -> false;
+        BooleanSupplier neverStopsEarly = () -> false;
         return runUpTo(count, isAllowed, neverStopsEarly, pool, NO_PROGRESS);
     }
 
@@ -158,7 +159,7 @@ public final class SwarmSearch {
     public SwarmResult runBeforeOfficial(int count, SimulationPool pool, SearchProgress progress)
             throws InterruptedException {
         Predicate<RunKind> allKinds = _ -> true;
-        Predicate<SwarmResult> hasGivenUp = soFar -> soFar.abandonedRuns() > 0;
+        BooleanSupplier hasGivenUp = () -> soFar.count(Ending.ABANDONED) > 0;
         return runUpTo(Math.min(count, plan.earlyRunCount()), allKinds, hasGivenUp, pool, progress);
     }
 
@@ -176,19 +177,16 @@ public final class SwarmSearch {
     private SwarmResult runUpTo(
             int count,
             Predicate<RunKind> isAllowed,
-            Predicate<SwarmResult> stopsEarly,
+            BooleanSupplier stopsEarly,
             SimulationPool pool,
             SearchProgress progress)
             throws InterruptedException {
         // Ids that are proven too short fail the node anyway. One run is still made, because it may show a duplicate.
-        boolean hasProvenShortIds = shortIds.isPresent() && shortIds.get().areProvenTooShort();
-        int end = hasProvenShortIds ? Math.min(count, 1) : count;
+        int end = soFar.hasProvenShortIds() ? Math.min(count, 1) : count;
 
-        SwarmResult soFar = tally.result();
-        while (nextIndex < end && !hasWrongAnswer(soFar) && !stopsEarly.test(soFar)) {
+        while (nextIndex < end && !soFar.hasWrongAnswer() && !stopsEarly.getAsBoolean()) {
             submitWindow(end, isAllowed, pool);
             countNextRun(isAllowed, pool);
-            soFar = tally.result();
             progress.update(soFar.judgedRuns(), soFar.failures().size());
         }
 
@@ -196,11 +194,6 @@ public final class SwarmSearch {
         pending.values().forEach(run -> run.cancel(/* mayInterruptIfRunning= */ false));
         pending.clear();
         return soFar;
-    }
-
-    private static boolean hasWrongAnswer(SwarmResult result) {
-        Optional<Failure> failure = result.failure();
-        return failure.isPresent() && !failure.get().isOnlyLimits();
     }
 
     /** Makes sure that the pool has the next {@link #WINDOW_SIZE} runs, as far as their indices are below the end. */
@@ -233,17 +226,17 @@ public final class SwarmSearch {
         if (isAllowed.test(kind)) {
             RunOutcome outcome = SimulationPool.await(pending.get(task));
             budget.charge(kind, outcome.cost());
-            boolean hadBrokenRule = tally.hasBrokenRaftRule();
-            tally.add(nextIndex, outcome);
-            if (outcome.status().isFailure()) {
-                repeatKind(nextIndex, RUNS_AFTER_CHANCE, tally::mayBeChance, pool);
-            } else if (tally.hasBrokenRaftRule() && !hadBrokenRule) {
+            boolean hadBrokenRule = soFar.hasRunFinding(Code.RAFT_RULE_BROKEN);
+            count(nextIndex, outcome);
+            if (outcome.ending() == Ending.FAILED) {
+                repeatKind(nextIndex, RUNS_AFTER_CHANCE, () -> soFar.mayBeChance(), pool);
+            } else if (soFar.hasRunFinding(Code.RAFT_RULE_BROKEN) && !hadBrokenRule) {
                 long affordableRuns = Math.round(budget.costs.searchBudgetMillis() / outcome.cost().millis());
                 int runs = Math.clamp(affordableRuns, 1, MAX_RUNS_AFTER_BROKEN_RULE);
-                repeatKind(nextIndex, runs, () -> !hasWrongAnswer(tally.result()), pool);
+                repeatKind(nextIndex, runs, () -> !soFar.hasWrongAnswer(), pool);
             }
         } else if (budget.isLargeMessageBudgetSpent()) {
-            tally.addSkipped();
+            count(nextIndex, RunOutcome.SKIPPED);
         }
         pending.remove(task);
         nextIndex++;
@@ -254,8 +247,12 @@ public final class SwarmSearch {
             throws InterruptedException {
         for (int round = 1; round <= runs && isNeeded.getAsBoolean(); round++) {
             int again = index + round * plan.size(); // beyond its end, the plan repeats its kinds with other numbers
-            tally.add(index, SimulationPool.await(pool.submit(player -> executor.execute(again, player))));
+            count(index, SimulationPool.await(pool.submit(player -> executor.execute(again, player))));
         }
+    }
+
+    private void count(int index, RunOutcome outcome) {
+        soFar = soFar.plus(index, outcome, run -> isSingleDuplicate(run) && hasLongRandomIds());
     }
 
     // ---- how a run is judged ----

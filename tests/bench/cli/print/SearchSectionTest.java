@@ -7,6 +7,7 @@ import bench.cli.print.ResultPage;
 import bench.engine.EngineKind;
 import bench.scenario.CommandReader;
 import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmResult.Ending;
 import bench.verify.TestListener;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
@@ -78,10 +79,10 @@ class SearchSectionTest {
         ResultPage.of(context, test, invocation).summary().print(context.out());
 
         SwarmResult search = test.search().swarm().orElseThrow();
-        assertTrue(search.runsStoppedForCost() > 0, search::toString);
+        assertTrue(search.count(Ending.STOPPED_FOR_COST) > 0, search::toString);
         String printed = out.toString(StandardCharsets.UTF_8);
         assertTrue(
-                printed.contains("no wrong answer in " + (search.endedRuns() - search.unjudgedRuns()) + " "), printed);
+                printed.contains("no wrong answer in " + search.judgedRuns() + " "), printed);
         assertEquals(search.endedRuns(), test.result().search().orElseThrow().runs(), "the JSON counts every run");
     }
 }

@@ -13,6 +13,7 @@ import bench.report.explain.Explanation;
 import bench.report.explain.trace.print.ExplanationLayout;
 import bench.run.TestOptions;
 import bench.search.swarm.SwarmResult;
+import bench.search.swarm.SwarmResult.Ending;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -90,7 +91,7 @@ class ThreadRacesTest {
         RacyNode twin = RacyNode.named(name).twin();
         SwarmResult result = twin.search(twin.build(folder), 1, OptionalInt.of(RUNS_OF_A_TWIN));
         assertEquals(List.of(), result.failures());
-        assertEquals(0, result.abandonedRuns());
+        assertEquals(0, result.count(Ending.ABANDONED));
     }
 
     @ParameterizedTest

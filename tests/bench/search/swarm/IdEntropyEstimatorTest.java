@@ -6,6 +6,7 @@ import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.run.TestOptions;
 import bench.search.swarm.IdEntropyEstimator;
+import bench.search.swarm.IdStatistics;
 import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +20,7 @@ class IdEntropyEstimatorTest {
 
     private static OptionalDouble different(Function<RandomGenerator, Object> draw) {
         RandomGenerator random = new SplittableRandom(1);
-        return IdEntropyEstimator.estimateDistinctIds(Stream.generate(() -> draw.apply(random)).limit(COUNT).toList());
+        return IdStatistics.estimateDistinctIds(Stream.generate(() -> draw.apply(random)).limit(COUNT).toList());
     }
 
     @ParameterizedTest

@@ -147,7 +147,7 @@ class RunTableTest {
         SwarmSearch search = SwarmSearch.of(official, givingUp, CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> givingUp)) {
             SwarmResult result = search.runBeforeOfficial(ENOUGH_RUNS, pool, (_, _) -> {});
-            assertEquals(List.of(1, 1), List.of(result.endedRuns(), result.unjudgedRuns()));
+            assertEquals(List.of(1, 0), List.of(result.endedRuns(), result.judgedRuns()));
         }
     }
 
