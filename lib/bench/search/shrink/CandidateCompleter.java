@@ -6,7 +6,7 @@ import bench.run.probe.ProbeConditions;
 import bench.search.RecordedRun;
 
 /**
- * Completes each candidate of a shrinking search to a <i>fair</i> test, which is a test that a correct node passes.
+ * Completes each candidate of a shrinking search to a fair test.
  *
  * <p>Leaving out steps can make a test unfair. For example, without the end of a partition, even a correct node lacks
  * values in its final read. So a candidate gets back what it needs before it runs: {@link PostRecoveryRequests} if the

@@ -13,7 +13,7 @@ import bench.search.RecordedRun;
  */
 final class CandidateRunner {
     private final RunResult originalRun;
-    private final Symptoms originalSymptoms;
+    private final Predicate<RecordedRun> showsSameBug;
     private final Player player;
     private final ShrinkBudget budget;
     private final IntConsumer beforeRun;
@@ -24,7 +24,7 @@ final class CandidateRunner {
     /** @param beforeRun is called before each run, with the run's number, from 1 */
     CandidateRunner(RecordedRun original, Player player, ShrinkBudget budget, IntConsumer beforeRun) {
         this.originalRun = original.result();
-        this.originalSymptoms = Symptoms.of(original);
+        this.showsSameBug = Symptoms.sameBugAs(original);
         this.player = player;
         this.budget = budget;
         this.beforeRun = beforeRun;
@@ -53,7 +53,7 @@ final class CandidateRunner {
         budget.charge(run.result());
 
         Optional<Failure> failure = Optional.empty();
-        if (showsSameBug(run)) {
+        if (showsSameBug.test(run)) {
             Evidence evidence = Evidence.of(scenario, run.result(), originalRun.cause(), messages::deliveryTimes);
             failure =
                     Optional.of(
@@ -69,11 +69,6 @@ final class CandidateRunner {
         RecordedRun run = RecordedRun.of(test, player);
         budget.charge(run.result());
         results.put(test, Optional.empty()); // only to count the run, because it is no candidate
-        return showsSameBug(run) ? Optional.of(run.scenario()) : Optional.empty();
-    }
-
-    /** Whether the checkers report the same anomaly as in the original run, and the nodes misbehave in the same way. */
-    private boolean showsSameBug(RecordedRun run) {
-        return originalRun.failsLike(run.result()) && originalSymptoms.areKeptBy(Symptoms.of(run));
+        return showsSameBug.test(run) ? Optional.of(run.scenario()) : Optional.empty();
     }
 }

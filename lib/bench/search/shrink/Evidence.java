@@ -12,10 +12,7 @@ import bench.run.result.RunResult;
 import bench.workload.model.QuietRun;
 
 /**
- * Says which calls of a failing scenario matter for its failure, so that the shrinker knows what to keep. A call is a
- * client's operation, and is given by its index in the scenario's plan.
- *
- * <p>A <i>quiet run</i> sends one request at a time, without faults, and retries after a stale read or a refusal.
+ * Says which calls of a failing scenario matter for its failure, so that the shrinker knows what to keep.
  *
  * @param proof the calls that prove the failure. If a node ended the run early, this is the last call that began
  * @param tries if a quiet run repeated its last request until the time was up, the calls of all these tries,

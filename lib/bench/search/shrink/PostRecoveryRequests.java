@@ -1,6 +1,7 @@
 package bench.search.shrink;
 
 import module java.base;
+import bench.check.KeyAccess;
 import bench.check.Stats;
 import bench.check.Violation;
 import bench.check.liveness.Coordination;
@@ -22,9 +23,8 @@ import bench.workload.generator.Invocation;
  * or an election, in a conflict, or on a follower. A <i>post-recovery request</i> has none of these excuses. It comes
  * after all faults and elections, and conflicts with no other request.
  *
- * <p>Each smaller scenario that the shrinker tries, called a <i>candidate</i>, gets such a request for each kind of
- * request that it has. If there may be a leader, every node gets that request. So a cluster that was only hindered by
- * faults passes, and a cluster that has the bug still fails.
+ * <p>Each candidate gets such a request for each kind of request that it has. If there may be a leader, every node gets
+ * that request. So a cluster that was only hindered by faults passes, and a cluster that has the bug still fails.
  */
 final class PostRecoveryRequests {
 
@@ -49,13 +49,28 @@ final class PostRecoveryRequests {
     /** Whether {@link ScenarioRepair} adds a final phase to the candidates afterwards. */
     private final boolean getsFinalPhase;
 
-    private final RequestSupply requests;
+    /** The calls of the original run. */
+    private final Map<RequestKind, List<Plan.Call>> originalCalls;
+
+    /** How often the original run writes each value to each key. */
+    private final Map<KeyAccess, Integer> originalWriteCounts;
+
+    /**
+     * A kind of request. As for the liveness checker, transactions that write and those that only read are two kinds.
+     *
+     * @param operation the name of the operation, such as {@code txn}
+     */
+    private record RequestKind(String operation, boolean writes) {}
 
     private PostRecoveryRequests(TestOptions original, boolean getsFinalPhase) {
         this.workload = original.newWorkload();
         this.coordination = workload.coordination();
         this.getsFinalPhase = getsFinalPhase;
-        this.requests = new RequestSupply(workload, original.plan().calls());
+        this.originalCalls = groupByKind(original.plan().calls());
+        this.originalWriteCounts =
+                original.plan().calls().stream()
+                        .flatMap(this::writes)
+                        .collect(Collectors.toMap(write -> write, _ -> 1, Integer::sum));
     }
 
     /**
@@ -111,7 +126,7 @@ final class PostRecoveryRequests {
         long nextNanos = Math.max(recoveredNanos, lastCallNanos + PAUSE_NANOS);
         for (List<Plan.Call> callsOfKind : kindsToServe(candidate, calls)) {
             for (String node : nodesToAsk(candidate, callsOfKind, postRecoveryCalls)) {
-                Optional<Invocation> request = requests.findSimilar(callsOfKind.getLast(), calls);
+                Optional<Invocation> request = findSimilar(callsOfKind.getLast(), calls);
                 if (request.isEmpty()) {
                     return Optional.empty();
                 }
@@ -174,7 +189,7 @@ final class PostRecoveryRequests {
         if (getsFinalPhase) {
             ScenarioRepair.finalOperations(candidate).forEach(operation -> exemptOperations.add(operation.f()));
         }
-        return requests.groupByKind(calls).values().stream()
+        return groupByKind(calls).values().stream()
                 .filter(callsOfKind -> !exemptOperations.contains(callsOfKind.getLast().invocation().f()))
                 .toList();
     }
@@ -230,5 +245,39 @@ final class PostRecoveryRequests {
                         .map(Plan.Call::node)
                         .toList();
         return askedLast.containsAll(nodes) ? List.of() : nodes;
+    }
+
+    /**
+     * Returns a request of the model's kind that can be added to these calls, preferably the model itself. Returns
+     * empty if all values are used up.
+     *
+     * <p>The request is a copy of one in the original run, and no value is written more often than there, so that the
+     * checker accepts it. For example, if the original run appends 7 to a key once, and the scenario has kept that
+     * call, then a further append must copy another call.
+     */
+    private Optional<Invocation> findSimilar(Plan.Call model, List<Plan.Call> calls) {
+        Map<KeyAccess, Integer> writesLeft = new HashMap<>(originalWriteCounts);
+        calls.stream().flatMap(this::writes).forEach(write -> writesLeft.merge(write, -1, Integer::sum));
+
+        List<Plan.Call> alternatives = originalCalls.getOrDefault(kindOf(model), List.of());
+        return Stream.concat(Stream.of(model), alternatives.stream())
+                .filter(call -> writes(call).allMatch(write -> writesLeft.get(write) > 0))
+                .map(Plan.Call::invocation)
+                .findFirst();
+    }
+
+    /** Groups the calls that are not final. The kinds are in the order of their first calls. */
+    private Map<RequestKind, List<Plan.Call>> groupByKind(List<Plan.Call> calls) {
+        return calls.stream()
+                .filter(call -> !call.isFinal())
+                .collect(Collectors.groupingBy(this::kindOf, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private RequestKind kindOf(Plan.Call call) {
+        return new RequestKind(call.invocation().f(), writes(call).findAny().isPresent());
+    }
+
+    private Stream<KeyAccess> writes(Plan.Call call) {
+        return Reductions.writes(workload, call);
     }
 }

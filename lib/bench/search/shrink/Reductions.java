@@ -19,9 +19,7 @@ import bench.workload.generator.Invocation;
  * Pure functions that make a scenario smaller or simpler. Each returns a changed copy, and the shrinker then runs that
  * copy to see whether it still fails.
  *
- * <p>A call is given by its index in the scenario's plan. A <i>message fault</i> is the loss, duplication or delay of a
- * single message; {@link Plan} calls it a mishap. This class changes only the message faults that identify their
- * message by a {@link Fingerprint}, and not by a number.
+ * <p>This class changes only the message faults that identify their message by a {@link Fingerprint}.
  */
 final class Reductions {
     private static final long NANOS_PER_MILLI = 1_000_000;

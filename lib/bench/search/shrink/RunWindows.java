@@ -7,8 +7,7 @@ import bench.run.simulation.StartTimes;
 
 /**
  * Cuts random short windows out of a long failing run, in the hope that one of them still fails. A window has the
- * operations, faults and delays of the few seconds around the failure's proof, moved to the start of a new run. The
- * proof is the set of calls that the checker cites.
+ * operations, faults and delays of the few seconds around the failure's proof, moved to the start of a new run.
  *
  * <p>Delta debugging gets nowhere in a long run of a consensus protocol. If any one operation is removed, nodes draw
  * other timeouts, another node leads, and all later faults miss their moments. Most windows miss these moments, too,

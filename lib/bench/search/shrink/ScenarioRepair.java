@@ -12,7 +12,7 @@ import bench.workload.generator.FinalPhase;
 import bench.workload.generator.Invocation;
 
 /**
- * Turns a part of a run into a <i>fair</i> test, which is a test that a correct node passes.
+ * Turns a part of a run into a fair test.
  *
  * <p>Nodes and checkers rely on what every whole run has: nodes are numbered without gaps, and faults end. After a
  * quiet time in which the nodes recover, a <i>final phase</i> reads what they have kept. Shrinking can remove any of

@@ -70,14 +70,12 @@ final class ShrinkBudget {
         return Math.clamp(sizeSearchMillis, usualMillis, MAX_SIZE_SEARCH_FACTOR * usualMillis);
     }
 
-    /** Returns a new budget with more work and the same deadline, for a bug that depends on elections. */
-    ShrinkBudget enlargedForElections() {
-        return new ShrinkBudget(costOfRun, isOutOfTime, ELECTIONS_FACTOR);
-    }
-
-    /** Returns a new budget with more work and the same deadline, for a probe that was never served. */
-    ShrinkBudget enlargedForProbes() {
-        return new ShrinkBudget(costOfRun, isOutOfTime, PROBES_FACTOR);
+    /** Returns a budget with the same deadline, and with more work if few candidates will repeat this failure. */
+    ShrinkBudget enlargedFor(RunResult failure, boolean dependsOnElections) {
+        if (failure.hasFailedProbe()) {
+            return new ShrinkBudget(costOfRun, isOutOfTime, PROBES_FACTOR);
+        }
+        return dependsOnElections ? new ShrinkBudget(costOfRun, isOutOfTime, ELECTIONS_FACTOR) : this;
     }
 
     void charge(RunResult run) {

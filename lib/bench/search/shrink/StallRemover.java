@@ -35,7 +35,7 @@ public final class StallRemover {
     private final Request request;
     private final CostModel costs;
     private final BooleanSupplier isOutOfTime;
-    private final RecordedRun originalRun;
+    private final Predicate<RecordedRun> isSameBug;
 
     /** The fewest stalls with which the run has failed. At first, these are all stalls of the original run. */
     private List<ExactStall> stalls;
@@ -67,7 +67,8 @@ public final class StallRemover {
         this.isOutOfTime = isOutOfTime;
 
         List<ExactStall> recorded = new ArrayList<>();
-        this.originalRun = RecordedRun.of(request.options(), engine.playerWatchingStalls(request, recorded::add));
+        RecordedRun original = RecordedRun.of(request.options(), engine.playerWatchingStalls(request, recorded::add));
+        this.isSameBug = Symptoms.sameBugAs(original);
         this.stalls = recorded;
     }
 
@@ -126,8 +127,7 @@ public final class StallRemover {
         RecordedRun run = RecordedRun.of(candidate, engine.player(request.withOptions(candidate)));
         spentMillis += costs.millis(run.result());
 
-        boolean showsSameBug =
-                originalRun.result().failsLike(run.result()) && Symptoms.of(originalRun).areKeptBy(Symptoms.of(run));
+        boolean showsSameBug = isSameBug.test(run);
         if (showsSameBug) {
             stalls = candidateStalls;
             failingRun = Optional.of(run);

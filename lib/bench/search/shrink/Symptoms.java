@@ -41,7 +41,17 @@ record Symptoms(
     private static final int CRASH = 13;
     private static final Set<Integer> HANDLER_ERROR_CODES = Set.of(NOT_SUPPORTED, MALFORMED_REQUEST, CRASH);
 
-    static Symptoms of(RecordedRun recorded) {
+    /**
+     * Returns a test of whether a run shows the same bug as this one: the checkers report the same anomaly, and the
+     * nodes misbehave in the same way.
+     */
+    static Predicate<RecordedRun> sameBugAs(RecordedRun original) {
+        RunResult result = original.result();
+        Symptoms symptoms = of(original);
+        return run -> result.failsLike(run.result()) && symptoms.areKeptBy(of(run));
+    }
+
+    private static Symptoms of(RecordedRun recorded) {
         RunResult run = recorded.result();
         Set<String> protocolViolations =
                 run.findings(Finding.Kind.PROTOCOL).stream().map(Finding::code).collect(Collectors.toSet());
@@ -52,7 +62,7 @@ record Symptoms(
     }
 
     /** Whether a smaller run, which has the given symptoms, still shows the bug that has these symptoms. */
-    boolean areKeptBy(Symptoms smaller) {
+    private boolean areKeptBy(Symptoms smaller) {
         boolean endsAlike = earlyEnd.equals(smaller.earlyEnd);
         boolean staysStuck = !isStuck || smaller.isStuck;
         boolean keepsALimit = exceededLimits.isEmpty() || !Collections.disjoint(exceededLimits, smaller.exceededLimits);
