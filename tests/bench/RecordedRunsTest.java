@@ -89,7 +89,10 @@ class RecordedRunsTest {
             SwarmResult result = search.runUntil(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
             return "%d of %d runs, %d valid, %d cut short"
                     .formatted(
-                            result.endedRuns(), search.plan().size(), result.validRuns(), result.count(Ending.STOPPED_FOR_COST));
+                            result.endedRuns(),
+                            search.plan().size(),
+                            result.validRuns(),
+                            result.count(Ending.STOPPED_FOR_COST));
         }
     }
 

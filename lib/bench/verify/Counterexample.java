@@ -74,11 +74,6 @@ public record Counterexample(RunResult original, Shrinking shrinking, RunReport 
         return shrinking.result;
     }
 
-    /** Returns the options of the smallest run that shows the failure. */
-    public TestOptions smallestOptions() {
-        return shrunk().map(ShrinkResult::after).orElse(original.test());
-    }
-
     /** Whether the replay has failed in the same way as the original run. */
     public boolean isReproduced() {
         return original.failsLike(replay.run());

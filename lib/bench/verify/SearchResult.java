@@ -11,7 +11,6 @@ import bench.search.swarm.SwarmResult;
  * What a test has found so far in its search for failures. The search consists of replays of the failures that earlier
  * tests have saved, of randomized runs, and for a Go program of runs with the race detector.
  *
- * @param seed       determines the official run and the randomized runs
  * @param swarm      the result of the randomized runs; empty until they have ended or found a bug
  * @param races      the result of the runs with the race detector; empty if there were none
  * @param evidence   the findings against the node from the randomized runs and the race detector
@@ -19,7 +18,6 @@ import bench.search.swarm.SwarmResult;
  * @param failure    the run that shows a bug, if one was found
  */
 public record SearchResult(
-        long seed,
         RunCounts counts,
         Optional<SwarmResult> swarm,
         Optional<RaceResult> races,
@@ -27,25 +25,21 @@ public record SearchResult(
         List<Finding> remembered,
         Optional<RecordedRun> failure) {
 
+    /** The result of a search that has not begun. */
+    public static final SearchResult EMPTY =
+            new SearchResult(
+                    new RunCounts(0, 0), Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty());
+
     /**
      * How many randomized runs there have been.
      *
      * @param ended   all runs, including those that were stopped early
      * @param judged  the runs that got a verdict
      */
-    public record RunCounts(int ended, int judged) {
-
-        static final RunCounts NONE = new RunCounts(0, 0);
-    }
-
-    /** Returns the result of a search that has not begun. */
-    public static SearchResult empty(long seed) {
-        return new SearchResult(
-                seed, RunCounts.NONE, Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty());
-    }
+    public record RunCounts(int ended, int judged) {}
 
     public SearchResult withCounts(RunCounts newCounts) {
-        return new SearchResult(seed, newCounts, swarm, races, evidence, remembered, failure);
+        return new SearchResult(newCounts, swarm, races, evidence, remembered, failure);
     }
 
     /** Returns a copy whose counts, evidence and failure are those of these randomized runs. */
@@ -53,17 +47,17 @@ public record SearchResult(
         RunCounts newCounts = new RunCounts(result.endedRuns(), result.judgedRuns());
         List<Finding> newEvidence = result.evidence().stream().toList();
         Optional<RecordedRun> newFailure = result.failure().map(SwarmResult.Failure::run);
-        return new SearchResult(seed, newCounts, Optional.of(result), races, newEvidence, remembered, newFailure);
+        return new SearchResult(newCounts, Optional.of(result), races, newEvidence, remembered, newFailure);
     }
 
     /** Returns a copy with one more finding about a saved failure, unless an equal finding is there already. */
     public SearchResult withSavedFailureFinding(Finding finding) {
         List<Finding> extended = Stream.concat(remembered.stream(), Stream.of(finding)).distinct().toList();
-        return new SearchResult(seed, counts, swarm, races, evidence, extended, failure);
+        return new SearchResult(counts, swarm, races, evidence, extended, failure);
     }
 
     public SearchResult withFailure(RecordedRun run) {
-        return new SearchResult(seed, counts, swarm, races, evidence, remembered, Optional.of(run));
+        return new SearchResult(counts, swarm, races, evidence, remembered, Optional.of(run));
     }
 
     /**
@@ -77,13 +71,13 @@ public record SearchResult(
 
         List<Finding> newEvidence = Stream.concat(earlier.evidence.stream(), raceFindings.stream()).toList();
         Optional<RecordedRun> newFailure = failingRun.or(earlier::failure);
-        return new SearchResult(seed, counts, swarm, Optional.of(result), newEvidence, remembered, newFailure);
+        return new SearchResult(counts, swarm, Optional.of(result), newEvidence, remembered, newFailure);
     }
 
     /** Returns a copy without the failing run and the errors, once they have been shown or another outranks them. */
     public SearchResult withoutFailure() {
         List<Finding> lesserEvidence = evidence.stream().filter(finding -> !isError(finding)).toList();
-        return new SearchResult(seed, counts, swarm, races, lesserEvidence, remembered, Optional.empty());
+        return new SearchResult(counts, swarm, races, lesserEvidence, remembered, Optional.empty());
     }
 
     private static boolean isError(Finding finding) {
@@ -92,8 +86,7 @@ public record SearchResult(
 
     /** Whether the search shows a bug other than an exceeded limit on messages or latency. */
     public boolean hasWrongAnswer() {
-        boolean onlyExceedsLimits = failure.isPresent() && failure.get().result().cause().isOnlyLimits();
-        return showsBug() && !onlyExceedsLimits;
+        return failure.isPresent() ? !failure.get().exceedsOnlyLimits() : error().isPresent();
     }
 
     /** Returns the first error in the evidence. */

@@ -9,6 +9,7 @@ import bench.program.BuildMemo;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.why.RaceDiagnosis;
+import bench.verify.TestState.StepResult;
 import bench.verify.plan.Planner;
 import bench.verify.plan.SeriesPlanner;
 import bench.verify.plan.TestPlan;
@@ -58,22 +59,22 @@ public record TestService(Engines engines, int cores) {
     public TestState runToEnd(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
         TestPlan plan = Planner.plan(engines, spec, listener);
         ParityGate parity = ParityGate.begin(engines.sim(), plan);
-        PlanRunner.Ending ending;
+        StepResult ending;
         try (parity) {
             ending = new PlanRunner(engines, plan, listener, parity, cores).run();
         }
 
-        return switch (ending) {
-            case PlanRunner.Finished(TestState state) -> state;
-            case PlanRunner.NeedsProcesses _ -> {
+        return switch (ending.outcome()) {
+            case DIFFERS -> {
                 listener.on(TestEvent.Restart.PROCESSES);
                 yield runToEnd(parity.specForProcesses(spec), listener);
             }
-            case PlanRunner.NeedsSerialRuns _ -> {
+            case DISTURBED -> {
                 listener.on(TestEvent.Restart.SERIAL);
                 TestService onOneCore = new TestService(engines, 1);
                 yield onOneCore.runToEnd(spec, listener);
             }
+            default -> ending.state();
         };
     }
 
@@ -130,13 +131,13 @@ public record TestService(Engines engines, int cores) {
      */
     public Optional<TestState> runPlan(TestPlan plan, TestListener listener) throws IOException, InterruptedException {
         ParityGate noCheck = ParityGate.withoutCheck(engines.sim(), plan);
-        PlanRunner.Ending ending = new PlanRunner(engines, plan, listener, noCheck, cores).run();
-        return ending instanceof PlanRunner.Finished(TestState state) ? Optional.of(state) : Optional.empty();
+        StepResult ending = new PlanRunner(engines, plan, listener, noCheck, cores).run();
+        return ending.outcome().needsRestart() ? Optional.empty() : Optional.of(ending.state());
     }
 
     /** Returns the tools to replay, shrink and explain the single run that the plan's options describe. */
     public Investigation investigate(TestPlan plan, TestListener listener) {
-        return new Investigation(new TestRuns(engines, plan, listener));
+        return new Investigation(new TestRuns(engines, plan, listener, ParityGate.withoutCheck(engines.sim(), plan)));
     }
 
     /** Returns the planner for long series of simulated runs of this test, as for {@code --seeds} or a soak. */

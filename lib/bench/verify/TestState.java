@@ -32,8 +32,7 @@ public record TestState(
 
     /** Returns the state before the first run. */
     public static TestState initial(TestPlan plan, TestResult result) {
-        SearchResult search = SearchResult.empty(plan.seed());
-        return new TestState(plan, result, search, Optional.empty(), Optional.empty(), new RunCount(0, 0));
+        return new TestState(plan, result, SearchResult.EMPTY, Optional.empty(), Optional.empty(), new RunCount(0, 0));
     }
 
     /** Whether all replies of a quiet run have matched the workload's model, and the run has no warnings. */

@@ -235,7 +235,7 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
                 case ShownRun.Part.REMEMBERED_FAILURE -> "a remembered failure";
                 case ShownRun.Elections _ -> "a run without clients";
                 case ShownRun.Search(Finding error) ->
-                        FindingText.of(error).label() + ", --search-seed " + SeedText.of(test.search().seed());
+                        FindingText.of(error).label() + ", --search-seed " + SeedText.of(test.plan().seed());
             };
         }
 

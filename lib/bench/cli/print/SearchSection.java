@@ -63,7 +63,7 @@ record SearchSection(Context context, TestSpec spec, SearchResult search) {
     private void addRandomizedRuns(Page.Builder page, SwarmResult swarm) {
         Optional<Finding> doubt = swarm.evidence();
         String runs = doubt.isPresent() ? Nouns.count(swarm.judgedRuns(), "randomized run") + "; " : "";
-        page.fact("Search", runs + "--search-seed " + SeedText.of(search.seed()) + " repeats it");
+        page.fact("Search", runs + "--search-seed " + SeedText.of(spec.options().seed()) + " repeats it");
 
         String largestSizes = spec.options().ranges().describeRuns(swarm.reachedSizes());
         if (!largestSizes.isEmpty()) {

@@ -44,4 +44,9 @@ public enum Outcome {
         }
         return result.run().flatMap(RunResult::limitStop).isPresent() ? STOPPED_AT_LIMIT : OVER_LIMITS;
     }
+
+    /** Whether the test has no verdict, and must begin again in another way. */
+    public boolean needsRestart() {
+        return this == DISTURBED || this == DIFFERS;
+    }
 }

@@ -2,11 +2,11 @@ package bench.verify.steps;
 
 import module java.base;
 import bench.base.Lazy;
-import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.finding.Code;
 import bench.history.Journal;
+import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.SearchProgress;
@@ -17,7 +17,6 @@ import bench.search.swarm.SwarmSearch.Until;
 import bench.verify.FailureMemory;
 import bench.verify.SearchResult;
 import bench.verify.TestEvent;
-import bench.verify.TestSpec.Policy;
 import bench.verify.TestState;
 import bench.verify.TestState.StepResult;
 import bench.verify.plan.Outcome;
@@ -33,9 +32,6 @@ import bench.verify.steps.RememberedRuns.Replay;
  *
  * <p>Two things shorten the wait for a failure. The <i>early runs</i> are a step that makes the first few randomized
  * runs before the official run. The {@link EarlySearch} makes further ones on idle cores during the official run.
- *
- * <p>A verdict counts only if the {@link ParityGate} admits it. If the gate does not, because the program behaves
- * differently as a separate process, the step ends with {@code DIFFERS}.
  */
 final class FailureSearch {
 
@@ -65,36 +61,36 @@ final class FailureSearch {
         this.engine = runs.engines.sim();
         this.request = runs.plan.request();
         this.cores = cores;
-        this.swarm = new Lazy<>(this::newSwarm);
-        this.raceCheck = new Lazy<>(this::newRaceCheck);
-    }
-
-    private SwarmSearch newSwarm() {
-        return SwarmSearch.of(request.options(), engine.player(request), CostModel.of(engine, request));
-    }
-
-    private RaceCheck newRaceCheck() {
-        boolean waitsForLibrary = runs.plan.spec().policy() != Policy.QUICK;
-        return new RaceCheck(runs, request, waitsForLibrary);
+        TestOptions options = request.options();
+        this.swarm = new Lazy<>(() -> SwarmSearch.of(options, runs.player(options), runs.costs(options)));
+        this.raceCheck = new Lazy<>(() -> new RaceCheck(runs, cores));
     }
 
     private SimulationPool newPool() {
-        return new SimulationPool(cores, () -> engine.player(request));
+        return runs.newPool(cores, request.options());
     }
 
-    /** Replays the saved failures, and reports the worst that still occurs. */
+    /**
+     * Replays the saved failures in order, and ends with the first that still gives a wrong answer, or else with the
+     * first that exceeds a limit.
+     */
     StepResult replayRemembered(TestState state) {
-        SearchResult search = state.search();
-        List<Replay> replays = replayUntilWrongAnswer();
-        for (Replay replay : replays) {
+        TestState next = state;
+        List<Replay> overLimits = new ArrayList<>();
+        for (FailureMemory.Entry entry : remembered.savedFailuresExceptOfficial()) {
+            Replay replay = remembered.replay(entry);
             if (replay.failure().isEmpty()) {
-                search = search.withSavedFailureFinding(replay.finding());
+                next = next.with(next.search().withSavedFailureFinding(replay.finding()));
+            } else if (replay.failure().get().exceedsOnlyLimits()) {
+                overLimits.add(replay);
+            } else {
+                return failBy(replay, next);
             }
         }
 
-        Optional<Replay> worst = worstOf(replays, state);
-        TestState next = state.with(search);
-        return worst.isPresent() ? failBy(worst.get(), next) : next.endStep(Outcome.PASSED);
+        // If the test has exceeded a limit already, a second would say nothing new.
+        boolean showsLimit = !overLimits.isEmpty() && state.result().isValid();
+        return showsLimit ? failBy(overLimits.getFirst(), next) : next.endStep(Outcome.PASSED);
     }
 
     /** Ends a step with a saved failure that still occurs. */
@@ -107,35 +103,6 @@ final class FailureSearch {
         SearchResult search = state.search().withSavedFailureFinding(replay.finding()).withFailure(failure);
         runs.listener.on(new TestEvent.FoundFailure(failure.result()));
         return state.with(search).endStep(Outcome.FOUND);
-    }
-
-    /** Replays the saved failures in order, up to and including the first that still gives a wrong answer. */
-    private List<Replay> replayUntilWrongAnswer() {
-        List<Replay> replays = new ArrayList<>();
-        for (FailureMemory.Entry entry : remembered.savedFailuresExceptOfficial()) {
-            Replay replay = remembered.replay(entry);
-            replays.add(replay);
-            if (hasWrongAnswer(replay)) {
-                break;
-            }
-        }
-        return replays;
-    }
-
-    /** Returns the replay with a wrong answer, or else the first that exceeds a limit. */
-    private static Optional<Replay> worstOf(List<Replay> replays, TestState state) {
-        Optional<Replay> wrongAnswer = replays.stream().filter(FailureSearch::hasWrongAnswer).findFirst();
-        if (wrongAnswer.isPresent()) {
-            return wrongAnswer;
-        }
-        if (!state.result().isValid()) {
-            return Optional.empty(); // the test has exceeded a limit already, and a second would say nothing new
-        }
-        return replays.stream().filter(replay -> replay.failure().isPresent()).findFirst();
-    }
-
-    private static boolean hasWrongAnswer(Replay replay) {
-        return replay.failure().isPresent() && !replay.failure().get().result().cause().isOnlyLimits();
     }
 
     /**
@@ -201,7 +168,7 @@ final class FailureSearch {
 
     /** Makes the runs with Go's race detector. */
     StepResult checkRaces(TestState state) throws IOException, InterruptedException {
-        return endStepWith(state, raceCheck.get().runAndAddTo(state.search(), cores));
+        return endStepWith(state, raceCheck.get().runAndAddTo(state.search()));
     }
 
     /**

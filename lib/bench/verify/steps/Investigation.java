@@ -31,6 +31,7 @@ import bench.verify.Counterexample.Shrinking;
 import bench.verify.DecisiveStep;
 import bench.verify.SavedScenario;
 import bench.verify.SearchResult;
+import bench.verify.ShownRun;
 import bench.verify.TestEvent;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
@@ -74,7 +75,8 @@ public final class Investigation {
 
     /** Simulates the run that the plan's options describe, and records its schedule for shrinking. */
     public RecordedRun recordRun() {
-        return RecordedRun.of(runs.plan.request().options(), player());
+        TestOptions options = runs.plan.request().options();
+        return RecordedRun.of(options, runs.player(options));
     }
 
     /** Simulates, explains and stores the run that the plan's options describe. */
@@ -126,15 +128,16 @@ public final class Investigation {
     /** Tries all runs of the scenario in which at most this many messages are lost or late, within the given time. */
     public ExhaustiveResult searchExhaustively(int messages, Duration time, Consumer<ExhaustiveResult.Level> progress)
             throws InterruptedException {
-        try (SimulationPool pool = new SimulationPool(runs.context.processors(), this::player)) {
+        try (SimulationPool pool = runs.newPool(runs.context.processors(), runs.plan.request().options())) {
             return new Exhaustive(pool, spec.options(), Deadline.in(time)::hasPassed, progress).explore(messages);
         }
     }
 
     /** Returns the result of the whole command, with this status and with the run that the user was shown, if any. */
     public TestResult finalResult(Status ending, Optional<RunReport> shown) {
-        TestResult result = shown.map(runs::resultOf).orElseGet(runs::resultWithoutRun);
-        return runs.finish(result.withEnding(ending), SearchResult.empty(spec.options().seed()));
+        Optional<ShownRun> deciding = shown.map(report -> ShownRun.of(runs.engines.sim(), report));
+        TestResult result = deciding.map(run -> TestResult.of(spec, run)).orElseGet(runs::resultWithoutRun);
+        return runs.finish(result.withEnding(ending), SearchResult.EMPTY);
     }
 
     // ---- shrink, replay, explain ----
@@ -206,7 +209,7 @@ public final class Investigation {
         }
 
         TestOptions scenario = race.get().test();
-        CostModel costs = CostModel.of(runs.engines.sim(), request);
+        CostModel costs = runs.costs(shrunk.after());
         CounterexampleSearch.Listener noProgress = (_, _) -> {};
         CounterexampleSearch search =
                 CounterexampleSearch.withWork(race.get(), runs.player(scenario), noProgress, costs, isOutOfTime);
@@ -224,8 +227,8 @@ public final class Investigation {
             Duration time = spec.shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
             return CounterexampleSearch.withDeadline(failed, player, progressOf(failed), Deadline.in(time));
         }
-        CostModel costs = CostModel.of(runs.engines.sim(), runs.requestWith(failed.test()));
-        return CounterexampleSearch.withWork(failed, player, progressOf(failed), costs, isOutOfTime);
+        return CounterexampleSearch.withWork(
+                failed, player, progressOf(failed), runs.costs(failed.test()), isOutOfTime);
     }
 
     /** Returns a listener that passes the progress of shrinking on to the test's listener. */
@@ -271,9 +274,8 @@ public final class Investigation {
 
     /** Continues a scenario from each moment in many ways, and counts how often it fails like the original run. */
     private DecisiveStep findDecisiveStep(TestOptions scenario, RunResult original) throws InterruptedException {
-        Supplier<Player> players = () -> runs.player(scenario);
         Steps steps = new Steps();
-        players.get().play(scenario, steps);
+        runs.player(scenario).play(scenario, steps);
 
         // A run of a script on the helper's scheduler is so short that a second core does not pay off.
         boolean isHelperScript = CostModel.of(runs.engines.sim(), runs.plan.request()) == CostModel.IN_JVM;
@@ -281,13 +283,9 @@ public final class Investigation {
         // A probe fails only after two simulated minutes, so each continuation of such a failure is a long run.
         boolean areRunsCheap = isHelperScript && !original.hasFailedProbe();
         NoReturn.Effort effort = areRunsCheap ? NoReturn.Effort.IN_JVM : NoReturn.Effort.FOR_PROCESSES;
-        try (SimulationPool pool = new SimulationPool(threads, players)) {
+        try (SimulationPool pool = runs.newPool(threads, scenario)) {
             return new DecisiveStep(new NoReturn(scenario, steps, pool, original::failsLike, effort).find(), steps);
         }
-    }
-
-    private Player player() {
-        return runs.player(runs.plan.request().options());
     }
 
     // ---- scenario files ----

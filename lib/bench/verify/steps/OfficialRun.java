@@ -24,9 +24,6 @@ import bench.verify.steps.RememberedRuns.Replay;
  * The steps that make the official run of a test, which is the run with exactly the test's options. The run is repeated
  * with other seeds if {@code --test-count} asks for that, or if it is <i>inconclusive</i>: it has passed without
  * testing what its level is about, for example because no partition separated any nodes.
- *
- * <p>A simulated run counts only if the {@link ParityGate} admits it. If the gate does not, because the program behaves
- * differently as a separate process, the step ends with {@code DIFFERS}.
  */
 record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch search) {
 

@@ -22,18 +22,6 @@ import bench.verify.plan.Transitions;
  */
 public final class PlanRunner {
 
-    /** How a plan has ended: with a result, or with a reason to begin the test again. */
-    public sealed interface Ending {}
-
-    /** The test has its verdict. */
-    public record Finished(TestState state) implements Ending {}
-
-    /** A run has failed only in parallel with others, so the test must begin again with one run at a time. */
-    public record NeedsSerialRuns() implements Ending {}
-
-    /** The program behaves differently in-process, so the test must begin again with separate processes. */
-    public record NeedsProcesses() implements Ending {}
-
     private final TestPlan plan;
     private final Transitions transitions;
     private final TestRuns runs;
@@ -59,7 +47,11 @@ public final class PlanRunner {
         this.explainer = new FailureExplainer(runs, remembered);
     }
 
-    public Ending run() throws IOException, InterruptedException {
+    /**
+     * Carries out the plan, and returns how the test has ended. The state has no verdict if the outcome
+     * {@linkplain Outcome#needsRestart needs a restart}.
+     */
+    public StepResult run() throws IOException, InterruptedException {
         runs.listener.on(new TestEvent.Built(plan));
         plan.omissions(Finding.Kind.FALLBACK).forEach(runs::reportFallbackWhenRelevant);
         runs.reportFallbacks(plan.steps().getFirst().engine(), plan.request());
@@ -70,19 +62,17 @@ public final class PlanRunner {
             while (!remaining.isEmpty()) {
                 Step step = remaining.getFirst();
                 StepResult result = carryOut(step, state);
-                if (result.outcome() == Outcome.DISTURBED) {
-                    return new NeedsSerialRuns();
+                if (result.outcome().needsRestart()) {
+                    return result;
                 }
-                if (result.outcome() == Outcome.DIFFERS) {
-                    return new NeedsProcesses();
-                }
+
                 state = result.state();
                 remaining = transitions.next(step, result.outcome(), remaining.subList(1, remaining.size()));
 
                 if (plan.isPartOfSearch(step)) {
                     // A failing run has been through the parity gate already, but a pass has not.
                     if (hasPassedSearch(state, remaining) && !runs.parity.singleNodeMatchesProcess()) {
-                        return new NeedsProcesses();
+                        return state.endStep(Outcome.DIFFERS);
                     }
                     state = state.withEvidenceOfSearch();
                 }
@@ -91,7 +81,8 @@ public final class PlanRunner {
             search.cancelEarlySearch();
             runs.awaitHtmlReports();
         }
-        return new Finished(state.with(finalResult(state)));
+        TestResult verdict = finalResult(state);
+        return state.with(verdict).endStep(Outcome.of(verdict));
     }
 
     /** Whether the search has ended, and no run so far has failed. */

@@ -36,10 +36,7 @@ record QuietCheck(TestRuns runs) {
         TestState next = state.withQuietRun(report);
         boolean failsNow = run.ending() == Status.INVALID && !isLeftToOfficialRun(run);
         if (failsNow || run.isRunaway() || failsByLoop(run)) {
-            Optional<StepResult> failure = repeatAndShow(step, next);
-            if (failure.isPresent()) {
-                return failure.get();
-            }
+            return repeatAndShow(step, next);
         }
         return next.endStep(Outcome.PASSED);
     }
@@ -80,9 +77,9 @@ record QuietCheck(TestRuns runs) {
 
         boolean hasToleratedTraffic = report.run().isRunaway() && runs.plan.spec().options().required().isEmpty();
         if (report.run().ending().isFailure() && !hasToleratedTraffic) {
-            Optional<StepResult> failure = repeatAndShow(step, next);
-            if (failure.isPresent()) {
-                return failure.get();
+            StepResult repeated = repeatAndShow(step, next);
+            if (repeated.outcome() != Outcome.PASSED) {
+                return repeated;
             }
         }
 
@@ -103,21 +100,18 @@ record QuietCheck(TestRuns runs) {
     }
 
     /**
-     * Repeats a failing quiet run, this time storing and showing it. Returns how the step ends, or empty if the
-     * repetition is valid. That can happen in real time, where a failure counts only if it occurs both times.
+     * Repeats a failing quiet run, this time storing and showing it. The step passes if the repetition is valid. That
+     * can happen in real time, where a failure counts only if it occurs both times.
      */
-    private Optional<StepResult> repeatAndShow(Step step, TestState state) throws IOException, InterruptedException {
+    private StepResult repeatAndShow(Step step, TestState state) throws IOException, InterruptedException {
         Optional<TestResult> admitted = runs.runAndShow(step.engine(), request(), _ -> {});
         if (admitted.isEmpty()) {
-            return Optional.of(state.endStep(Outcome.DIFFERS));
+            return state.endStep(Outcome.DIFFERS);
         }
 
         // The metrics of a result are those of the official run, so this result gets none.
         TestResult result = admitted.get().withMetricsOf(runs.resultWithoutRun());
-        if (result.isValid()) {
-            return Optional.empty();
-        }
-        return Optional.of(state.with(result).endStep(runs.outcomeOf(result)));
+        return result.isValid() ? state.endStep(Outcome.PASSED) : state.with(result).endStep(runs.outcomeOf(result));
     }
 
     private Request request() {

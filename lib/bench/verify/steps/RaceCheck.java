@@ -3,9 +3,6 @@ package bench.verify.steps;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.BackgroundTask;
-import bench.engine.CostModel;
-import bench.engine.Engine.Request;
-import bench.engine.SimEngine;
 import bench.engine.sim.NodeRuntime.PatchedGo;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -26,6 +23,7 @@ import bench.search.swarm.RunKind;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 import bench.verify.SearchResult;
+import bench.verify.TestSpec.Policy;
 
 /**
  * Looks for data races in a Go program, as the last part of a search. It builds the program with Go's race detector
@@ -39,33 +37,32 @@ final class RaceCheck {
     private final TestRuns runs;
     private final Builder builder;
     private final Context context;
-    private final SimEngine engine;
-    private final Request request;
+    private final TestOptions options;
+    private final int cores;
     private final PatchedGo program;
     private final BackgroundTask<RaceBuild.Binary> raceBuild;
 
-    /**
-     * Starts the build with the race detector in the background.
-     *
-     * @param waitsForLibrary whether to wait if Go's standard library has not been compiled for the race detector yet
-     */
-    RaceCheck(TestRuns runs, Request request, boolean waitsForLibrary) {
+    /** Starts the build with the race detector in the background. */
+    RaceCheck(TestRuns runs, int cores) {
         this.runs = runs;
         this.builder = runs.engines.builder();
         this.context = builder.context();
-        this.engine = runs.engines.sim();
-        this.request = request;
-        this.program = (PatchedGo) engine.chooseRuntime(request);
+        this.options = runs.plan.request().options();
+        this.cores = cores;
+        this.program = (PatchedGo) runs.engines.sim().chooseRuntime(runs.plan.request());
+
+        // A quick test does not wait until Go's standard library has been compiled for the race detector.
+        boolean waitsForLibrary = runs.plan.spec().policy() != Policy.QUICK;
         this.raceBuild =
                 BackgroundTask.start(
                         () -> new RaceBuild(context, builder.cache()).build(program.source(), waitsForLibrary));
     }
 
     /** Makes the runs, and adds what they show to a search. If the race detector cannot run, only tells the user. */
-    SearchResult runAndAddTo(SearchResult search, int cores) throws IOException, InterruptedException {
+    SearchResult runAndAddTo(SearchResult search) throws IOException, InterruptedException {
         RaceResult races;
         try {
-            races = runRaceDetector(cores);
+            races = runRaceDetector();
         } catch (GoPatchException e) {
             runs.reportFinding(Finding.of(Code.NO_RACE_DETECTOR).with("reason", e.getMessage()));
             return search;
@@ -78,17 +75,16 @@ final class RaceCheck {
         if (races.hasFatalRace()) {
             return search.withRaces(races, describeFirstRace(races, Code.MAP_RACE), Optional.empty());
         }
-        Optional<RecordedRun> failingRun = provokeViolation(races, cores);
+        Optional<RecordedRun> failingRun = provokeViolation(races);
         Code code = failingRun.isPresent() ? Code.HARMFUL_RACE : Code.DATA_RACE;
         return search.withRaces(races, describeFirstRace(races, code), failingRun);
     }
 
-    private RaceResult runRaceDetector(int cores) throws IOException, InterruptedException {
+    private RaceResult runRaceDetector() throws IOException, InterruptedException {
         try (var _ = context.activities().begin("building and running with the race detector");
-                SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
+                SimulationPool pool = runs.newPool(cores, options)) {
             RaceSearch search = new RaceSearch(program.launch(), raceBuild.await(), context.stuckTimeout());
-            TestOptions options = request.options().reset(TestOption.POWER_LOSS); // a race build reports no syncs
-            return search.findRaces(options, pool);
+            return search.findRaces(options.reset(TestOption.POWER_LOSS), pool); // a race build reports no syncs
         }
     }
 
@@ -109,14 +105,14 @@ final class RaceCheck {
      * Looks for a violation that these races cause, in stressed runs whose goroutines stall at the racing lines.
      * Returns the failing run, or empty if there is none. That does not prove the races harmless.
      */
-    private Optional<RecordedRun> provokeViolation(RaceResult races, int cores) throws InterruptedException {
+    private Optional<RecordedRun> provokeViolation(RaceResult races) throws InterruptedException {
         // Some races appear only with more clients than the test has. Those can be provoked only in the "larger" runs,
         // which go beyond the test's sizes. Runs of the usual sizes can provoke only the other races.
         boolean usesUsualRuns = !races.races().isEmpty();
         Predicate<RunKind> isWorthRunning = kind -> kind.isLarger() || usesUsualRuns;
 
         try {
-            return searchWithStalls(racingLines(races.allRaces()), isWorthRunning, cores);
+            return searchWithStalls(racingLines(races.allRaces()), isWorthRunning);
         } catch (BuildException e) {
             runs.reportFinding(Finding.of(Code.NO_STALLS).with("reason", e.getMessage()));
             return Optional.empty();
@@ -124,17 +120,16 @@ final class RaceCheck {
     }
 
     /** Returns the first failing run among the stressed runs that stall at these lines. */
-    private Optional<RecordedRun> searchWithStalls(List<String> lines, Predicate<RunKind> isWorthRunning, int cores)
+    private Optional<RecordedRun> searchWithStalls(List<String> lines, Predicate<RunKind> isWorthRunning)
             throws InterruptedException {
         if (lines.isEmpty()) {
             return Optional.empty();
         }
-        Request stalling = request.withOptions(request.options().with(TestOption.STALL_AT, lines));
+        TestOptions stalling = options.with(TestOption.STALL_AT, lines);
 
         try (var _ = context.activities().begin("stalling goroutines at the lines of a data race");
-                SimulationPool pool = new SimulationPool(cores, () -> engine.player(stalling))) {
-            SwarmSearch search =
-                    SwarmSearch.of(stalling.options(), engine.player(stalling), CostModel.of(engine, stalling));
+                SimulationPool pool = runs.newPool(cores, stalling)) {
+            SwarmSearch search = SwarmSearch.of(stalling, runs.player(stalling), runs.costs(stalling));
             int count = runs.plan.spec().randomizedRuns().orElse(search.plan().size());
             SwarmResult result = search.runStressedOnly(count, isWorthRunning, pool);
             return result.failure().map(SwarmResult.Failure::run);

@@ -6,6 +6,7 @@ import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.BackgroundTask;
 import bench.check.Status;
+import bench.engine.CostModel;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
@@ -20,6 +21,7 @@ import bench.report.RunReport;
 import bench.report.explain.Explanations;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import bench.search.pool.SimulationPool;
 import bench.verify.Counterexample;
 import bench.verify.SearchResult;
 import bench.verify.ShownRun;
@@ -58,12 +60,7 @@ public final class TestRuns {
     /** The task that writes an HTML report in the background. It returns a finding if that fails. */
     private Optional<BackgroundTask<Optional<Finding>>> pendingHtmlReport = Optional.empty();
 
-    /** Creates the runs of a test without a parity check. */
-    public TestRuns(Engines engines, TestPlan plan, TestListener listener) {
-        this(engines, plan, listener, ParityGate.withoutCheck(engines.sim(), plan));
-    }
-
-    TestRuns(Engines engines, TestPlan plan, TestListener listener, ParityGate parity) {
+    public TestRuns(Engines engines, TestPlan plan, TestListener listener, ParityGate parity) {
         this.engines = engines;
         this.context = engines.context();
         this.plan = plan;
@@ -82,6 +79,16 @@ public final class TestRuns {
     /** Returns a player that simulates runs with these options, and stores nothing. */
     Player player(TestOptions options) {
         return engines.sim().player(requestWith(options));
+    }
+
+    /** Returns a pool whose threads simulate runs with these options. */
+    SimulationPool newPool(int threads, TestOptions options) {
+        return new SimulationPool(threads, () -> player(options));
+    }
+
+    /** Returns what the runs of the program cost with these options. */
+    CostModel costs(TestOptions options) {
+        return CostModel.of(engines.sim(), requestWith(options));
     }
 
     /** Simulates and checks a run in a new folder of the store, but does not explain it. */
@@ -300,11 +307,6 @@ public final class TestRuns {
         return Counterexample.shouldShrink(plan.spec(), run) ? Outcome.FOUND : Outcome.FAILED;
     }
 
-    /** Returns the result of a test that this simulated run decides. */
-    TestResult resultOf(RunReport report) {
-        return TestResult.of(plan.spec(), ShownRun.of(engines.sim(), report));
-    }
-
     /** Returns the result of a test that this simulated run decides, if it is neither the quiet nor an official run. */
     TestResult resultOf(RunReport report, ShownRun.Origin origin) {
         return TestResult.of(plan.spec(), new ShownRun(origin, engines.sim(), report, Optional.empty()));
@@ -319,12 +321,9 @@ public final class TestRuns {
 
     /** Completes a result with the fallbacks, the duration of the test, and the size of its search. */
     TestResult finish(TestResult result, SearchResult search) {
-        TestResult withFallbacks = result.withFindings(List.copyOf(reportedFallbacks));
         Duration elapsed = Duration.ofNanos(System.nanoTime() - beginNanos);
-        if (!plan.hasStep(Step.Kind.SEARCH)) {
-            return withFallbacks.withTimeAndSearch(elapsed, Optional.empty());
-        }
-        TestResult.Search size = new TestResult.Search(search.seed(), search.counts().ended());
-        return withFallbacks.withTimeAndSearch(elapsed, Optional.of(size));
+        TestResult.Search size = new TestResult.Search(plan.seed(), search.counts().ended());
+        Optional<TestResult.Search> sizeIfAny = plan.hasStep(Step.Kind.SEARCH) ? Optional.of(size) : Optional.empty();
+        return result.withFindings(List.copyOf(reportedFallbacks)).withTimeAndSearch(elapsed, sizeIfAny);
     }
 }

@@ -81,8 +81,7 @@ class SearchSectionTest {
         SwarmResult search = test.search().swarm().orElseThrow();
         assertTrue(search.count(Ending.STOPPED_FOR_COST) > 0, search::toString);
         String printed = out.toString(StandardCharsets.UTF_8);
-        assertTrue(
-                printed.contains("no wrong answer in " + search.judgedRuns() + " "), printed);
+        assertTrue(printed.contains("no wrong answer in " + search.judgedRuns() + " "), printed);
         assertEquals(search.endedRuns(), test.result().search().orElseThrow().runs(), "the JSON counts every run");
     }
 }

@@ -61,7 +61,7 @@ class ShrunkFailuresTest {
 
         Counterexample found = result.deciding().flatMap(ShownRun::counterexample).orElseThrow();
         int operations = found.shrunk().orElseThrow().operationsAfter();
-        String stored = new Scenario("", found.smallestOptions(), List.of(), "").write();
+        String stored = new Scenario("", found.shrunk().orElseThrow().after(), List.of(), "").write();
         correct.assertOnlyFailedBy(Specimen.compiled().player(broken.name()), broken.twin(), found.original(), stored);
         if (broken.neededOperations().isPresent()) {
             assertTrue(operations <= 2 * broken.neededOperations().get(), stored);
@@ -69,7 +69,7 @@ class ShrunkFailuresTest {
                     Reason.valid(),
                     Specimen.compiled()
                             .player(broken.twin().orElseThrow())
-                            .play(found.smallestOptions(), Journal.NOBODY)
+                            .play(found.shrunk().orElseThrow().after(), Journal.NOBODY)
                             .reason(),
                     stored);
         } else if (!broken.crime().isEmpty() && !NEED_MANY.contains(broken.name())) {
