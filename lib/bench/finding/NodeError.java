@@ -8,8 +8,8 @@ import bench.base.io.Paragraph;
  * Something that a node did wrong, and that has ended the run or made the node deaf. A node is deaf once it has printed
  * a line after which Maelstrom no longer reads its output.
  *
- * <p>Code that makes decisions compares the type and the values. Only {@link #toString} produces a sentence, from the
- * type's format string in {@code node_errors.txt}.
+ * <p>Code that makes decisions compares the type and the values. Sentences come only from the type's format string in
+ * {@code node_errors.txt}.
  *
  * @param values the arguments for that format string
  */
@@ -17,6 +17,8 @@ public record NodeError(Type type, List<Object> values) {
 
     /** Maps the name of each type, such as {@code empty-line}, to its format string. */
     private static final Supplier<Map<String, String>> FORMATS = new Lazy<>(NodeError::readFormats);
+
+    private static final String END_OF_FIRST_CLAUSE = "|";
 
     public enum Type {
         // ---- the node printed a line on stdout that makes it deaf ----
@@ -134,8 +136,16 @@ public record NodeError(Type type, List<Object> values) {
     /** Returns the sentence for this error, which is written to follow the node's name or "went deaf, because". */
     @Override
     public String toString() {
-        String format = FORMATS.get().get(Finding.nameOf(type));
-        return String.format(Locale.ROOT, format, values.toArray());
+        return String.format(Locale.ROOT, format().replace(END_OF_FIRST_CLAUSE, ""), values.toArray());
+    }
+
+    /** Returns the beginning of the sentence, without its details and its advice, for a note of one line. */
+    public String firstClause() {
+        return String.format(Locale.ROOT, format().split(Pattern.quote(END_OF_FIRST_CLAUSE))[0], values.toArray());
+    }
+
+    private String format() {
+        return FORMATS.get().get(Finding.nameOf(type));
     }
 
     /** Reads the lines of {@code node_errors.txt}, each of which has the form {@code name: format}. */

@@ -79,7 +79,7 @@ public record NodeFailure(
 
     /** Returns the first clause of the reason, for a one-line note. Code should decide by the {@link #kind}. */
     public String firstClause() {
-        return reason().split("[:;.] ")[0];
+        return exit.map(Exit::describeWithoutCause).orElseGet(mistake::firstClause);
     }
 
     /** Whether the node was stopped because it caused too much traffic. */

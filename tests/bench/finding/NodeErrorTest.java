@@ -19,6 +19,15 @@ class NodeErrorTest {
     }
 
     @Test
+    void theFirstClauseKeepsWhatANodePrinted() {
+        NodeError error = NodeError.Type.NOT_SUPPORTED.with("init", "{\"text\": \"no | never\"}");
+        assertEquals("answered init with {\"text\": \"no | never\"}", error.firstClause());
+        assertEquals(
+                error.firstClause() + ". It must answer init with init_ok, even if it does not use it",
+                error.toString());
+    }
+
+    @Test
     void whatANodePrintedIsNoFormat() {
         assertEquals("cannot be started: 100 %s", NodeError.Type.NOT_STARTED.with("100 %s").toString());
     }
