@@ -14,6 +14,7 @@ import bench.course.Progress;
 import bench.course.ProgressFiles;
 import bench.report.RunReport;
 import bench.report.StoredRun;
+import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.run.SimVersion;
 import bench.run.result.Reason;
@@ -142,10 +143,9 @@ public final class PrintedInvestigation {
 
         Explanations findings = saved.counterexample().replay().findings();
         Page.Builder errors = Page.builder();
-        if (why.step().isFound()) {
-            findings.shownProblems().stream()
-                    .findFirst()
-                    .ifPresent(first -> errors.add(new Block.Problems(List.of(first), Extent.ALL_STEPS)));
+        if (why.step().isFound() && !findings.problems().isEmpty()) {
+            List<Explanation> first = List.of(findings.problems().getFirst());
+            errors.add(new Block.Problems(first, findings.remarksOnFirstError(), Extent.ALL_STEPS));
         } else if (isNewScenario || !isStored) {
             errors.problems(findings, Extent.USUAL);
         }

@@ -35,7 +35,7 @@ class BeyondFlyIoTest {
         assertTrue(Lesson.of(level).statement().replaceAll("\\s+", " ").contains(sentence), sentence);
         List<String> lines = result.output().out().lines().toList();
         assertTrue(lines.get(lines.indexOf("  " + sentence) - 1).startsWith("✗"), result::toString);
-        assertTrue(Files.readString(folder.resolve("store/latest/report.html")).contains("\"lines\":[\"" + sentence));
+        assertTrue(Files.readString(folder.resolve("store/latest/report.html")).contains("\"remarks\":[\"" + sentence));
     }
 
     @ParameterizedTest

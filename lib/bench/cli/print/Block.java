@@ -65,9 +65,10 @@ public sealed interface Block {
     /**
      * Errors and warnings: the first with its whole explanation and its trace, and each further one in a line.
      *
-     * @param ranked has at least one
+     * @param ranked  has at least one
+     * @param remarks stand right below the title of the first
      */
-    record Problems(List<Explanation> ranked, Extent extent) implements Block {
+    record Problems(List<Explanation> ranked, List<String> remarks, Extent extent) implements Block {
 
         ExplanationLayout layOutFirst() {
             return switch (extent) {

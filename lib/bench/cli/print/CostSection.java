@@ -44,7 +44,7 @@ public record CostSection(Profile profile) {
     public Page failure(Explanations findings) {
         List<Explanation> problems = new ArrayList<>(findings.problems());
         problems.set(0, asIntroduction(problems.getFirst()));
-        Page.Builder page = Page.builder().add(new Block.Problems(problems, Extent.UNABRIDGED));
+        Page.Builder page = Page.builder().add(new Block.Problems(problems, List.of(), Extent.UNABRIDGED));
         List<SourceLine> namedLines = new ArrayList<>();
 
         for (Explanation error : findings.errors()) {

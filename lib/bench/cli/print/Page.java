@@ -37,7 +37,11 @@ public record Page(List<Block> blocks) {
     public Page unabridged() {
         Builder page = builder();
         for (Block block : blocks) {
-            page.add(block instanceof Block.Problems old ? new Block.Problems(old.ranked(), Extent.UNABRIDGED) : block);
+            if (block instanceof Block.Problems old) {
+                page.add(new Block.Problems(old.ranked(), old.remarks(), Extent.UNABRIDGED));
+            } else {
+                page.add(block);
+            }
         }
         return page.build();
     }
@@ -132,8 +136,10 @@ public record Page(List<Block> blocks) {
 
         /** Adds the errors and warnings among these findings, if there are any. */
         public Builder problems(Explanations findings, Extent extent) {
-            List<Explanation> problems = findings.shownProblems();
-            return problems.isEmpty() ? this : add(new Block.Problems(problems, extent));
+            List<Explanation> problems = findings.problems();
+            return problems.isEmpty()
+                    ? this
+                    : add(new Block.Problems(problems, findings.remarksOnFirstError(), extent));
         }
 
         /** Adds the fallbacks among these findings. */

@@ -135,7 +135,7 @@ public final class PagePrinter {
         Explanation first = problems.ranked().getFirst();
         headline = title(first).lines().toList();
         firstRowOfProblems = rows.size();
-        LastScreen screen = buildRows(problems.ranked(), problems.layOutFirst());
+        LastScreen screen = buildRows(problems);
 
         // An error on a console is the end of the output, so its cause must be in the last rows.
         boolean endsOutput = medium == Medium.CONSOLE && first.finding().severity() == Severity.ERROR;
@@ -155,10 +155,13 @@ public final class PagePrinter {
     }
 
     /** Returns the rows of three blocks: the first problem's sentences, its trace, and the further problems. */
-    private LastScreen buildRows(List<Explanation> problems, ExplanationLayout layout) {
+    private LastScreen buildRows(Block.Problems block) {
+        List<Explanation> problems = block.ranked();
+        ExplanationLayout layout = block.layOutFirst();
         TraceTable trace = tableOf(layout);
 
         List<String> aboveTrace = new ArrayList<>(headline);
+        block.remarks().forEach(remark -> aboveTrace.addAll(wrap("  " + remark).lines().toList()));
         for (String detail : layout.detailLines()) {
             aboveTrace.addAll(wrap(detail).lines().toList());
         }

@@ -37,6 +37,11 @@ public record Explanation(
         this(finding, label, text, hint, "", List.of(), List.of(), Trace.NONE, "");
     }
 
+    /** Returns the same explanation for another finding, such as one with a lower severity. */
+    Explanation about(Finding other) {
+        return new Explanation(other, label, text, hint, value, log, source, trace, repeat);
+    }
+
     /** Returns the first line of the text, which says what is wrong. */
     public String title() {
         return text.getFirst();

@@ -50,25 +50,15 @@ public record Explanations(List<Explanation> ranked) {
         return select(finding -> finding.severity() != Severity.NOTE);
     }
 
-    /**
-     * Returns the errors and the warnings as they are shown. If there is a note that the level asks for more than
-     * fly.io's test, its sentence stands right below the title of the first error.
-     */
-    public List<Explanation> shownProblems() {
-        List<Explanation> shown = new ArrayList<>(problems());
+    /** Returns the sentences to show below the title of the first error: that the level asks more than fly.io. */
+    public List<String> remarksOnFirstError() {
         if (errors().isEmpty()) {
-            return shown;
+            return List.of();
         }
-        List<Explanation> flyIoNotes = select(finding -> finding.is(Code.BEYOND_FLY_IO));
-        Explanation firstError = shown.getFirst();
-
-        List<String> text = new ArrayList<>(firstError.text());
-        text.addAll(1, flyIoNotes.stream().map(Explanation::title).toList());
-        shown.set(0, copyOf(firstError, firstError.finding(), text));
-        return shown;
+        return select(finding -> finding.is(Code.BEYOND_FLY_IO)).stream().map(Explanation::title).toList();
     }
 
-    /** Returns the notes, except for the one that {@link #shownProblems} includes. */
+    /** Returns the notes that are not {@link #remarksOnFirstError}. */
     public List<Explanation> otherNotes() {
         return select(finding -> finding.severity() == Severity.NOTE && !finding.is(Code.BEYOND_FLY_IO));
     }
@@ -85,11 +75,7 @@ public record Explanations(List<Explanation> ranked) {
 
     /** Returns the errors and the warnings, all as warnings, for a test that counts as valid despite them. */
     public Explanations asWarnings() {
-        List<Explanation> warnings =
-                problems().stream()
-                        .map(problem -> copyOf(problem, problem.finding().with(Severity.WARNING), problem.text()))
-                        .toList();
-        return new Explanations(warnings);
+        return withChangedFindings(problems(), finding -> finding.with(Severity.WARNING));
     }
 
     /** Returns the labels of all warnings in one line, which is empty if there are none. */
@@ -109,23 +95,11 @@ public record Explanations(List<Explanation> ranked) {
 
     /** Returns the explanations without references to operations and messages, which only a stored run can resolve. */
     public Explanations ofUnstoredRun() {
-        return new Explanations(
-                ranked.stream()
-                        .map(each -> copyOf(each, each.finding().withEvidence(List.of(), List.of()), each.text()))
-                        .toList());
+        return withChangedFindings(ranked, finding -> finding.withEvidence(List.of(), List.of()));
     }
 
-    private static Explanation copyOf(Explanation old, Finding finding, List<String> text) {
-        return new Explanation(
-                finding,
-                old.label(),
-                text,
-                old.hint(),
-                old.value(),
-                old.log(),
-                old.source(),
-                old.trace(),
-                old.repeat());
+    private static Explanations withChangedFindings(List<Explanation> explanations, UnaryOperator<Finding> change) {
+        return new Explanations(explanations.stream().map(each -> each.about(change.apply(each.finding()))).toList());
     }
 
     private List<Explanation> select(Predicate<Finding> condition) {

@@ -179,7 +179,8 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
                 "type", kind.type(), "src", kind.src(), "count", count)));
         return Json.write(Keyword.map("title", workload(), "ending", ending().toString(),
                 "facts", facts().stream().map(fact -> List.of(fact.name(), fact.value())).toList(),
-                "stories", ExplanationFile.toMaps(findings.shownProblems()), "why", why(folder),
+                "stories", ExplanationFile.toMaps(findings.problems()), "remarks", findings.remarksOnFirstError(),
+                "why", why(folder),
                 "pass", ExplanationFile.readPass(folder).map(ExplanationFile::toMap).orElse(null),
                 "steps", SuggestedCommands.after(folder, this),
                 "leftOut", omission.words(), "omitted", omitted, "spread", known.propagation().toMap(),

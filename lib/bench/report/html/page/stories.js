@@ -21,7 +21,8 @@ class Stories {
 
   /** What the first one suggests stands among the next steps: see front.js. */
   show() {
-    const stories = this.head.stories.map((story, i) => this.story(i === 0 ? {...story, hint: []} : story));
+    const asFirst = story => ({...story, lines: [...this.head.remarks, ...story.lines], hint: []});
+    const stories = this.head.stories.map((story, i) => this.story(i === 0 ? asFirst(story) : story));
     if (this.head.why !== null) {
       const {sentence} = this.head.why;
       stories.splice(1, 0, this.story({title: "When it went wrong", lines: [sentence], hint: [], operations: []}));
