@@ -65,10 +65,15 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
      * @param isReplayed whether the run is simulated again, to find lines of the user's program
      * @param isOfficial whether this is the run that the user has asked for, and not one that the bench has chosen
      * @param original   the run from which this one was shrunk, if it was
+     * @param isRace     whether the run is known to pass if no thread stalls
      * @param remarks    further lines for the first explanation
      */
     private record Occasion(
-            boolean isReplayed, boolean isOfficial, Optional<RunResult> original, List<String> remarks) {}
+            boolean isReplayed,
+            boolean isOfficial,
+            Optional<RunResult> original,
+            boolean isRace,
+            List<String> remarks) {}
 
     /** An explanation with its trace, and a note if that trace lacks source lines. */
     public record Traced(Explanation explanation, Optional<Finding> note) {}
@@ -80,14 +85,22 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
 
     /** Explains a simulated run, and ends its first explanation with these lines. */
     public RunReport explainWithRemarks(RunResult run, List<String> remarks) throws IOException {
-        return explain(run, new Occasion(/* isReplayed= */ true, /* isOfficial= */ false, Optional.empty(), remarks));
+        return explain(
+                run,
+                new Occasion(
+                        /* isReplayed= */ true,
+                        /* isOfficial= */ false,
+                        Optional.empty(),
+                        /* isRace= */ false,
+                        remarks));
     }
 
     /** Explains a shrunk run, without the findings that only the shrinking has caused. */
-    public RunReport explainShrunk(RunResult original, RunResult shrunk) throws IOException {
+    public RunReport explainShrunk(RunResult original, RunResult shrunk, boolean isRace) throws IOException {
         return explain(
                 shrunk,
-                new Occasion(/* isReplayed= */ true, /* isOfficial= */ false, Optional.of(original), List.of()));
+                new Occasion(
+                        /* isReplayed= */ true, /* isOfficial= */ false, Optional.of(original), isRace, List.of()));
     }
 
     /**
@@ -96,7 +109,9 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
      * @param isReplayed whether to find source lines. Only a simulated run can be replayed for them
      */
     public RunReport explainOfficial(RunResult run, boolean isReplayed) throws IOException {
-        return explain(run, new Occasion(isReplayed, /* isOfficial= */ true, Optional.empty(), List.of()));
+        return explain(
+                run,
+                new Occasion(isReplayed, /* isOfficial= */ true, Optional.empty(), /* isRace= */ false, List.of()));
     }
 
     private RunReport explain(RunResult run, Occasion occasion) throws IOException {
@@ -115,7 +130,7 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
             // Refine: the replay may reveal a deadlock, and has the last facts that advice depends on.
             List<Finding> findings = new ArrayList<>(Diagnosis.withDeadlock(diagnosed, evidence));
             List<Finding> fallbacks = occasion.isReplayed && run.ending().isFailure() ? sim.fallbacks(test) : List.of();
-            Facts facts = new Facts(findings, run, recorded, evidence, abort, test, level, fallbacks);
+            Facts facts = new Facts(findings, run, recorded, evidence, abort, test, level, fallbacks, occasion.isRace);
             List<String> closingLines = new ArrayList<>(occasion.remarks);
             facts.advice().ifPresent(closingLines::add);
             evidence.note().ifPresent(findings::add);

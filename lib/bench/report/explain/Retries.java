@@ -5,7 +5,6 @@ import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.history.Op;
-import bench.history.OpError;
 import bench.net.Header;
 import bench.report.index.LinkedMessage;
 
@@ -36,8 +35,7 @@ public record Retries(LinkedMessage first, LinkedMessage last, int count, String
 
     /** Returns the request that was retried most often for an operation, if that operation has timed out. */
     static Optional<Retries> findForTimedOut(Op end, Run run) {
-        boolean hasNodeGivenUp = end.error() instanceof OpError.Reply(int code, _) && code == OpError.TIMED_OUT;
-        if (!Run.timedOut(end) && !hasNodeGivenUp) {
+        if (!Run.wasGivenUp(end)) {
             return Optional.empty();
         }
         Op invocation = run.history.invocationOf(end);

@@ -186,6 +186,11 @@ public final class Run {
         return op.error() instanceof OpError.Timeout;
     }
 
+    /** Whether the client has timed out, or the node has replied that it has. */
+    public static boolean wasGivenUp(Op op) {
+        return timedOut(op) || op.error() instanceof OpError.Reply(int code, _) && code == OpError.TIMED_OUT;
+    }
+
     /** How old the request of an operation was when the helper dropped it; empty if it did not. */
     Optional<Duration> droppedReply(Op end) {
         return index.clientOf(end)

@@ -160,8 +160,12 @@ public final class Investigation {
             replay = withNoteOnSizes(replay, shrinking);
         }
 
-        RunReport report = runs.explainer.explainShrunk(original, replay).storeResults();
-        return new Counterexample(original, shrinking, report, findRace(report));
+        Optional<RaceDiagnosis.Race> race = findRace(replay);
+        RunReport report = runs.explainer.explainShrunk(original, replay, race.isPresent()).storeResults();
+
+        // A stale read is no race: without stalls, requests reach the store in another order, and it may answer with
+        // the newest value by chance.
+        return new Counterexample(original, shrinking, report, report.failsByStaleRead() ? Optional.empty() : race);
     }
 
     private Counterexample explainInScratchFolder(RecordedRun failed, boolean shrinks)
@@ -260,16 +264,12 @@ public final class Investigation {
         return replay.with(Finding.of(Code.NEEDED_SIZES).with(placeholder, sizes.get()));
     }
 
-    /**
-     * Returns the race behind a failure, if the run fails only when its threads stall. A stale read of a store does not
-     * count: without stalls, requests reach the store in another order, and it may answer with the newest value by
-     * chance.
-     */
-    private Optional<RaceDiagnosis.Race> findRace(RunReport report) {
-        if (report.run().isRunaway() || report.failsByStaleRead()) {
+    /** Returns the race behind a failure, if the run fails only when its threads stall. */
+    private Optional<RaceDiagnosis.Race> findRace(RunResult run) {
+        if (run.isRunaway()) {
             return Optional.empty();
         }
-        return RaceDiagnosis.diagnose(runs.engines.sim(), runs.requestWith(report.run().test()));
+        return RaceDiagnosis.diagnose(runs.engines.sim(), runs.requestWith(run.test()));
     }
 
     /** Continues a scenario from each moment in many ways, and counts how often it fails like the original run. */

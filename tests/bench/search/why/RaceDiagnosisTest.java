@@ -91,6 +91,7 @@ class RaceDiagnosisTest {
         assertEquals(1, stalls.size(), out);
         assertTrue(out.matches("(?s).*Stalls at kafka_appends_in_two_steps.go:(35|54) trigger the failure.*"), out);
         assertTrue(out.matches("(?s).*operations \\d+ to 2, .*"), out);
+        assertTrue(out.contains("Next: The run passes if no thread stalls"), out);
         assertFalse(out.contains("other lines may have run") || out.contains("a timer"), out);
 
         String replay = out.lines().filter(line -> line.startsWith("Replay")).findFirst().orElseThrow();

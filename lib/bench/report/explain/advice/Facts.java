@@ -1,7 +1,6 @@
 package bench.report.explain.advice;
 
 import module java.base;
-
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Stats;
@@ -16,7 +15,6 @@ import bench.finding.NodeError;
 import bench.history.Event;
 import bench.history.FaultType.Property;
 import bench.history.Op;
-import bench.history.OpError;
 import bench.node.NodeFailure;
 import bench.node.threads.NodeStdin;
 import bench.report.explain.Evidence;
@@ -28,6 +26,8 @@ import bench.report.explain.log.Abort;
 import bench.report.explain.log.RunawayExplainer;
 import bench.report.explain.trace.Flow;
 import bench.report.explain.trace.Trace;
+import bench.report.index.LinkedMessage;
+import bench.report.index.Moment;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.Judge;
@@ -42,6 +42,7 @@ import bench.run.result.RunResult;
  * @param test      the program, and the options of the whole test, of which the run may be a part without faults
  * @param level     the level that the test is for; empty for a plain test
  * @param fallbacks the notes which say that the test ran in a weaker way
+ * @param isRace    whether the run is known to pass if no thread stalls
  */
 public record Facts(
         List<Finding> findings,
@@ -51,7 +52,8 @@ public record Facts(
         Optional<Abort> abort,
         Request test,
         Optional<String> level,
-        List<Finding> fallbacks) {
+        List<Finding> fallbacks,
+        boolean isRace) {
 
     /** The error code with which a store refuses a compare-and-set. */
     private static final String PRECONDITION_FAILED = "22";
@@ -85,14 +87,15 @@ public record Facts(
     private Map<String, Object> collect(Finding error) {
         Sheet facts = new Sheet(new HashMap<>());
         addFactsOfTest(facts);
-        facts.addIf(error.nodes().size() == 1, "one-node");
+        facts.addIf(error.nodes().size() == 1, "one-node"); // the error names one node, perhaps of several
+        facts.addIf(result.test().settings().nodes().size() == 1, "no-peers");
         if (result.test().has(TestOption.BULK_INPUT)) {
             addBulkReads(facts);
         }
 
         switch (error.detail()) {
             case ViolationDetail detail when detail.failedOp().isPresent() -> addFailedRequest(facts, detail);
-            case ViolationDetail detail -> addWrongAnswerOrLimit(facts, detail);
+            case ViolationDetail detail -> addWrongAnswerOrLimit(facts, error, detail);
             case NodeFailure failure -> addAbort(facts, failure);
             default -> addMishaps(facts);
         }
@@ -157,7 +160,7 @@ public record Facts(
     /** A request can fail for many reasons, so the mishaps in its trace do not count. Only its own retries do. */
     private void addFailedRequest(Sheet facts, ViolationDetail detail) {
         Op failed = detail.failedOp().orElseThrow();
-        facts.addIf(hasTimedOut(failed), "timed-out");
+        facts.addIf(Run.wasGivenUp(failed), "timed-out");
         facts.addIf(detail.refusedCommit().isPresent(), "refused-commit");
 
         // A compare-and-set was refused again and again, although no other operation competed with it.
@@ -180,13 +183,7 @@ public record Facts(
         }
     }
 
-    /** Whether the client or the node has given up on a request. */
-    static boolean hasTimedOut(Op failed) {
-        boolean hasNodeGivenUp = failed.error() instanceof OpError.Reply(int code, _) && code == OpError.TIMED_OUT;
-        return hasNodeGivenUp || failed.error() instanceof OpError.Timeout;
-    }
-
-    private void addWrongAnswerOrLimit(Sheet facts, ViolationDetail detail) {
+    private void addWrongAnswerOrLimit(Sheet facts, Finding error, ViolationDetail detail) {
         Violation violation = detail.violation();
         addMishaps(facts);
         detail.spread().flatMap(Spread::progress).ifPresent(facts::add);
@@ -204,7 +201,28 @@ public record Facts(
             boolean isTraffic = violation.values().contains(Judge.MSGS_PER_OP);
             facts.addIf(isTraffic, "msgs-per-op");
             facts.addIf(!isTraffic, "latency");
+        } else {
+            facts.addIf(isRace, "race");
+            facts.addIf(error.nodes().stream().anyMatch(this::hasOverlappingRequests), "overlap");
         }
+    }
+
+    /** Whether a client's request has reached a node before that node replied to the previous one. */
+    private boolean hasOverlappingRequests(String node) {
+        List<LinkedMessage> served =
+                run.index.messages().stream()
+                        .filter(message -> message.dest().equals(node) && message.isClientRequest())
+                        .filter(request -> request.operation().isPresent())
+                        .filter(request -> request.arrival().isPresent() && request.reply().isPresent())
+                        .sorted(Comparator.comparingLong(request -> request.arrival().orElseThrow().position()))
+                        .toList();
+        for (int i = 1; i < served.size(); i++) {
+            Moment previousReply = served.get(i - 1).reply().orElseThrow().sent();
+            if (served.get(i).arrival().orElseThrow().isBefore(previousReply)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the completion of the failed operation. After a timeout or a deadlock, a later finding has it. */

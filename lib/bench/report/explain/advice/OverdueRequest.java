@@ -35,7 +35,7 @@ record OverdueRequest(RunIndex index, LinkedMessage request, long failureNanos) 
 
         // A node may give up with any error, once a timer fires.
         boolean isEndedByTimer = reply.isPresent() && reply.get().attribution().cause() == Cause.TIMER;
-        boolean isOverdue = Facts.hasTimedOut(failed) || isEndedByTimer;
+        boolean isOverdue = Run.wasGivenUp(failed) || isEndedByTimer;
         return isOverdue && !overdue.hasOtherCause() ? Optional.of(overdue) : Optional.empty();
     }
 

@@ -355,6 +355,24 @@ class AdviceTest {
     }
 
     @Test
+    void aWaitBetweenTakingAnOffsetAndStoringIsNotBlamedOnTheNumbering() throws Exception {
+        String waiting =
+                LOG.replace("log(send.key()).size();", "counts.merge(send.key(), 1L, Long::sum) - 1;")
+                        .replace("log(send.key()).add(", "node.sleep(send.msg() % 2 * 200); log(send.key()).add(")
+                        .replace(".skip(from)", ".filter(entry -> entry.getFirst() >= from)");
+        TestResult test = failure("5a", script(waiting + "Map<String, Long> counts = new HashMap<>();"));
+        assertTrue(adviceOf(test).startsWith("Next: Requests overlapped"), test.findings()::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6b, no-answers", "6b, invisible-write", "6c, G0", "5b, unseen", "3b, uncaught-timeout"})
+    void aNodeWithoutPeersGetsNoAdviceAboutThem(String level, String code) {
+        Finding error = Finding.of(code, Finding.Kind.VIOLATION, Finding.Severity.ERROR);
+        assertTrue(Advice.on(error, Map.of("level", level, "helper", true)).isPresent());
+        assertEquals(Optional.empty(), Advice.on(error, Map.of("level", level, "helper", true, "no-peers", true)));
+    }
+
+    @Test
     void aLevelBeyondFlyIoGetsNone() {
         Finding error = Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR);
         assertEquals(Optional.empty(), Advice.on(error, Map.of("level", "8", "dropped", true)));
