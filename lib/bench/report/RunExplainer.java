@@ -180,7 +180,7 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
 
     private Abort readAbort(NodeFailure failure, RunResult run, Run recorded) {
         if (failure.isExcessiveTraffic()) {
-            return new RunawayExplainer(failure, recorded);
+            return new RunawayExplainer(failure, recorded.index);
         }
         Path logFile = Store.nodeLog(run.store().orElseThrow().folder(), failure.node());
         String log = HelperLine.stripTags(LastWords.readTail(logFile));
