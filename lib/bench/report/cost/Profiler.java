@@ -152,7 +152,7 @@ public final class Profiler {
      * Returns the profile of a run that was stopped for its traffic. A sample is from the start of a run, when the
      * nodes may still have behaved well. So here a flow gets source lines only if the sample has all of its messages.
      */
-    public Profile buildProfileOfMessageStorm(Sample sample) {
+    public Profile profileOfStorm(Sample sample) {
         return profile(sample, flow -> isFullySampled(flow, sample));
     }
 

@@ -74,11 +74,6 @@ public record Route(
         return hops.stream().mapToLong(nanosOfHop).map(Route::millis).sum();
     }
 
-    /** Whether every node that is up at the end has the value. */
-    boolean hasReachedAllNodes() {
-        return missingAt.isEmpty();
-    }
-
     Route withHops(List<Hop> newHops) {
         return new Route(value, origin, addedNanos, target, tookNanos, newHops, missingAt, lost);
     }

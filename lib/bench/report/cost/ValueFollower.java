@@ -7,8 +7,6 @@ import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Message;
 import bench.report.cost.Incarnation.Arrival;
-import bench.report.cost.ValueRecognizer.Mention;
-import bench.report.cost.ValueRecognizer.ParsedBody;
 import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;
 import tools.jackson.databind.JsonNode;
@@ -17,14 +15,30 @@ import tools.jackson.databind.JsonNode;
  * Follows the values of a set workload, such as broadcast, through one pass over a journal. A node has a value once a
  * message has brought it, or a read shows it.
  *
- * <p>The nodes' protocol is unknown, so a {@link ValueRecognizer} guesses which fields of their messages carry values.
- * If a guess turns out wrong after this pass has relied on it, {@link #hasReliedOnRefutedField} returns true, and the
- * caller must repeat the pass.
+ * <p>The nodes' protocol is unknown. In {@code {"type":"gossip","round":3,"values":[3,4]}}, either field might carry
+ * the value 3, because values are small numbers, and so are counts and versions. So each field of each message type is
+ * assumed to carry values until it is <em>refuted</em>, in one of two ways:
+ *
+ * <ul>
+ *   <li>It holds something that its sender cannot know as a value. For example, n1 sends {@code "round":5} before any
+ *       client has added 5, or before a chain of messages could have brought 5 to n1.
+ *   <li>It only mentions values, without delivering them. For example, n2 gets {@code "have":[7]}, its next read still
+ *       lacks 7, and {@code "values":[7]} arrives later. A field that looks like a version vector, such as {@code
+ *       "lengths":{"n0":7,"n1":7}}, is refuted even if no read falls between the two messages.
+ * </ul>
+ *
+ * <p>If a field is refuted after this pass has relied on it, the caller must repeat the pass.
  */
 final class ValueFollower {
 
     /** For each type of client request that adds a value, the field that has the value. */
     private static final Map<String, String> VALUE_FIELD_BY_REQUEST = Map.of("broadcast", "message", "add", "element");
+
+    /** A value in a body, and its place there. */
+    private record Mention(TrackedValue value, BodyField field) {}
+
+    /** The values in a body. They depend on the sender's vector clock, which limits what the sender can know. */
+    private record ParsedBody(String text, int[] senderClock, List<Mention> mentions) {}
 
     /** A message in flight, with those of its values that the receiver may have lacked when it was sent. */
     private record InFlight(LinkedMessage message, int[] senderClock, List<Mention> newValues) {}
@@ -39,7 +53,10 @@ final class ValueFollower {
     Set<String> downAtEnd = Set.of();
 
     private final RunIndex index;
-    private final ValueRecognizer recognizer;
+
+    /** The root of all fields. Its members are the types of messages. */
+    private final BodyField rootField;
+
     private final VectorClocks clocks = new VectorClocks();
     private final Set<String> downNodes = new HashSet<>();
 
@@ -52,15 +69,20 @@ final class ValueFollower {
     /** The server messages in flight, by id. */
     private final Map<Long, InFlight> inFlight = new HashMap<>();
 
+    /** Gossip often sends one long body to many peers, so the last one is kept, and not parsed again. */
+    private ParsedBody lastParsed = new ParsedBody("", new int[0], List.of());
+
+    private boolean hasReliedOnRefutedField;
+
     /** @param rootField what earlier passes have found out about the fields; a new one for the first pass */
     ValueFollower(RunIndex index, BodyField rootField) {
         this.index = index;
-        this.recognizer = new ValueRecognizer(rootField, values::get);
+        this.rootField = rootField;
     }
 
     /** Whether this pass has mistaken other data, such as a counter, for a value. Its results are then invalid. */
     boolean hasReliedOnRefutedField() {
-        return recognizer.hasReliedOnRefutedField();
+        return hasReliedOnRefutedField;
     }
 
     /** Makes the pass. If no client adds a value, as in most workloads, the index has all that is needed. */
@@ -77,7 +99,7 @@ final class ValueFollower {
     }
 
     private void noteEvent(long nanos, Event event) {
-        if (hasReliedOnRefutedField()) {
+        if (hasReliedOnRefutedField) {
             return;
         }
         switch (event) {
@@ -117,7 +139,7 @@ final class ValueFollower {
     private void noteServerMessage(Event.Send send) {
         LinkedMessage message = index.message(send.id());
         int[] senderClock = clocks.clockOf(send.src());
-        ParsedBody body = recognizer.parseAndRefute(message.type(), send.body(), senderClock);
+        ParsedBody body = parseAndRefute(message.type(), send.body(), senderClock);
         List<Mention> newValues = valuesNewTo(currentIncarnation(send.dest()), body);
         newValues.forEach(mention -> mention.field().markReliedOn());
 
@@ -163,7 +185,7 @@ final class ValueFollower {
 
         Incarnation receiver = currentIncarnation(node);
         for (Mention mention : arrived.newValues) {
-            recognizer.refuteIfOnlyMentioned(receiver, mention);
+            refuteIfOnlyMentioned(receiver, mention);
             if (mention.field().looksLikeVersionVector() && receiver.mayLack(mention.value())) {
                 receiver.doubtfulValues.add(mention.value());
             }
@@ -232,5 +254,60 @@ final class ValueFollower {
         List<Incarnation> ofServer =
                 incarnations.computeIfAbsent(server, _ -> new ArrayList<>(List.of(new Incarnation(Long.MIN_VALUE))));
         return ofServer.getLast();
+    }
+
+    // ---- which fields carry values ----
+
+    /** Returns the values in a body, and refutes each field that holds something else. */
+    private ParsedBody parseAndRefute(String type, String text, int[] senderClock) {
+        if (lastParsed.text.equals(text) && Arrays.equals(lastParsed.senderClock, senderClock)) {
+            return lastParsed;
+        }
+
+        List<Mention> mentions = new ArrayList<>();
+        BiConsumer<Object, BodyField> collectOrRefute =
+                (scalar, field) -> {
+                    if (field.isRefuted()) {
+                        return;
+                    }
+                    TrackedValue value = values.get(scalar);
+                    if (value != null && value.mayBeKnownAt(senderClock)) {
+                        if (repeatsLastMention(mentions, value, field)) {
+                            field.noteRepeatedValue();
+                        }
+                        mentions.add(new Mention(value, field));
+                    } else {
+                        refute(field);
+                    }
+                };
+        BodyScanner.forEachScalar(text, rootField.member(type), collectOrRefute);
+        lastParsed = new ParsedBody(text, senderClock, mentions);
+        return lastParsed;
+    }
+
+    private static boolean repeatsLastMention(List<Mention> mentions, TrackedValue value, BodyField field) {
+        return !mentions.isEmpty() && mentions.getLast().value == value && mentions.getLast().field == field;
+    }
+
+    /**
+     * Refutes the field that first seemed to bring a node a value, if that value is doubtful, and another field brings
+     * it now. Call this before the node gains the value.
+     *
+     * <p>If the same field brings the value again, the node has merely discarded the first message, for example because
+     * that came out of order.
+     */
+    private void refuteIfOnlyMentioned(Incarnation receiver, Mention arriving) {
+        if (!receiver.doubtfulValues.contains(arriving.value)) {
+            return;
+        }
+        Optional<BodyField> firstField = receiver.arrivalOf(arriving.value).flatMap(Arrival::field);
+        if (firstField.isPresent() && !firstField.get().isSameExceptForPosition(arriving.field)) {
+            refute(firstField.get());
+        }
+    }
+
+    private void refute(BodyField field) {
+        field.markRefuted();
+        hasReliedOnRefutedField |= field.isReliedOn();
     }
 }

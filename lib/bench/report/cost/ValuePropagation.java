@@ -41,12 +41,17 @@ public final class ValuePropagation {
      */
     private final List<RankedValue> ranking;
 
-    /** A value, and its route to the last node. The route has no hops yet, because few values need them. */
-    private record RankedValue(TrackedValue value, Route route) {
+    /**
+     * How far a value has got. Only few values need a whole {@link Route}.
+     *
+     * @param target     the last node to get the value, or the first of {@code missingAt} if there are any
+     * @param delayNanos how long the value took to reach all nodes, or the maximum if it never did
+     */
+    private record RankedValue(TrackedValue value, String target, long delayNanos, List<String> missingAt) {
 
-        /** Returns how long the value took to reach all nodes, or the maximum if it never did. */
-        long delayNanos() {
-            return route.hasReachedAllNodes() ? route.tookNanos() : Long.MAX_VALUE;
+        /** Whether every node that is up at the end has the value. */
+        boolean hasReachedAllNodes() {
+            return missingAt.isEmpty();
         }
     }
 
@@ -61,9 +66,9 @@ public final class ValuePropagation {
         this.follower = followValues(index);
         this.ranking =
                 follower.values.values().stream()
-                        .map(value -> new RankedValue(value, routeToLastNode(value)))
+                        .map(this::rank)
                         .filter(ranked -> ranked.delayNanos() > 0)
-                        .filter(ranked -> !isStopped || ranked.route.hasReachedAllNodes())
+                        .filter(ranked -> !isStopped || ranked.hasReachedAllNodes())
                         .sorted(Comparator.comparingLong(RankedValue::delayNanos).reversed())
                         .toList();
     }
@@ -81,8 +86,8 @@ public final class ValuePropagation {
         return pass;
     }
 
-    /** Returns the route of a value, without hops. Nodes that are down at the end are not expected to have it. */
-    private Route routeToLastNode(TrackedValue value) {
+    /** Finds the last node to get a value. Nodes that are down at the end are not expected to have it. */
+    private RankedValue rank(TrackedValue value) {
         String lastNode = value.origin;
         long lastNanos = value.addedNanos;
         List<String> missingAt = new ArrayList<>();
@@ -101,14 +106,9 @@ public final class ValuePropagation {
             }
         }
 
-        boolean hasReachedAll = missingAt.isEmpty();
-        String target = hasReachedAll ? lastNode : missingAt.getFirst();
-        long tookNanos = hasReachedAll ? lastNanos - value.addedNanos : 0;
-        List<Long> lost =
-                hasReachedAll ? List.of() : value.lostMessagesTo(target).stream().map(LinkedMessage::id).toList();
-        List<Hop> hops = List.of();
-        return new Route(
-                Json.write(value.json), value.origin, value.addedNanos, target, tookNanos, hops, missingAt, lost);
+        return missingAt.isEmpty()
+                ? new RankedValue(value, lastNode, lastNanos - value.addedNanos, missingAt)
+                : new RankedValue(value, missingAt.getFirst(), Long.MAX_VALUE, missingAt);
     }
 
     /** Returns how a node got a value for the first time, even if it was restarted later. */
@@ -122,8 +122,19 @@ public final class ValuePropagation {
         return Optional.empty();
     }
 
-    private Route routeWithHops(RankedValue ranked) {
-        return ranked.route.withHops(hops(ranked.value, ranked.route.target()));
+    private Route routeOf(RankedValue ranked) {
+        TrackedValue value = ranked.value;
+        long tookNanos = ranked.hasReachedAllNodes() ? ranked.delayNanos : 0;
+        List<LinkedMessage> lost = ranked.hasReachedAllNodes() ? List.of() : value.lostMessagesTo(ranked.target);
+        return new Route(
+                Json.write(value.json),
+                value.origin,
+                value.addedNanos,
+                ranked.target,
+                tookNanos,
+                hops(value, ranked.target),
+                ranked.missingAt,
+                lost.stream().map(LinkedMessage::id).toList());
     }
 
     /**
@@ -172,18 +183,18 @@ public final class ValuePropagation {
      * the route of {@link #slowestCompleteRoute}, if there is one.
      */
     List<Route> slowestRoutes() {
-        Stream<Route> worst = ranking.stream().limit(MAX_SLOWEST).map(this::routeWithHops);
+        Stream<Route> worst = ranking.stream().limit(MAX_SLOWEST).map(this::routeOf);
         return Stream.concat(worst, slowestCompleteRoute().stream()).distinct().toList();
     }
 
     /** Returns the route of the slowest value that has reached all nodes, and whose hops are known. */
     public Optional<Route> slowestCompleteRoute() {
-        return firstWithKnownHops(ranking).map(this::routeWithHops);
+        return firstWithKnownHops(ranking).map(this::routeOf);
     }
 
     /** Returns the route of a typical value: the fastest that took at least the median time, and has known hops. */
     public Optional<Route> medianRoute() {
-        return firstWithKnownHops(slowerHalf().reversed()).map(this::routeWithHops);
+        return firstWithKnownHops(slowerHalf().reversed()).map(this::routeOf);
     }
 
     private List<RankedValue> slowerHalf() {
@@ -193,8 +204,8 @@ public final class ValuePropagation {
     /** Returns the first value that has reached all nodes, and whose hops to the last node are known. */
     private Optional<RankedValue> firstWithKnownHops(List<RankedValue> candidates) {
         return candidates.stream()
-                .filter(ranked -> ranked.route.hasReachedAllNodes())
-                .filter(ranked -> !hops(ranked.value, ranked.route.target()).isEmpty())
+                .filter(RankedValue::hasReachedAllNodes)
+                .filter(ranked -> !hops(ranked.value, ranked.target).isEmpty())
                 .findFirst();
     }
 
@@ -237,7 +248,7 @@ public final class ValuePropagation {
 
     /** Returns the values that took some time to reach all nodes, the slowest first. */
     private List<TrackedValue> valuesThatReachedAll() {
-        return ranking.stream().filter(ranked -> ranked.route.hasReachedAllNodes()).map(RankedValue::value).toList();
+        return ranking.stream().filter(RankedValue::hasReachedAllNodes).map(RankedValue::value).toList();
     }
 
     /** Returns the ids of the messages that first brought the typical and the slowest value to each node. */

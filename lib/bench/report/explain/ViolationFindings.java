@@ -1,12 +1,12 @@
 package bench.report.explain;
 
 import module java.base;
-
 import bench.check.MissedWrite;
 import bench.check.Requirement;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.check.kafka.OpRecords;
 import bench.finding.Finding;
 import bench.history.Op;
 import bench.history.format.Json;
@@ -131,9 +131,39 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
     private List<Op> proofOf(Violation violation) {
         List<Op> proof = new ArrayList<>(violation.operations());
         if (MISSED_MESSAGE_ANOMALIES.contains(violation.anomaly()) && proof.getFirst().isOk()) {
-            MissedPoll.find(proof.getFirst(), run).ifPresent(proof::add);
+            pollThatMissed(proof.getFirst()).ifPresent(proof::add);
         }
         return proof;
+    }
+
+    /**
+     * Returns the last poll after a Kafka send that asked for the message's offset or a lower one. If no poll did, it
+     * returns the last poll after the send, whatever that asked for. The checker cannot name this poll, because only
+     * the requests in the journal have the offsets that polls asked for.
+     *
+     * @param send the completion of the operation that sent the message
+     */
+    private Optional<Op> pollThatMissed(Op send) {
+        Map.Entry<String, Long> sent = OpRecords.of(send).maxOffsets().entrySet().iterator().next();
+        Set<Op> coveringPolls = new HashSet<>();
+        run.index.forEachBody(
+                message -> message.isClientRequest() && message.type().equals("poll"),
+                (request, body) -> {
+                    if (Json.tree(body).path("offsets").path(sent.getKey()).asLong(Long.MAX_VALUE) <= sent.getValue()) {
+                        request.operation().ifPresent(coveringPolls::add);
+                    }
+                });
+
+        List<Op> laterPolls =
+                run.history
+                        .clientOps()
+                        .filter(op -> op.f().equals("poll") && !op.isInvoke())
+                        .filter(poll -> run.history.invocationOf(poll).index() > send.index())
+                        .toList();
+        return laterPolls.reversed().stream()
+                .filter(poll -> coveringPolls.contains(run.history.invocationOf(poll)))
+                .findFirst()
+                .or(() -> laterPolls.reversed().stream().findFirst());
     }
 
     /** Whether a value had to travel between nodes for the operations of a proof to be correct. */

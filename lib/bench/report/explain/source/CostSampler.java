@@ -24,9 +24,6 @@ import bench.run.result.RunResult;
  * Replays the start of a few nodes of a simulated run, to add source lines to the profile of its messages. For each
  * replayed message, the resulting {@link Sample} says which line sent it, which timer or wait came before it, and
  * whether it was of any use to its receiver.
- *
- * <p>The replay records the work of the nodes as turns. A {@link Turn} is what one task (a handler, a timer or a
- * thread) does from waking up until it waits or ends.
  */
 public final class CostSampler {
 
@@ -70,9 +67,7 @@ public final class CostSampler {
         Sample sample = replayAndSample(engine, request, run, wantedMessages);
 
         boolean wasStoppedForTraffic = result.failure().isPresent();
-        return wasStoppedForTraffic
-                ? run.profiler().buildProfileOfMessageStorm(sample)
-                : run.profiler().profile(sample);
+        return wasStoppedForTraffic ? run.profiler().profileOfStorm(sample) : run.profiler().profile(sample);
     }
 
     /**
@@ -137,10 +132,41 @@ public final class CostSampler {
         }
     }
 
+    /**
+     * Judges one message. For example, gossip is useless if its receiver knows all of its values already, and only
+     * acknowledges it.
+     *
+     * @param handling what the receiver did with the message, up to its next wait
+     */
     private void addUsefulness(LinkedMessage received, Turn handling) {
-        MessageUse use = new MessageUse(received, handling, messages);
-        use.isTimedOut().ifPresent(isTimedOut -> sample.isTimedOut().put(received.id(), isTimedOut));
-        use.isUseless().ifPresent(isUseless -> sample.isUseless().put(received.id(), isUseless));
+        // A reply that comes after its rpc has timed out makes its receiver run no code. An error says nothing,
+        // because even a timely one may end the waiting handler without running another line.
+        boolean isReply = received.request().isPresent();
+        if (isReply && !received.type().equals("error")) {
+            sample.isTimedOut().put(received.id(), handling.lines().isEmpty() && handling.sent().isEmpty());
+        }
+
+        boolean isAcknowledgement = isReply && !received.header().hasPayload();
+        if (handling.change() != Turn.Change.UNKNOWN && !isAcknowledgement) {
+            boolean sendsNothingNew =
+                    handling.sent().stream()
+                            .flatMap(id -> messages.message(id).stream())
+                            .allMatch(sent -> isAcknowledgementOrForward(sent, received));
+            sample.isUseless().put(received.id(), handling.change() == Turn.Change.NONE && sendsNothingNew);
+        }
+    }
+
+    /**
+     * Whether a sent message is a reply to a node without any data, or another message of the received type that gets
+     * no data back, as in a flood. Any other message may answer a question or ask one, and so may be useful.
+     */
+    private boolean isAcknowledgementOrForward(LinkedMessage sent, LinkedMessage received) {
+        if (sent.request().isPresent()) {
+            return !sent.header().hasPayload() && sent.isBetweenServers();
+        }
+        Optional<LinkedMessage> reply = messages.replyTo(sent);
+        boolean getsDataBack = reply.isPresent() && reply.get().header().hasPayload();
+        return sent.type().equals(received.type()) && !getsDataBack;
     }
 
     /** Notes for each message the chain of waits at whose end it was sent. */

@@ -9,7 +9,12 @@ import bench.report.explain.source.SourceFiles.Line;
 import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;
 
-/** The lines of the user's program that have sent the messages which a replay has covered. */
+/**
+ * The lines of the user's program that have sent the messages which a replay has covered.
+ *
+ * <p>It counts which types of message pass through each line. That tells the interesting line, such as the one in the
+ * handler for {@code read}, from a line in a {@code send} function that all messages share.
+ */
 final class MessageStacks {
 
     final RunIndex run;
@@ -23,7 +28,19 @@ final class MessageStacks {
     /** For each node that has printed a line which Maelstrom does not accept, the stack that printed it. */
     private final Map<String, List<Line>> refusedOutputStacks = new LinkedHashMap<>();
 
-    private final SharedLines sharedLines = new SharedLines();
+    /** For each line, the types of the messages whose stack contains it. */
+    private final Map<Line, Set<String>> typesByLine = new HashMap<>();
+
+    /** For each call, the types of the messages whose stack contains it. */
+    private final Map<Call, Set<String>> typesByCall = new HashMap<>();
+
+    /**
+     * A line of a stack, with the line that it called. One line can hold several calls, such as an rpc and the reply in
+     * its callback, and the callee tells them apart.
+     *
+     * @param callee empty for the innermost line
+     */
+    private record Call(Line line, Optional<Line> callee) {}
 
     /**
      * Takes the stacks of messages out of {@code stacks}, which knows each message only by its body.
@@ -47,7 +64,13 @@ final class MessageStacks {
     private void add(LinkedMessage message, RecordedStacks.Write write, SourceFiles files) {
         List<Line> stack = files.userLines(write.stack());
         sendingStacks.put(message, stack);
-        sharedLines.add(message, stack);
+        boolean isError = message.type().equals("error"); // any handler may send one, and its lines stay its own
+        if (!isError) {
+            for (Call call : callsOf(stack)) {
+                typesByLine.computeIfAbsent(call.line, _ -> new HashSet<>()).add(message.type());
+                typesByCall.computeIfAbsent(call, _ -> new HashSet<>()).add(message.type());
+            }
+        }
         if (message.attribution().cause() == Cause.TIMER) {
             timerStacks.put(message, files.userLines(write.wokeAt()));
         }
@@ -85,14 +108,65 @@ final class MessageStacks {
     Map<String, Line> refusedOutputLines() {
         Map<String, Line> lines = new LinkedHashMap<>();
         refusedOutputStacks.forEach((node, stack) -> {
-            Optional<Line> innermost = stack.stream().filter(line -> !sharedLines.sendsReplies(line)).findFirst();
+            Optional<Line> innermost = stack.stream().filter(line -> !sendsReplies(line)).findFirst();
             innermost.ifPresent(line -> lines.put(node, line));
         });
         return lines;
     }
 
-    /** Returns the lines of a message's stack that are specific to its type: see {@link SharedLines}. */
+    /** Returns the calls in the stack of a message, innermost first. */
+    private static List<Call> callsOf(List<Line> stack) {
+        List<Call> calls = new ArrayList<>();
+        Optional<Line> callee = Optional.empty();
+        for (Line line : stack) {
+            calls.add(new Call(line, callee));
+            callee = Optional.of(line);
+        }
+        return calls;
+    }
+
+    /** Whether a reply such as {@code read_ok} has passed through this line. */
+    private boolean sendsReplies(Line line) {
+        return typesAt(line).stream().anyMatch(type -> type.endsWith("_ok"));
+    }
+
+    /**
+     * Returns the lines of a message's stack that are specific to its type, innermost first: the line through which the
+     * fewest types of message pass, and those of its callers that send no other type. This leaves out a shared {@code
+     * send} or {@code reply} function, and the main loop.
+     *
+     * <p>The result is empty for a reply whose most specific line also sends {@code init_ok}. That line is shared code,
+     * and not a part of the reply's handler.
+     */
     List<Line> specificFrames(LinkedMessage message) {
-        return sharedLines.specificFrames(message, sendingStacks.get(message));
+        List<Line> stack = sendingStacks.get(message);
+        Optional<Call> mostSpecific =
+                callsOf(stack).stream().min(Comparator.comparingInt(call -> countTypes(call, message)));
+        if (mostSpecific.isEmpty()) {
+            return List.of();
+        }
+        Line sender = mostSpecific.get().line;
+        if (message.request().isPresent() && typesAt(sender).contains("init_ok")) {
+            return List.of();
+        }
+
+        return stack.stream()
+                .dropWhile(line -> !line.equals(sender))
+                .distinct()
+                .filter(line -> line.equals(sender) || typesAt(line).size() <= 1)
+                .toList();
+    }
+
+    /** Returns how many types of message share a call in the stack of this message. */
+    private int countTypes(Call call, LinkedMessage message) {
+        if (message.request().isPresent()) {
+            return typesAt(call.line).size();
+        }
+        // A request may share its line with the reply in its callback, so the callee counts, too.
+        return typesByCall.getOrDefault(call, Set.of()).size();
+    }
+
+    private Set<String> typesAt(Line line) {
+        return typesByLine.getOrDefault(line, Set.of());
     }
 }
