@@ -28,7 +28,6 @@ import bench.report.explain.trace.timeline.TurnEntries;
  */
 public final class Tracer {
     private final Run run;
-    private final Timeline timeline;
 
     /** The events that the finding names as its evidence. */
     private final ProofEvents proof;
@@ -50,9 +49,7 @@ public final class Tracer {
         this.raftNodes = raftNodes;
 
         Finding shown = finding.detail() instanceof Detail.CauseOf(Finding violation) ? violation : finding;
-        List<Op> invocations = ProofEvents.invocationsOf(run, shown);
-        this.timeline = new Timeline(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(shown));
-        this.proof = new ProofEvents(timeline, shown, invocations);
+        this.proof = new ProofEvents(run, shown);
     }
 
     /** Returns when a node threw or exited, if that is what a finding reports. */
@@ -84,8 +81,7 @@ public final class Tracer {
      * once with the real replay.
      */
     public Trace trace(Replay replay) {
-        TurnEntries turnEntries = new TurnEntries(timeline, replay);
-        Selection selection = Selection.of(run, timeline, proof, turnEntries);
+        Selection selection = Selection.of(run, proof, replay);
         List<Fold> allFolds = Folding.foldEvents(selection);
         Optional<Fold> crashFold = crash.flatMap(moment -> moment.stepAmong(allFolds));
         SequencedMap<Fold, Integer> ranks = selection.rank(allFolds, crashFold);
@@ -100,11 +96,11 @@ public final class Tracer {
 
         return new Trace(
                 steps,
-                timeline.messageCount(),
+                run.index.messages().size(),
                 extent,
                 listing,
                 builder.clientNames(),
-                coverageOf(turnEntries, replay),
+                coverageOf(selection.turnEntries, replay),
                 trail,
                 raftNodes.isEmpty() ? List.of() : RaftTables.after(steps, run, raftNodes),
                 crashStep);

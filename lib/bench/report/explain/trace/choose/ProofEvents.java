@@ -70,17 +70,18 @@ public final class ProofEvents {
      */
     final long endPosition;
 
-    private final Timeline timeline;
+    final Timeline timeline;
+
     private final Finding finding;
 
     /** The tries between the first and the last of a request that the bench has repeated. */
     private final Set<Op> skippedTries = new HashSet<>();
 
-    /** @param invocations the result of {@link #invocationsOf} */
-    public ProofEvents(Timeline timeline, Finding finding, List<Op> invocations) {
-        this.timeline = timeline;
+    /** Reads the timeline of a run, and finds the proof of a finding on it. */
+    public ProofEvents(Run run, Finding finding) {
         this.finding = finding;
-        this.invocations = invocations;
+        this.invocations = invocationsOf(run, finding);
+        this.timeline = new Timeline(run, new HashSet<>(invocations), lastMessageOf(finding));
         this.values = valuesOf(finding, invocations);
         this.violatingTurn = momentOf(finding, Violation.NodeTurn.class);
         this.spread = finding.detail(ViolationDetail.class).flatMap(ViolationDetail::spread);
@@ -105,7 +106,7 @@ public final class ProofEvents {
      * Returns the invocations of the operations that a finding names. A broken invariant has none, because it is about
      * one moment of a node, and not about what clients have seen.
      */
-    public static List<Op> invocationsOf(Run run, Finding finding) {
+    private static List<Op> invocationsOf(Run run, Finding finding) {
         if (momentOf(finding, Violation.Moment.class).isPresent()) {
             return List.of();
         }
@@ -117,7 +118,7 @@ public final class ProofEvents {
     }
 
     /** If a node has broken an invariant by sending a message, returns the number of that message. */
-    public static OptionalLong lastMessageOf(Finding finding) {
+    private static OptionalLong lastMessageOf(Finding finding) {
         Optional<Violation.Sending> sending = momentOf(finding, Violation.Sending.class);
         return sending.isPresent() ? OptionalLong.of(sending.get().message()) : OptionalLong.empty();
     }
@@ -274,7 +275,7 @@ public final class ProofEvents {
                 .orElse(requests.getLast());
     }
 
-    /** Returns the last event of the proof. The proof must have {@link #namedEvents} events. */
+    /** Returns the last event of the proof. The proof must have {@link #namedEvents}. */
     Entry lastEvent() {
         Entry last = namedEvents.getLast();
         boolean isNamedMessage = last instanceof MessageEntry message && finding.messages().contains(message.id());

@@ -12,6 +12,7 @@ import bench.history.Op;
 import bench.net.Message;
 import bench.node.stack.Wait;
 import bench.report.explain.Run;
+import bench.report.explain.trace.Replay;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.fold.Fold;
@@ -86,6 +87,18 @@ public final class Selection {
 
     // ---- limits ----
 
+    /** A run with more events is never small. A small run is kept whole, and replayed with all of its turns. */
+    private static final int MAX_SMALL_EVENTS = 20_000;
+
+    /** A run with more operations is only small if they form few series. */
+    private static final int MAX_SMALL_OPERATIONS = 24;
+
+    /**
+     * The most series in a small run with many operations. A series is consecutive operations of one type. Four allow
+     * for writes before and during a fault, each followed by reads.
+     */
+    private static final int MAX_SMALL_SERIES = 4;
+
     /** Only this many last events of a proof have the distance {@link #PROOF}. Earlier ones are further and further. */
     private static final int MAX_PROOF_EVENTS = 12;
 
@@ -142,14 +155,14 @@ public final class Selection {
 
     private record Link(Entry target, int length) {}
 
-    private Selection(Run run, Timeline timeline, ProofEvents proof, TurnEntries turnEntries) {
-        this.timeline = timeline;
+    private Selection(Run run, ProofEvents proof, Replay replay) {
+        this.timeline = proof.timeline;
         this.proof = proof;
-        this.turnEntries = turnEntries;
+        this.turnEntries = new TurnEntries(timeline, replay);
         this.scenarioFaults = findScenarioFaults(timeline);
 
         timeline.entries.stream().filter(this::mayMatter).forEach(entries::add);
-        this.coversWholeRun = !entries.isEmpty() && RunSize.isSmall(entries);
+        this.coversWholeRun = !entries.isEmpty() && isSmall(entries);
         this.messages = MessageEntry.messagesIn(entries).toList();
         turnEntries.activeEntries.stream().filter(this::mayMatter).forEach(entries::add);
         entries.sort(Entry.IN_ORDER);
@@ -157,11 +170,40 @@ public final class Selection {
         this.trail = WriteTrail.find(run, proof, entries, turnEntries);
     }
 
+    /**
+     * Whether a run looks as if it has been shrunk. Usually it then has few operations. If the failure needs many, for
+     * example to fill a batch, they form long series of one type.
+     */
+    private static boolean isSmall(List<Entry> entries) {
+        if (entries.size() > MAX_SMALL_EVENTS) {
+            return false;
+        }
+        List<String> operationTypes =
+                entries.stream()
+                        .flatMap(entry -> entry.owner.operation().stream())
+                        .filter(op -> !op.isFinal())
+                        .distinct()
+                        .map(Op::f)
+                        .toList();
+        return operationTypes.size() <= MAX_SMALL_OPERATIONS || countSeries(operationTypes) <= MAX_SMALL_SERIES;
+    }
+
+    /** Counts the series of equal neighbours in a non-empty list. For example, {@code [a, a, b, a]} has three. */
+    private static int countSeries(List<String> types) {
+        int count = 1;
+        for (int i = 1; i < types.size(); i++) {
+            if (!types.get(i).equals(types.get(i - 1))) {
+                count++;
+            }
+        }
+        return count;
+    }
+
     // ---- 1. the distance of each event ----
 
     /** Chooses the events for a finding. None are chosen if the timeline has no event of its proof. */
-    public static Selection of(Run run, Timeline timeline, ProofEvents proof, TurnEntries turnEntries) {
-        Selection selection = new Selection(run, timeline, proof, turnEntries);
+    public static Selection of(Run run, ProofEvents proof, Replay replay) {
+        Selection selection = new Selection(run, proof, replay);
         if (proof.isPassingScenario()) {
             selection.chooseForPass();
         } else if (!proof.namedEvents.isEmpty()) {
@@ -263,7 +305,7 @@ public final class Selection {
         Map<MessageEntry, MessageEntry> lastConflicts = new HashMap<>();
         for (MessageEntry message : messages) {
             // A request that comes in while its node waits for a reply may change what the node then relies on.
-            timeline.openCalls().callInterruptedBy(message).ifPresent(call -> linkOverlap(message, call));
+            message.interruptedCall().ifPresent(call -> linkOverlap(message, call));
 
             if (message.lastWrite().isPresent()) {
                 MessageEntry conflict = isConflict(message) ? message : lastConflicts.get(message.lastWrite().get());
@@ -418,7 +460,7 @@ public final class Selection {
                 .filter(entry ->
                         entry.isDisturbance()
                                 || entry.isError()
-                                || timeline.openCalls().callInterruptedBy(entry).isPresent())
+                                || (entry instanceof MessageEntry request && request.interruptedCall().isPresent()))
                 .count();
     }
 

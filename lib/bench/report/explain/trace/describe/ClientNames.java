@@ -30,22 +30,17 @@ final class ClientNames {
 
     private int nextLetterIndex;
 
-    private ClientNames(List<String> nodes, Timeline timeline) {
-        this.nodes = nodes;
-        this.timeline = timeline;
-    }
-
     /**
      * Names the clients of a proof, and of the events that a trace shows.
      *
      * @param proof the invocations of the proof's operations
      * @param shown the first event of each step, in order
      */
-    static ClientNames assign(List<String> nodes, Timeline timeline, List<Op> proof, List<Entry> shown) {
-        ClientNames clients = new ClientNames(nodes, timeline);
-        clients.numberTransactions(proof);
-        clients.assignLetters(proof, shown);
-        return clients;
+    ClientNames(List<String> nodes, Timeline timeline, List<Op> proof, List<Entry> shown) {
+        this.nodes = nodes;
+        this.timeline = timeline;
+        numberTransactions(proof);
+        assignLetters(proof, shown);
     }
 
     private void numberTransactions(List<Op> proof) {

@@ -42,11 +42,10 @@ public final class StepBuilder {
 
         this.nodeCount = nodes.size();
         this.trail = selection.trail;
-        this.clients = ClientNames.assign(nodes, timeline, selection.proof.invocations, shownEvents);
+        this.clients = new ClientNames(nodes, timeline, selection.proof.invocations, shownEvents);
         this.lines = new StepLines(replay, selection.turnEntries);
         this.text = new StepText(nodes, valuesOfFinding, timeline, clients);
-        StepRemarks remarks = new StepRemarks(timeline, selection.turnEntries, lines, selection.proof.tryLabels);
-        this.flows = new FlowBuilder(folds, nodes, clients, remarks);
+        this.flows = new FlowBuilder(selection, folds, nodes, clients, lines);
     }
 
     /** Returns the name that the steps give to the client of each operation, by the index of its invocation. */

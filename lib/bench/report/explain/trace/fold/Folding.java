@@ -132,17 +132,9 @@ public final class Folding {
         if (fold.form != Fold.Form.NEW || fold.role() == Role.FAILURE) {
             return false;
         }
-        boolean bringsWork = !fold.role().isProof() && isWorkRequest(fold.first());
-        return bringsWork || fold.first().isDisturbance() || !fold.effects().isEmpty();
-    }
-
-    /** Whether this is a client's request, and neither a final read nor what the bench asks after the operations. */
-    private static boolean isWorkRequest(Entry entry) {
-        if (!entry.isClientRequest()) {
-            return false;
-        }
-        Optional<Op> operation = entry.owner.operation();
-        return operation.isPresent() ? !operation.get().isFinal() : entry.isSetup();
+        Entry first = fold.first();
+        boolean isWorkRequest = first.beginsOperation() || (first.isClientRequest() && first.isSetup());
+        return (isWorkRequest && !fold.role().isProof()) || first.isDisturbance() || !fold.effects().isEmpty();
     }
 
     /** Returns folds of the timers that did nothing between a position and the failure. */

@@ -14,14 +14,28 @@ import bench.report.explain.trace.timeline.TurnEntries;
  * Reads the events of a run in order, and tells which of them show something new, unlike the hundredth heartbeat.
  *
  * <p>An event is new if it is the first of its type and outcome, executes a new source line, brings a new value to a
- * node, or changes a file or a field. {@link Counters} and timestamps are ignored, or else {@code beat seq=11} would
- * be new after {@code beat seq=10}.
+ * node, or changes a file or a field. Counters and timestamps are ignored, or else {@code beat seq=11} would be new
+ * after {@code beat seq=10}.
+ *
+ * <p>A counter or a timestamp is a field of a node or a message that changes far more often than an ordinary field. For
+ * example, in a run with 3 operations, the field {@code seq} of a heartbeat is a counter if it takes 50 values. A set
+ * that grows once for each operation is not.
  */
 final class NoveltyDetector {
 
+    /** A field that changes at least this often, plus the allowance for the operations, is a counter or a timestamp. */
+    private static final int MIN_COUNTER_CHANGES = 4;
+
+    /** How many changes of an ordinary field each operation of a client may account for. */
+    private static final int CHANGES_PER_OPERATION = 2;
+
     private final TurnEntries turnEntries;
 
-    private final Counters counters;
+    /** The names of the counters and timestamps. */
+    private final Set<String> counters = new HashSet<>();
+
+    /** A cache of the parsed fields of messages, by their content. */
+    private final Map<String, List<Field>> fieldsByContent = new HashMap<>();
 
     private final Set<Example> examples = new HashSet<>();
     private final Set<Frame> executedLines = new HashSet<>();
@@ -50,15 +64,31 @@ final class NoveltyDetector {
      */
     private record Example(Shape shape, Optional<Op> operation, String receiver) {}
 
-    NoveltyDetector(Counters counters, TurnEntries turnEntries) {
-        this.counters = counters;
+    /** @param entries all events of the run, which tell its counters */
+    NoveltyDetector(List<Entry> entries, TurnEntries turnEntries) {
         this.turnEntries = turnEntries;
+
+        long operationCount = entries.stream().filter(Entry::beginsOperation).count();
+        long minChanges = MIN_COUNTER_CHANGES + CHANGES_PER_OPERATION * operationCount;
+        countChanges(entries)
+                .forEach((field, count) -> {
+                    if (count >= minChanges) {
+                        counters.add(field);
+                    }
+                });
     }
 
-    /** Whether this is a client's request for an operation other than a final read. */
-    static boolean beginsOperation(Entry entry) {
-        Optional<Op> operation = entry.owner.operation();
-        return entry.isClientRequest() && operation.isPresent() && !operation.get().isFinal();
+    /** Returns how often each field changes, by its name. In messages, each distinct value is a change. */
+    private Map<String, Long> countChanges(List<Entry> entries) {
+        Stream<String> changesInNodes = entries.stream().flatMap(this::fieldsChangedBy);
+        Stream<String> changesInMessages =
+                MessageEntry.messagesIn(entries)
+                        .filter(message -> !message.involvesClient())
+                        .flatMap(message -> fieldsOf(message).stream())
+                        .distinct()
+                        .map(Field::name);
+        return Stream.concat(changesInNodes, changesInMessages)
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     }
 
     /** Makes the next event of each type and outcome count as new again. */
@@ -68,7 +98,7 @@ final class NoveltyDetector {
 
     /** Remembers the next event of the run, and returns whether it shows something new. */
     boolean recordAndCheckNew(Entry entry) {
-        if (entry.isFault() || beginsOperation(entry)) { // an equal message may now have another effect
+        if (entry.isFault() || entry.beginsOperation()) { // an equal message may now have another effect
             lastValuesByLink.keySet().removeIf(link -> link.dest().equals(entry.dest));
             recentUndelivered.clear();
             recentLocalEvents.clear();
@@ -93,7 +123,7 @@ final class NoveltyDetector {
             // A message without any effect is not new, whatever it says. A log line may still be.
             case NONE -> hasNewContent && !(entry instanceof MessageEntry);
             case UNKNOWN -> hasNewContent || bringsNewValue;
-            case SOME -> bringsNewValue || counters.changesOrdinaryField(entry);
+            case SOME -> bringsNewValue || changesOrdinaryField(entry);
             case FILE -> true;
         };
     }
@@ -113,9 +143,7 @@ final class NoveltyDetector {
         if (!(entry instanceof MessageEntry message && message.hasArrived())) {
             return false;
         }
-        return receivedValues
-                .computeIfAbsent(message.dest, _ -> new HashSet<>())
-                .addAll(counters.ordinaryFieldsOf(message));
+        return receivedValues.computeIfAbsent(message.dest, _ -> new HashSet<>()).addAll(ordinaryFieldsOf(message));
     }
 
     /** Remembers the content of an event, and returns whether it differs from that of similar recent events. */
@@ -125,8 +153,8 @@ final class NoveltyDetector {
             return recentLocalEvents.add(new LocalEvent(entry.src, contentWithoutNumbers));
         }
 
-        List<Field> values = new ArrayList<>(counters.ordinaryFieldsOf(message));
-        message.request.ifPresent(request -> values.addAll(counters.ordinaryFieldsOf(request)));
+        List<Field> values = new ArrayList<>(ordinaryFieldsOf(message));
+        message.request.ifPresent(request -> values.addAll(ordinaryFieldsOf(request)));
 
         boolean differs;
         if (message.hasArrived()) {
@@ -136,5 +164,23 @@ final class NoveltyDetector {
             differs = recentUndelivered.add(new UndeliveredMessage(message.src, message.type(), values));
         }
         return differs && !values.isEmpty(); // one empty heartbeat says what all of them say
+    }
+
+    /** Whether an event changes a field of its node that is no counter or timestamp. */
+    private boolean changesOrdinaryField(Entry entry) {
+        return !fieldsChangedBy(entry).allMatch(counters::contains);
+    }
+
+    /** Returns the fields of a message without its counters and timestamps. */
+    private List<Field> ordinaryFieldsOf(MessageEntry message) {
+        return fieldsOf(message).stream().filter(field -> !counters.contains(field.name())).toList();
+    }
+
+    private Stream<String> fieldsChangedBy(Entry entry) {
+        return turnEntries.effectsAt(entry).stream().map(effect -> effect.subject().withAnyNumericKey().toString());
+    }
+
+    private List<Field> fieldsOf(MessageEntry message) {
+        return fieldsByContent.computeIfAbsent(message.repetitionKey(), _ -> message.fields());
     }
 }

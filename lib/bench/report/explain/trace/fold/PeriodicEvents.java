@@ -63,7 +63,7 @@ final class PeriodicEvents {
     }
 
     private List<Entry> findNotable(Predicate<Entry> mustBeShown, long freshStartPosition) {
-        NoveltyDetector detector = new NoveltyDetector(Counters.find(allEntries, turnEntries), turnEntries);
+        NoveltyDetector detector = new NoveltyDetector(allEntries, turnEntries);
         List<Entry> notable = new ArrayList<>();
         long previousPosition = -1;
         for (Entry entry : allEntries) {
@@ -142,7 +142,7 @@ final class PeriodicEvents {
         long lastChange = BEFORE_FIRST_EVENT;
         for (Fold fold : folds) {
             Entry first = fold.first();
-            if (first.isFault() || NoveltyDetector.beginsOperation(first)) {
+            if (first.isFault() || first.beginsOperation()) {
                 boundaries.add(first.position());
             } else if (!fold.effects().isEmpty()) {
                 lastChange = Math.max(lastChange, first.position());

@@ -4,6 +4,7 @@ import module java.base;
 import bench.finding.Frame;
 import bench.node.go.LineOutline;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.trace.Trace.Code;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Trace.Coverage;
 import bench.report.explain.trace.Trace.Kind;
@@ -30,6 +31,14 @@ final class CodeListing {
     /** A label with more step numbers would push the code to the right, so it names only the first and the last. */
     private static final int MAX_STEPS_IN_LABEL = 3;
 
+    private static final Pattern NAME = Pattern.compile("\\w+");
+
+    /**
+     * Matches the variable of an assignment, such as {@code x} in {@code x = 1} or {@code x := 1}, but not in
+     * {@code x == 1} or {@code x => 1}. {@code this.node = node} does not count, because it only hands a value on.
+     */
+    private static final Pattern ASSIGNED_NAME = Pattern.compile("\\b(?<name>\\w+)(?= *:?=(?![=>]| *\\k<name>;?$))");
+
     private final Trace trace;
     private final List<Step> printedSteps;
 
@@ -39,7 +48,9 @@ final class CodeListing {
     /** Whether the replay has recorded only the lines that send messages, and not all that were executed. */
     private final boolean hasOnlySends;
 
-    private final KnownCode knownCode;
+    /** The source lines whose text the trace or its finding has stored. */
+    private final Map<Frame, Code> codeByLine = new HashMap<>();
+
     private final CodeExcerpts excerpts;
     private final List<Frame> mainLines;
 
@@ -49,9 +60,35 @@ final class CodeListing {
         this.printedSteps = List.copyOf(printedSteps);
         this.markedLines = findingExcerpts.stream().map(SourceExcerpt::frame).toList();
         this.hasOnlySends = trace.coverage() == Coverage.SENDS;
-        this.knownCode = KnownCode.of(trace, findingExcerpts);
-        this.excerpts = new CodeExcerpts(knownCode.lines(), labels(), columns);
+
+        trace.listing().forEach(line -> codeByLine.put(new Frame(line.file(), line.line()), line));
+        findingExcerpts.forEach(this::addCodeOf);
+        for (Step step : trace.steps()) { // the traces of earlier releases have excerpts, but no listing
+            step.execution().source().ifPresent(this::addCodeOf);
+        }
+        this.excerpts = new CodeExcerpts(codeByLine.values(), labels(), columns);
         this.mainLines = findMainLines();
+    }
+
+    /**
+     * Adds the lines of an excerpt to the known code. An excerpt has lost the indentation that its lines share. That is
+     * restored by comparison with any of the lines that is known already.
+     */
+    private void addCodeOf(SourceExcerpt excerpt) {
+        Map<Frame, String> texts = new LinkedHashMap<>();
+        int lostIndent = 0;
+        for (int i = 0; i < excerpt.code().size(); i++) {
+            Frame line = new Frame(excerpt.file(), excerpt.firstLine() + i);
+            String text = excerpt.code().get(i);
+            texts.put(line, text);
+            if (codeByLine.containsKey(line)) {
+                int fullIndent = CodeExcerpts.indentOf(codeByLine.get(line).text());
+                lostIndent = Math.max(lostIndent, fullIndent - CodeExcerpts.indentOf(text));
+            }
+        }
+
+        String indent = " ".repeat(lostIndent);
+        texts.forEach((line, text) -> codeByLine.putIfAbsent(line, new Code(line.file(), line.line(), indent + text)));
     }
 
     List<String> render() {
@@ -110,8 +147,10 @@ final class CodeListing {
             return setupLines;
         }
 
-        Set<String> usedNames = knownCode.namesIn(mainLines);
-        return setupLines.stream().filter(line -> knownCode.assignsAny(line, usedNames)).toList();
+        Set<String> usedNames = namesIn(mainLines);
+        return setupLines.stream()
+                .filter(line -> matchesIn(line, ASSIGNED_NAME).anyMatch(usedNames::contains))
+                .toList();
     }
 
     /** Whether so little code has run that the bug may be a handler which the setup never registered. */
@@ -133,7 +172,7 @@ final class CodeListing {
         List<Frame> lines = new ArrayList<>(mainLines);
         if (!hasOnlySends) {
             // A replay cannot read the fields of a Go program, so any handler of the setup may have set one.
-            List<Frame> setupHandlerLines = linesOf(setupSteps()).filter(knownCode::isOutsideGoMain).toList();
+            List<Frame> setupHandlerLines = linesOf(setupSteps()).filter(this::isOutsideGoMain).toList();
             lines.addAll(setupLines);
             lines.addAll(excerpts.withNeighbours(setupHandlerLines, CONTEXT_LINES));
         }
@@ -145,7 +184,8 @@ final class CodeListing {
             }
         }
 
-        lines.addAll(knownCode.goDefinitionsOf(knownCode.namesIn(lines)));
+        Set<String> usedNames = namesIn(lines);
+        codeByLine.keySet().stream().filter(line -> definesAny(line, usedNames)).forEach(lines::add);
         return lines;
     }
 
@@ -154,12 +194,39 @@ final class CodeListing {
      * may have run, so returns the whole function, except for a line of {@code main} that no step names.
      */
     private List<LineOutline.Span> spansAround(Frame line, boolean isNamedByAStep) {
-        Optional<LineOutline> outline = knownCode.outlineOf(line);
+        Optional<LineOutline> outline = outlineOf(line);
         if (outline.isEmpty()) {
             return List.of();
         }
         boolean needsFunction = hasOnlySends && (isNamedByAStep || !outline.get().inMain());
         return needsFunction ? List.of(outline.get().function()) : outline.get().statement();
+    }
+
+    /** Returns all words in these lines. Unknown lines are skipped. */
+    private Set<String> namesIn(List<Frame> lines) {
+        return lines.stream()
+                .filter(codeByLine::containsKey)
+                .flatMap(line -> matchesIn(line, NAME))
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<String> matchesIn(Frame line, Pattern pattern) {
+        return pattern.matcher(codeByLine.get(line).text()).results().map(MatchResult::group);
+    }
+
+    /** Whether this is a line of a Go program, and outside its function {@code main}. */
+    private boolean isOutsideGoMain(Frame line) {
+        return outlineOf(line).filter(outline -> !outline.inMain()).isPresent();
+    }
+
+    /** Whether this is a line of a Go program that defines one of these constants or global variables. */
+    private boolean definesAny(Frame line, Set<String> names) {
+        return outlineOf(line).filter(outline -> !Collections.disjoint(names, outline.defines())).isPresent();
+    }
+
+    /** Returns what Go's parser says about a line. Empty for other languages. */
+    private Optional<LineOutline> outlineOf(Frame line) {
+        return Optional.ofNullable(codeByLine.get(line)).flatMap(Code::outline);
     }
 
     private List<Step> setupSteps() {

@@ -1,12 +1,17 @@
 package bench.report.explain.trace.print;
 
 import module java.base;
+import bench.base.text.Nouns;
 import bench.base.text.Printable;
+import bench.finding.Frame;
 import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.trace.Trace.Extent;
+import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.Trace.Step;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.choose.Selection;
+import bench.report.explain.trace.print.TraceTable.Block;
 
 /**
  * Decides how much of a finding's explanation is printed, and lays it out as text. An explanation has a title, details,
@@ -21,16 +26,30 @@ public final class ExplanationLayout {
 
     private static final int UNLIMITED = Integer.MAX_VALUE;
 
+    /**
+     * The width at which rows are counted in order to decide what is printed. It is that of output to a pipe, and does
+     * not depend on the terminal, so that a failure shows the same steps everywhere.
+     */
+    private static final int REFERENCE_COLUMNS = 100;
+
     private final Explanation explanation;
-    private final TableBuilder table;
+    private final Trace trace;
+
+    /** The printed steps. They keep their numbers, so the numbering can have gaps. */
+    private final Set<Step> selected;
+
+    /** Unselected steps that no reader would miss. They make no gap, and the trace counts as whole. */
+    private final Set<Step> skipped;
+
     private final boolean hasListing;
 
     /** @param maxListingLines a longer listing is left out as a whole */
     private ExplanationLayout(Explanation explanation, Set<Step> selected, Set<Step> skipped, int maxListingLines) {
         this.explanation = explanation;
-        this.table = new TableBuilder(explanation.trace(), explanation.sourceBesideTrace(), selected, skipped);
-        this.hasListing =
-                !selected.isEmpty() && table.listing(TableBuilder.REFERENCE_COLUMNS).size() <= maxListingLines;
+        this.trace = explanation.trace();
+        this.selected = selected;
+        this.skipped = skipped;
+        this.hasListing = !selected.isEmpty() && listing(REFERENCE_COLUMNS).size() <= maxListingLines;
     }
 
     /** Lays out all steps of a small run if they fit, and otherwise the steps that are nearest to the proof. */
@@ -51,7 +70,7 @@ public final class ExplanationLayout {
                 failure.trace().steps().stream()
                         .filter(step -> step.rank() == Selection.ROUTINE)
                         .collect(Collectors.toSet());
-        Set<Step> remaining = new HashSet<>(usual.table.selected());
+        Set<Step> remaining = new HashSet<>(usual.selected);
         remaining.removeAll(routine);
         return remaining.isEmpty() ? usual : new ExplanationLayout(failure, remaining, routine, MAX_LINES);
     }
@@ -78,17 +97,17 @@ public final class ExplanationLayout {
 
     /** Whether this layout leaves out a step of the stored trace, or the listing. */
     public boolean isAbridged() {
-        boolean isComplete = table.hasAllSteps() && hasListing;
+        boolean isComplete = trace.steps().stream().noneMatch(this::leavesGapAt) && hasListing;
         return hasTrace() && !isComplete;
     }
 
     private boolean hasTrace() {
-        return !explanation.trace().steps().isEmpty();
+        return !trace.steps().isEmpty();
     }
 
     private int lineCount() {
         int titleAndEmptyLine = 2;
-        return titleAndEmptyLine + detailLines().size() + table(TableBuilder.REFERENCE_COLUMNS).rows().size();
+        return titleAndEmptyLine + detailLines().size() + table(REFERENCE_COLUMNS).rows().size();
     }
 
     /** Returns the lines below the title: the sentences, the source lines they point to, and the node's log. */
@@ -125,8 +144,120 @@ public final class ExplanationLayout {
         return lines.stream().flatMap(String::lines).map(line -> "  " + Printable.text(line)).toList();
     }
 
-    /** Lays out the steps and the listing. Without a trace, the table is empty. */
+    /**
+     * Lays out the steps and the listing. Without a trace, the table is empty.
+     *
+     * <p>With {@code --invariants raft}, the table includes the nodes' Raft state. In a failure, that follows the steps
+     * directly, so that it stays with them if the listing is moved. A pass ends with it.
+     */
     public TraceTable table(int columns) {
-        return table.render(columns, hasListing);
+        if (selected.isEmpty()) {
+            return new TraceTable(List.of(), List.of());
+        }
+        List<String> raftState = RaftRows.render(trace, columns);
+        List<Block> steps = stepRows(columns);
+        List<String> appendix = new ArrayList<>(hasListing ? listing(columns) : List.of());
+        if (steps.stream().anyMatch(Block::isFailure)) {
+            steps.add(Block.note(raftState));
+        } else {
+            if (!appendix.isEmpty() && !raftState.isEmpty()) {
+                appendix.add("");
+            }
+            appendix.addAll(raftState);
+        }
+        return new TraceTable(steps, appendix);
+    }
+
+    private boolean leavesGapAt(Step step) {
+        return !selected.contains(step) && !skipped.contains(step);
+    }
+
+    /** Whether each gap gets a row such as {@code 12 steps left out}. A large run has gaps between all its steps. */
+    private boolean marksGaps() {
+        return trace.extent() != Extent.SELECTION;
+    }
+
+    private List<String> listing(int columns) {
+        return new CodeListing(trace, selected, explanation.sourceBesideTrace(), columns).render();
+    }
+
+    private List<Block> stepRows(int columns) {
+        StepRows fullLayout = new StepRows(trace, columns, /* showsFileNames= */ true);
+        StepRows compactLayout = compactLayout(columns);
+        Set<Step> gapFillers = stepsInPlaceOfGaps();
+
+        List<Block> rows = new ArrayList<>();
+        int stepsInGap = 0;
+        for (Step step : trace.steps()) {
+            if (skipped.contains(step)) {
+                continue;
+            }
+            if (leavesGapAt(step) && !gapFillers.contains(step)) {
+                stepsInGap++;
+                continue;
+            }
+            addGapRow(rows, fullLayout, stepsInGap);
+            stepsInGap = 0;
+
+            // If the trace has one file, a step omits its name when that saves a row. The failing step never does.
+            List<String> full = fullLayout.rowsOf(step);
+            List<String> compact = compactLayout.rowsOf(step);
+            boolean usesCompact = step.role() != Role.FAILURE && compact.size() < full.size();
+            rows.add(new Block(Optional.of(step), usesCompact ? compact : full));
+        }
+        addGapRow(rows, fullLayout, stepsInGap);
+
+        if (!marksGaps()) {
+            rows.add(Block.note(RowBreaker.wrap(noteOnOmittedEvents(), columns)));
+        }
+        return rows;
+    }
+
+    /** Returns a layout that leaves out the name of the source file, if the whole trace has only one. */
+    private StepRows compactLayout(int columns) {
+        return new StepRows(trace, columns, /* showsFileNames= */ !hasOneFile());
+    }
+
+    private boolean hasOneFile() {
+        Stream<Frame> linesOfSteps = trace.steps().stream().flatMap(Step::allLines);
+        Stream<Frame> linesOfFinding = explanation.sourceBesideTrace().stream().map(SourceExcerpt::frame);
+        return Stream.concat(linesOfSteps, linesOfFinding).map(Frame::file).distinct().count() == 1;
+    }
+
+    private void addGapRow(List<Block> rows, StepRows layout, int stepsInGap) {
+        if (marksGaps() && stepsInGap > 0) {
+            rows.add(Block.note(List.of(layout.gapRow(stepsInGap))));
+        }
+    }
+
+    private String noteOnOmittedEvents() {
+        String steps = Nouns.count(selected.size(), "step");
+        String messages = Nouns.count(trace.messageCount(), "message");
+        return "  (%s of a run with %s; the report has the rest)".formatted(steps, messages);
+    }
+
+    /**
+     * Returns the unselected steps that are printed anyway, because "1 step left out" would take as much room. They add
+     * no lines to the listing.
+     */
+    private Set<Step> stepsInPlaceOfGaps() {
+        if (!marksGaps()) {
+            return Set.of();
+        }
+        StepRows layout = compactLayout(REFERENCE_COLUMNS);
+        Set<Step> fillers = new HashSet<>();
+        for (int i = 0; i < trace.steps().size(); i++) {
+            Step step = trace.steps().get(i);
+            boolean isWholeGap = isInGap(i) && !isInGap(i - 1) && !isInGap(i + 1);
+            if (isWholeGap && layout.rowsOf(step).size() == 1) {
+                fillers.add(step);
+            }
+        }
+        return fillers;
+    }
+
+    /** Whether there is a step with this index, and it is left out. */
+    private boolean isInGap(int index) {
+        return index >= 0 && index < trace.steps().size() && leavesGapAt(trace.steps().get(index));
     }
 }

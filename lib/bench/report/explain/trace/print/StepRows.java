@@ -46,7 +46,7 @@ final class StepRows {
     /** The width of the column with the source lines. */
     private final int locationColumns;
 
-    private StepRows(Trace trace, int columns, boolean showsFileNames) {
+    StepRows(Trace trace, int columns, boolean showsFileNames) {
         this.trace = trace;
         this.columns = columns;
         this.showsFileNames = showsFileNames;
@@ -57,14 +57,6 @@ final class StepRows {
         this.prefixFormat = "%s %" + numberColumns() + "s  %" + timeColumns + "s  %-" + actorColumns + "s  ";
         this.prefixColumns = prefixFormat.formatted(" ", "", "", "").length();
         this.locationColumns = widest(namedLines().map(this::locationOf));
-    }
-
-    static StepRows withFileNames(Trace trace, int columns) {
-        return new StepRows(trace, columns, true);
-    }
-
-    static StepRows withLineNumbersOnly(Trace trace, int columns) {
-        return new StepRows(trace, columns, false);
     }
 
     private Set<String> findAmbiguousFileNames() {

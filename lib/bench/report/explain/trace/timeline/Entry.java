@@ -160,6 +160,11 @@ public abstract sealed class Entry
         return false;
     }
 
+    /** Whether this is a client's request for an operation other than a final read. */
+    public final boolean beginsOperation() {
+        return isClientRequest() && owner.operation().isPresent() && !owner.operation().get().isFinal();
+    }
+
     /** Whether this is a fault of the nemesis, or a node that restarts, goes deaf, crashes or loses power. */
     public final boolean isFault() {
         return kind() == Trace.Kind.FAULT;

@@ -57,6 +57,14 @@ final class LogEntries {
     /** A line is compared with this many messages of its node before the line, and as many after it. */
     private static final int NEAR_MESSAGES = 8;
 
+    /** Matches a text that shows the value of a variable, such as {@code term=3} or {@code log = [1]}. */
+    private static final Pattern SHOWS_VARIABLE = Pattern.compile("(?s).*=\\s*[\\d\\[].*");
+
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\d]+");
+
+    /** The words that various languages print with a message, besides the words of its body. */
+    private static final String ENVELOPE_WORDS = "id src dest body from to Object Array None nil null map ";
+
     private final Map<String, NodeLog> byNode = new HashMap<>();
 
     /** The groups of lines of all nodes, in the order in which they began. */
@@ -70,6 +78,9 @@ final class LogEntries {
      * @param messagesBefore how many messages the node had sent and received by then
      */
     private record Line(Entry.Log entry, StringBuilder text, int messagesBefore) {}
+
+    /** A line that only prints a message after a label, such as {@code out}. */
+    private record Echo(String label, String messageType) {}
 
     private static final class NodeLog {
         /** The messages that the node has sent and received, in order. */
@@ -144,19 +155,16 @@ final class LogEntries {
      * because such a label, for example "ignored", says more than the message does.
      */
     private void removeEchoes() {
-        Map<Line, EchoedMessage> echoes = new IdentityHashMap<>();
+        Map<Line, Echo> echoes = new IdentityHashMap<>();
         for (List<Line> group : groups) {
             for (Line line : group) {
-                EchoedMessage.recognize(line.text.toString(), messagesNear(line))
-                        .ifPresent(echo -> echoes.put(line, echo));
+                asEcho(line).ifPresent(echo -> echoes.put(line, echo));
             }
         }
 
         Map<String, Long> typesPerLabel =
-                echoes.values().stream()
-                        .distinct()
-                        .collect(Collectors.groupingBy(EchoedMessage::label, Collectors.counting()));
-        Predicate<EchoedMessage> addsNothing = echo -> echo.label().isBlank() || typesPerLabel.get(echo.label()) > 1;
+                echoes.values().stream().distinct().collect(Collectors.groupingBy(Echo::label, Collectors.counting()));
+        Predicate<Echo> addsNothing = echo -> echo.label().isBlank() || typesPerLabel.get(echo.label()) > 1;
         for (List<Line> group : groups) {
             group.removeIf(line -> echoes.containsKey(line) && addsNothing.test(echoes.get(line)));
         }
@@ -187,5 +195,50 @@ final class LogEntries {
         int from = Math.max(0, line.messagesBefore - NEAR_MESSAGES);
         int to = Math.min(messages.size(), line.messagesBefore + NEAR_MESSAGES);
         return messages.subList(from, to);
+    }
+
+    /**
+     * Recognizes a line that prints a nearby message, unless its label reports an error or the value of a variable.
+     *
+     * <p>Each language prints a message in its own format. So a line is not parsed. It counts as an echo if all its
+     * words after the label occur in a message.
+     */
+    private Optional<Echo> asEcho(Line line) {
+        String text = line.text.toString();
+        for (MessageEntry message : messagesNear(line)) {
+            int start = indexOfMessage(text, message);
+            if (start >= 0 && hasOnlyWordsOf(message, text.substring(start))) {
+                String label = text.substring(0, start);
+                if (Entry.Log.soundsLikeError(label) || SHOWS_VARIABLE.matcher(label).matches()) {
+                    return Optional.empty();
+                }
+                String wordsOfLabel = label.replaceAll("\\P{L}+", " ");
+                return Optional.of(new Echo(wordsOfLabel, message.type()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the index of the message's type in a text, or of an earlier opening brace; -1 if the type is missing. */
+    private static int indexOfMessage(String text, MessageEntry message) {
+        int typeIndex = message.type().isEmpty() ? -1 : text.indexOf(message.type());
+        int braceIndex = text.indexOf('{');
+        return braceIndex < 0 ? typeIndex : Math.min(typeIndex, braceIndex);
+    }
+
+    /** Whether each word of a text is also a word of the message's body or envelope. */
+    private static boolean hasOnlyWordsOf(MessageEntry message, String text) {
+        String envelope = ENVELOPE_WORDS + message.id() + " " + message.src + " " + message.dest + " ";
+
+        // A search for substrings is much cheaper than splitting the body, and rejects nearly all other texts.
+        if (!wordsOf(text).allMatch(word -> envelope.contains(word) || message.bodyText.contains(word))) {
+            return false;
+        }
+        Set<String> wordsOfMessage = wordsOf(envelope + message.bodyText).collect(Collectors.toSet());
+        return wordsOf(text).allMatch(wordsOfMessage::contains);
+    }
+
+    private static Stream<String> wordsOf(String text) {
+        return WORD.matcher(text).results().map(MatchResult::group);
     }
 }

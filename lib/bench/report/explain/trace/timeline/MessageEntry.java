@@ -18,9 +18,9 @@ import tools.jackson.databind.JsonNode;
 /**
  * The entry of a message on a {@link Timeline}. It adds the body to a {@link LinkedMessage}.
  *
- * <p>The entry is created when the message is sent. Its mutable fields are filled in as the rest of the journal is
- * read, and do not change once the timeline is complete. The entry's position is where the message arrived or was
- * lost. A message that the network has duplicated has a second entry for its second arrival.
+ * <p>The entry's position is where the message arrived or was lost. A message that the network has duplicated has a
+ * second entry for its second arrival. The mutable fields need later entries, and do not change once the timeline is
+ * complete.
  */
 public final class MessageEntry extends Entry {
     private static final Set<String> SETUP_TYPES = Set.of("init", "topology");
@@ -46,20 +46,22 @@ public final class MessageEntry extends Entry {
     public final boolean wantsReply;
 
     private final Optional<MessageEntry> cause;
+    private final Fate fate;
 
-    // The timeline fills in these four fields.
-    Fate fate = Fate.IN_FLIGHT;
+    // The timeline fills in these fields.
     boolean isLate;
     Optional<MessageEntry> reply = Optional.empty();
     Optional<MessageEntry> duplicate = Optional.empty();
 
-    // OpenCalls fills in this field.
+    // OpenCalls fills in these fields.
     boolean hasDoubtfulOwner;
+    boolean hasSharedId;
+    Optional<MessageEntry> interruptedCall = Optional.empty();
 
-    // These three fields are for requests to a key-value store: see noteStoreOutcome.
-    private Optional<MessageEntry> lastWrite = Optional.empty();
-    private String storeRemark = "";
-    private boolean destroysUnseenValue;
+    // StoreModel fills in these fields of a request to a key-value store.
+    Optional<MessageEntry> lastWrite = Optional.empty();
+    String storeRemark = "";
+    boolean destroysUnseenValue;
 
     /**
      * A single value in the body of a message.
@@ -68,10 +70,17 @@ public final class MessageEntry extends Entry {
      */
     public record Field(String name, String value) {}
 
-    MessageEntry(Event.Send send, LinkedMessage linked, Optional<MessageEntry> cause, Optional<MessageEntry> request) {
+    /** @param fate what has become of the message when the timeline ends */
+    MessageEntry(
+            Event.Send send,
+            LinkedMessage linked,
+            Fate fate,
+            Optional<MessageEntry> cause,
+            Optional<MessageEntry> request) {
         super(send.src(), send.dest(), linked.sent(), Owner.of(linked));
         this.linked = linked;
         this.bodyText = send.body();
+        this.fate = fate;
         this.cause = cause;
         this.request = request;
         this.isSetup = request.isPresent() ? request.get().isSetup : isSetupRequest(linked);
@@ -79,20 +88,17 @@ public final class MessageEntry extends Entry {
         this.wantsReply = wantsReply(send, linked);
     }
 
-    private MessageEntry(MessageEntry original) {
+    /** Creates the entry for the second arrival of a message. */
+    MessageEntry(MessageEntry original, Arrived arrival) {
         super(original.src, original.dest, original.begin, original.owner);
         this.linked = original.linked;
         this.bodyText = original.bodyText;
+        this.fate = arrival;
         this.cause = Optional.empty();
         this.request = original.request;
         this.isSetup = false;
         this.isDuplicate = true;
         this.wantsReply = false;
-    }
-
-    /** Creates the entry for the second arrival of a message. */
-    static MessageEntry duplicateOf(MessageEntry original) {
-        return new MessageEntry(original);
     }
 
     private static boolean isSetupRequest(LinkedMessage message) {
@@ -105,15 +111,6 @@ public final class MessageEntry extends Entry {
             return false;
         }
         return message.isClientRequest() || !Message.isClient(send.claimedSrc());
-    }
-
-    /** Records what this request has met in a key-value store. */
-    void noteStoreOutcome(StoreModel.Outcome outcome) {
-        lastWrite = outcome.lastWrite();
-        if (outcome.remark().isPresent()) {
-            storeRemark = outcome.remark().get().text();
-            destroysUnseenValue = outcome.remark().get().destroysUnseenValue();
-        }
     }
 
     /** Returns the messages among these entries. */
@@ -215,6 +212,16 @@ public final class MessageEntry extends Entry {
      */
     public boolean hasDoubtfulOwner() {
         return hasDoubtfulOwner;
+    }
+
+    /** Whether the sender of this call had a different call with the same {@code msg_id} open at the same time. */
+    public boolean hasSharedId() {
+        return hasSharedId;
+    }
+
+    /** For a client's request, returns the call that the receiving node was waiting for when the request was sent. */
+    public Optional<MessageEntry> interruptedCall() {
+        return interruptedCall;
     }
 
     /** For a request to a store, returns the last earlier request that wrote the same key. */

@@ -10,11 +10,7 @@ import bench.history.Cause;
  * Overlaps are a common cause of bugs, and three kinds are noted: a client's request that is sent while its node has an
  * open call, two open calls with the same {@code msg_id}, and a message that could serve more than one client.
  */
-public final class OpenCalls {
-    /** By a client's request, the call that the receiving node had open when the request was sent. */
-    private final Map<Entry, MessageEntry> interruptedCalls = new HashMap<>();
-
-    private final Set<Entry> callsWithSharedId = new HashSet<>();
+final class OpenCalls {
     private final Map<String, MessageEntry> lastCallByNode = new HashMap<>();
     private final Map<CallId, MessageEntry> lastCallById = new HashMap<>();
 
@@ -24,17 +20,10 @@ public final class OpenCalls {
     /** By client, the last message that the client's node has sent for the pending request. */
     private final Map<String, MessageEntry> lastSentForClient = new HashMap<>();
 
+    /** The position at which the latest message was sent. What takes effect after it has not happened yet. */
+    private long now;
+
     private record CallId(String node, String msgId) {}
-
-    /** Returns the call that a node was waiting for when a client sent it this request. Empty for all other entries. */
-    public Optional<MessageEntry> callInterruptedBy(Entry request) {
-        return Optional.ofNullable(interruptedCalls.get(request));
-    }
-
-    /** Whether the sender of this call had a different call with the same {@code msg_id} open at the same time. */
-    public boolean hasSharedId(MessageEntry call) {
-        return callsWithSharedId.contains(call);
-    }
 
     /**
      * Notes that a message is sent.
@@ -42,6 +31,7 @@ public final class OpenCalls {
      * @param origin the client's request that the message serves, if any
      */
     void noteSent(MessageEntry message, Optional<MessageEntry> origin) {
+        now = message.begin.position();
         if (message.isClientRequest()) {
             noteClientRequest(message);
         } else if (message.involvesClient()) {
@@ -64,8 +54,8 @@ public final class OpenCalls {
         lastSentForClient.remove(request.src);
 
         MessageEntry call = lastCallByNode.get(request.dest);
-        if (call != null && isOpen(call) && call.loss().isEmpty()) {
-            interruptedCalls.put(request, call);
+        if (call != null && isOpen(call) && !isLostByNow(call)) {
+            request.interruptedCall = Optional.of(call);
         }
     }
 
@@ -88,8 +78,8 @@ public final class OpenCalls {
         boolean isRetry =
                 earlier.repetitionKey().equals(call.repetitionKey()) && !serveDifferentRequests(earlier, call);
         if (!isRetry) {
-            callsWithSharedId.add(earlier);
-            callsWithSharedId.add(call);
+            earlier.hasSharedId = true;
+            call.hasSharedId = true;
         }
     }
 
@@ -128,10 +118,18 @@ public final class OpenCalls {
     private boolean waitsInsideNode(MessageEntry request) {
         MessageEntry lastSent = lastSentForClient.get(request.src);
         boolean waitsForReply = lastSent != null && isOpen(lastSent);
-        return request.hasArrived() && !waitsForReply;
+        return hasArrivedByNow(request) && !waitsForReply;
     }
 
-    private static boolean isOpen(MessageEntry call) {
-        return call.reply.isEmpty() || !call.reply.get().hasArrived();
+    private boolean isOpen(MessageEntry call) {
+        return call.reply.isEmpty() || !hasArrivedByNow(call.reply.get());
+    }
+
+    private boolean hasArrivedByNow(MessageEntry message) {
+        return message.hasArrived() && message.position() < now;
+    }
+
+    private boolean isLostByNow(MessageEntry message) {
+        return message.loss().isPresent() && message.position() < now;
     }
 }

@@ -49,66 +49,33 @@ final class StoreModel {
         static final Version NONE = new Version(MissingNode.getInstance(), Optional.empty(), false);
     }
 
-    /**
-     * What the model knows about one request.
-     *
-     * @param lastWrite the last earlier request that wrote the same key
-     * @param remark    present if the request met an old state, or replaced a value that its sender had not seen
-     */
-    record Outcome(Optional<MessageEntry> lastWrite, Optional<Remark> remark) {}
-
-    /**
-     * What the sender of a request did not know about the store.
-     *
-     * @param text                such as {@code stale: the newest is 7} or {@code overwrites 5}
-     * @param destroysUnseenValue whether the request replaced the unseen value with a different one
-     */
-    record Remark(String text, boolean destroysUnseenValue) {
-
-        private static Remark ofStaleRead(Version newest) {
-            return new Remark("stale: " + describe(newest), /* destroysUnseenValue= */ false);
-        }
-
-        private static Remark ofStaleCompareAndSet(Version newest) {
-            String text = "changes nothing, so seq-kv may apply it to an old state; " + describe(newest);
-            return new Remark(text, /* destroysUnseenValue= */ false);
-        }
-
-        private static String describe(Version newest) {
-            return newest.isCertain ? "the newest is " + MessageEntry.abbreviate(newest.value) : "the newest differs";
-        }
-
-        static Remark ofOverwrite(JsonNode unseen, JsonNode written) {
-            return new Remark("overwrites " + MessageEntry.abbreviate(unseen), !unseen.equals(written));
-        }
-    }
-
     /** Returns by how much, summed over all keys, the numbers that an operation read were below the newest ones. */
     long shortfallOf(Op invocation) {
         return shortfalls.getOrDefault(invocation, Map.of()).values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Applies a request to the model. Call this at the moment when the service sends the reply. */
-    Outcome apply(MessageEntry request, JsonNode reply) {
+    /** Applies a request to the model, and notes on it what it has met. Call this when the service sends the reply. */
+    void apply(MessageEntry request, JsonNode reply) {
         JsonNode body = request.body();
         Key key = new Key(request.dest, body.path("key"));
         Reader reader = new Reader(key, request.src, request.owner);
-        Optional<MessageEntry> lastWrite = newestVersionOf(key).write;
+        request.lastWrite = newestVersionOf(key).write;
 
+        boolean mayChangeKey = body.has("key") && !isError(reply);
         if (request.type().equals("read")) {
-            return new Outcome(lastWrite, applyRead(reader, reply.path("value")));
+            applyRead(request, reader, reply.path("value"));
+        } else if (request.type().equals("cas") && hasMetOldState(key, body, reply)) {
+            request.storeRemark = "changes nothing, so seq-kv may apply it to an old state; " + describeNewest(key);
+        } else if (mayChangeKey && request.type().equals("write")) {
+            applyWrite(request, reader, body.path("value"));
+        } else if (mayChangeKey) { // this needs no remark, because the sender has named the value that it replaces
+            applyCompareAndSet(request, reader, body.path("from"), body.path("to"));
         }
-        if (request.type().equals("cas") && hasMetOldState(key, body, reply)) {
-            return new Outcome(lastWrite, Optional.of(Remark.ofStaleCompareAndSet(newestVersionOf(key))));
-        }
-        if (!body.has("key") || isError(reply)) {
-            return new Outcome(lastWrite, Optional.empty()); // the request has changed no key
-        }
-        if (request.type().equals("write")) {
-            return new Outcome(lastWrite, applyWrite(request, reader, body.path("value")));
-        }
-        applyCompareAndSet(request, reader, body.path("from"), body.path("to"));
-        return new Outcome(lastWrite, Optional.empty()); // the sender has named the value that it replaces
+    }
+
+    private String describeNewest(Key key) {
+        Version newest = newestVersionOf(key);
+        return newest.isCertain ? "the newest is " + MessageEntry.abbreviate(newest.value) : "the newest differs";
     }
 
     private static boolean isError(JsonNode reply) {
@@ -135,8 +102,8 @@ final class StoreModel {
         };
     }
 
-    /** Notes what a reader has seen. Returns a remark if the read was stale. */
-    private Optional<Remark> applyRead(Reader reader, JsonNode valueRead) {
+    /** Notes what a reader has seen. A stale read gets a remark. */
+    private void applyRead(MessageEntry request, Reader reader, JsonNode valueRead) {
         Version newest = newestVersionOf(reader.key);
         boolean isStale = possibleValues.containsKey(reader.key) && !possibleValues.get(reader.key).contains(valueRead);
         seenVersions.put(reader, isStale ? Version.NONE : newest);
@@ -146,17 +113,20 @@ final class StoreModel {
             long shortfall = isStale && newest.isCertain ? newest.value.asLong(0) - valueRead.asLong(0) : 0;
             shortfalls.computeIfAbsent(operation.get(), _ -> new HashMap<>()).put(reader.key, shortfall);
         }
-        return isStale ? Optional.of(Remark.ofStaleRead(newest)) : Optional.empty();
+        if (isStale) {
+            request.storeRemark = "stale: " + describeNewest(reader.key);
+        }
     }
 
-    /** Stores a value. Returns a remark if that is known to replace a value which the writer has missed. */
-    private Optional<Remark> applyWrite(MessageEntry request, Reader writer, JsonNode value) {
+    /** Stores a value. The write gets a remark if it is known to replace a value which the writer has missed. */
+    private void applyWrite(MessageEntry request, Reader writer, JsonNode value) {
         Version replaced = newestVersionOf(writer.key);
         Version written = new Version(value, Optional.of(request), isCertainToTakeEffect(writer.key, value));
-        boolean overwritesUnseenValue = written.isCertain && replaced.isCertain && hasMissed(writer, replaced);
-
+        if (written.isCertain && replaced.isCertain && hasMissed(writer, replaced)) {
+            request.storeRemark = "overwrites " + MessageEntry.abbreviate(replaced.value);
+            request.destroysUnseenValue = !replaced.value.equals(value);
+        }
         store(writer, written);
-        return overwritesUnseenValue ? Optional.of(Remark.ofOverwrite(replaced.value, value)) : Optional.empty();
     }
 
     /**

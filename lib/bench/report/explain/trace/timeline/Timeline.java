@@ -7,6 +7,7 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.report.explain.Run;
+import bench.report.index.LinkedMessage.Fate;
 import bench.report.index.LinkedMessage;
 import bench.report.index.Moment;
 import bench.report.index.RunIndex;
@@ -45,7 +46,6 @@ public final class Timeline {
 
     private final Map<Long, MessageEntry> messagesById = new HashMap<>();
     private final StoreModel stores = new StoreModel();
-    private OpenCalls openCalls = new OpenCalls();
     private long auditPosition = Long.MAX_VALUE;
 
     /** The time of each event of the journal, by its position. */
@@ -85,21 +85,12 @@ public final class Timeline {
         }
     }
 
-    /** Returns how many messages the whole run has, including those that the timeline leaves out. */
-    public long messageCount() {
-        return index.messages().size();
-    }
-
     /**
      * Returns the position of the last event before the audit, in which the bench asks for the nodes' final state after
      * all operations. {@link Long#MAX_VALUE} if the run has no audit.
      */
     public long auditPosition() {
         return auditPosition;
-    }
-
-    public OpenCalls openCalls() {
-        return openCalls;
     }
 
     /** Returns by how much the numbers that an operation read from key-value stores were below the newest ones. */
@@ -164,7 +155,7 @@ public final class Timeline {
 
     /**
      * Adds the entries, event by event. An entry is created by the event that begins it, such as the sending of a
-     * message, and is completed by later events. So the models of stores and of open calls see each moment as it was.
+     * message.
      */
     private final class Reader implements Journal {
 
@@ -174,6 +165,7 @@ public final class Timeline {
         /** By node, its latest start. */
         private final Map<String, Entry.NodeChange> latestStarts = new HashMap<>();
 
+        private OpenCalls openCalls = new OpenCalls();
         private LogEntries logs = new LogEntries();
         private long sizeInCharacters;
 
@@ -199,12 +191,11 @@ public final class Timeline {
             switch (event) {
                 case Event.Send send -> readSend(send);
                 case Event.Recv recv -> message(recv.id()).ifPresent(this::noteArrival);
-                case Event.Lost lost -> message(lost.id()).ifPresent(this::noteLoss);
                 case Event.Late late ->
                         message(late.id()).ifPresent(message -> message.isLate = message.linked.isLate());
                 case Event.Log log -> readLog(log);
                 case Event.Operation operation -> readOperation(operation);
-                case Event.Fault _ -> {} // the index has these, with their ends
+                case Event.Lost _, Event.Fault _ -> {} // the index has these
                 case Event.NodeChange change -> readNodeChange(change);
                 case Event.PowerLoss loss -> readPowerLoss(loss);
             }
@@ -226,7 +217,7 @@ public final class Timeline {
             LinkedMessage linked = index.message(send.id());
             Optional<MessageEntry> cause = lastArrivalOf(linked.attribution().cause());
             Optional<MessageEntry> request = message(send.request());
-            MessageEntry message = new MessageEntry(send, linked, cause, request);
+            MessageEntry message = new MessageEntry(send, linked, fateOf(linked), cause, request);
 
             if (request.isPresent()) {
                 noteReply(request.get(), message);
@@ -245,6 +236,17 @@ public final class Timeline {
             }
         }
 
+        /** A message whose fate is decided after the timeline's last event is still in flight. */
+        private Fate fateOf(LinkedMessage message) {
+            boolean isDecidedLater =
+                    switch (message.fate()) {
+                        case LinkedMessage.Arrived arrived -> arrived.moment().position() > lastPosition;
+                        case LinkedMessage.Lost lost -> lost.moment().position() > lastPosition;
+                        case LinkedMessage.InFlight _ -> true;
+                    };
+            return isDecidedLater ? Fate.IN_FLIGHT : message.fate();
+        }
+
         /**
          * Whether this client request belongs to no operation and not to the setup. Unless an operation follows, it is
          * a part of the audit, in which the bench asks for the nodes' final state.
@@ -255,8 +257,8 @@ public final class Timeline {
 
         private boolean isKeptOverSizeLimit(MessageEntry message) {
             boolean answersKeptRequest = message.request.isPresent();
-            boolean isLastMessage = lastMessage.equals(OptionalLong.of(message.id()));
-            return answersKeptRequest || message.isToService() || message.owner.belongsToAnyOf(proof) || isLastMessage;
+            boolean servesProof = message.owner.belongsToAnyOf(proof);
+            return answersKeptRequest || message.isToService() || servesProof || endsWith(message);
         }
 
         /** Returns the message whose arrival is this cause, or its duplicate if that has arrived by now. */
@@ -274,31 +276,18 @@ public final class Timeline {
                 request.reply = Optional.of(reply);
             }
             if (request.isToService()) {
-                MessageEntry served = latestCopyOf(request);
-                served.noteStoreOutcome(stores.apply(served, reply.body()));
+                stores.apply(latestCopyOf(request), reply.body());
             }
         }
 
         private void noteArrival(MessageEntry message) {
             logs.noteReceived(message);
-            if (!message.hasArrived()) {
-                message.fate = message.linked.fate();
-                return;
-            }
-            MessageEntry duplicate = MessageEntry.duplicateOf(message);
-            duplicate.fate =
-                    message.linked.duplicates().stream()
-                            .filter(copy -> copy.moment().equals(now))
-                            .findFirst()
-                            .orElseThrow();
-            add(duplicate);
-            message.duplicate = Optional.of(duplicate);
-        }
-
-        private void noteLoss(MessageEntry message) {
-            boolean isLostForGood = message.linked.fate() instanceof LinkedMessage.Lost;
-            if (isLostForGood) {
-                message.fate = message.linked.fate();
+            for (LinkedMessage.Arrived copy : message.linked.duplicates()) {
+                if (copy.moment().equals(now)) {
+                    MessageEntry duplicate = new MessageEntry(message, copy);
+                    add(duplicate);
+                    message.duplicate = Optional.of(duplicate);
+                }
             }
         }
 

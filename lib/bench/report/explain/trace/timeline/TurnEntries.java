@@ -43,7 +43,7 @@ public final class TurnEntries {
         // A replay may go on after the timeline has ended. Its later turns have no place, so nothing may use them.
         List<Turn> recordedTurns = replay.turns().stream().filter(turn -> !timeline.isCutOff(turn.nanos())).toList();
         this.timeline = timeline;
-        this.places = TurnPlaces.find(timeline, recordedTurns);
+        this.places = new TurnPlaces(timeline, recordedTurns);
 
         // What a node does in a row, at one moment and for one reason, counts as a single turn.
         List<Turn> turns = Turn.mergeConsecutive(Turn.withoutQueueing(recordedTurns), Turn::attribution);

@@ -33,23 +33,15 @@ final class TurnPlaces {
      */
     private record Place(Moment begin, Moment end, int order) {}
 
-    private TurnPlaces(Timeline timeline) {
+    /** Finds the places of these turns, which are in the order of time. */
+    TurnPlaces(Timeline timeline, List<Turn> turns) {
         this.timeline = timeline;
         this.logsByTime =
                 timeline.entries.stream()
                         .filter(Entry.Log.class::isInstance)
                         .map(Entry.Log.class::cast)
                         .collect(Collectors.groupingBy(Entry::nanos));
-    }
 
-    /** Finds the places of these turns, which are in the order of time. */
-    static TurnPlaces find(Timeline timeline, List<Turn> turns) {
-        TurnPlaces turnPlaces = new TurnPlaces(timeline);
-        turnPlaces.placeAll(turns);
-        return turnPlaces;
-    }
-
-    private void placeAll(List<Turn> turns) {
         Map<String, Long> lastEndByNode = new HashMap<>();
         for (Turn turn : turns) {
             Place place = findPlace(turn, lastEndByNode.getOrDefault(turn.node(), 0L));

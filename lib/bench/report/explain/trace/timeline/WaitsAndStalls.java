@@ -26,6 +26,36 @@ record WaitsAndStalls(List<Turn> turns, List<Stall> stallsOfGoroutines, TurnPlac
     private record NodeTask(String node, Task task) {}
 
     /**
+     * The stall of a Java thread.
+     *
+     * @param before    what the thread did up to the stall
+     * @param meanwhile the turns of the node's other threads during the stall
+     * @param after     what the thread did after the stall, until it next waited
+     */
+    private record ThreadStall(Turn before, List<Turn> meanwhile, Turn after) {
+
+        Stall toStall() {
+            return new Stall(before.node(), before.nanos(), after.nanos(), before.task().origin(), stack());
+        }
+
+        /** Returns where the thread was stalled, innermost frame first. */
+        List<Frame> stack() {
+            return before.waitsFor().orElseThrow().stack();
+        }
+
+        /** Whether another thread has executed any of the user's code during the stall. */
+        boolean letsAnotherThreadRun() {
+            return meanwhile.stream().anyMatch(other -> !other.lines().isEmpty());
+        }
+
+        /** Whether the thread changes state, logs a line, or waits for a lock once it continues. */
+        boolean actsAfterwards() {
+            boolean waitsForLock = after.waitsFor().filter(wait -> wait.target() instanceof Wait.Lock).isPresent();
+            return !after.effects().isEmpty() || !after.logged().isEmpty() || waitsForLock;
+        }
+    }
+
+    /**
      * Returns the chosen entries, each with the source lines that its task has executed up to there. The stall of a
      * message's handler gets no lines, because the step of the message has them.
      */
@@ -73,19 +103,61 @@ record WaitsAndStalls(List<Turn> turns, List<Stall> stallsOfGoroutines, TurnPlac
 
     /** Returns the stalls of Java threads that are worth a step, by the turn that each stall ends. */
     private Map<Turn, Stall> threadStalls() {
-        List<ThreadStall> stalls = new ArrayList<>();
-        for (int i = 0; i < turns.size(); i++) {
-            ThreadStall.following(turns, i).ifPresent(stalls::add);
-        }
-
-        boolean isShrunk = stallsOfGoroutines.size() <= MAX_STALLS_OF_SHRUNK_RUN;
         Map<Turn, Stall> chosen = new IdentityHashMap<>();
-        for (ThreadStall stall : stalls) {
-            if ((isShrunk && stall.letsAnotherThreadRun()) || stall.mayCauseRace(dispatchLines)) {
-                chosen.put(stall.before(), stall.toStall());
-            }
+        for (int i = 0; i < turns.size(); i++) {
+            threadStallAfter(i)
+                    .filter(stall -> (isShrunk() && stall.letsAnotherThreadRun()) || mayCauseRace(stall))
+                    .ifPresent(stall -> chosen.put(stall.before, stall.toStall()));
         }
         return chosen;
+    }
+
+    private boolean isShrunk() {
+        return stallsOfGoroutines.size() <= MAX_STALLS_OF_SHRUNK_RUN;
+    }
+
+    /**
+     * Returns the stall that follows the turn with this index. Empty unless the turn ends with a stall in the user's
+     * code, and the thread later continues.
+     */
+    private Optional<ThreadStall> threadStallAfter(int index) {
+        Turn before = turns.get(index);
+        if (!endsWithStallInUserCode(before)) {
+            return Optional.empty();
+        }
+
+        List<Turn> meanwhile = new ArrayList<>();
+        for (Turn next : turns.subList(index + 1, turns.size())) {
+            if (!next.node().equals(before.node())) {
+                continue;
+            }
+            if (next.task().number() == before.task().number()) {
+                // If this turn does not follow a stall, the node has restarted, and another thread has the number.
+                return next.followsStall() ? Optional.of(new ThreadStall(before, meanwhile, next)) : Optional.empty();
+            }
+            meanwhile.add(next);
+        }
+        return Optional.empty();
+    }
+
+    private static boolean endsWithStallInUserCode(Turn turn) {
+        return turn.waitsFor().filter(wait -> wait.isStall() && !wait.stack().isEmpty()).isPresent();
+    }
+
+    /**
+     * Whether another thread has changed what the stalled thread may have read, or has got ahead of what the stalled
+     * thread does next. The dispatch lines rarely use shared data.
+     */
+    private boolean mayCauseRace(ThreadStall stall) {
+        boolean isStalledOutsideDispatch = !dispatchLines.containsAll(stall.stack());
+        boolean othersChangeState = stall.meanwhile.stream().anyMatch(other -> !other.effects().isEmpty());
+        if (othersChangeState) {
+            return stall.actsAfterwards() || isStalledOutsideDispatch;
+        }
+
+        boolean othersRunOutsideDispatch =
+                stall.meanwhile.stream().anyMatch(other -> !dispatchLines.containsAll(other.lines()));
+        return stall.actsAfterwards() && isStalledOutsideDispatch && othersRunOutsideDispatch;
     }
 
     /**
@@ -93,7 +165,6 @@ record WaitsAndStalls(List<Turn> turns, List<Stall> stallsOfGoroutines, TurnPlac
      * taken a turn.
      */
     private List<Stall> goroutineStalls() {
-        boolean isShrunk = stallsOfGoroutines.size() <= MAX_STALLS_OF_SHRUNK_RUN;
         Map<String, NavigableSet<Long>> turnTimesByNode = new HashMap<>();
         for (Turn turn : turns) {
             turnTimesByNode.computeIfAbsent(turn.node(), _ -> new TreeSet<>()).add(turn.nanos());
@@ -105,7 +176,7 @@ record WaitsAndStalls(List<Turn> turns, List<Stall> stallsOfGoroutines, TurnPlac
                 continue;
             }
             Long nextTurnNanos = turnTimesByNode.get(stall.node()).higher(stall.beginNanos());
-            if (isShrunk || (nextTurnNanos != null && nextTurnNanos < stall.endNanos())) {
+            if (isShrunk() || (nextTurnNanos != null && nextTurnNanos < stall.endNanos())) {
                 chosen.add(stall);
             }
         }
