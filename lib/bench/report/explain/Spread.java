@@ -36,7 +36,9 @@ public final class Spread {
         FORGOTTEN,
         /** A carrier has reached the reader. */
         ARRIVED,
-        /** All carriers to the reader were lost. */
+        /** A node has sent the reader several carriers, but all carriers to the reader were lost. */
+        GIVEN_UP,
+        /** All carriers to the reader were lost, and no node has sent more than one. */
         NOT_REPEATED,
         /** The write has gone to other nodes, but nobody has sent it to the reader. */
         SENT_ELSEWHERE,
@@ -239,7 +241,13 @@ public final class Spread {
         if (isInFlight || mayHaveArrived) {
             return Optional.empty();
         }
-        return carriersToReader().findAny().isPresent() ? Optional.of(Progress.NOT_REPEATED) : progressAtOrigin();
+
+        List<String> senders = carriersToReader().map(LinkedMessage::src).toList();
+        if (senders.isEmpty()) {
+            return progressAtOrigin();
+        }
+        boolean hasTriedAgain = Set.copyOf(senders).size() < senders.size();
+        return Optional.of(hasTriedAgain ? Progress.GIVEN_UP : Progress.NOT_REPEATED);
     }
 
     /** Says what the origin has done with a write that nobody has sent to the reader. */

@@ -130,11 +130,20 @@ class SpreadTest {
     }
 
     @Test
+    void oneTryOfEachNodeIsNoRepetition() {
+        deliver("n0", "n1", "{'type':'news','value':1}");
+        lose("n0", "n2", "{'type':'news','value':1}");
+        lose("n1", "n2", "{'type':'news','value':1}");
+
+        assertEquals(Optional.of(Progress.NOT_REPEATED), spreadOf(ELEMENT).progress());
+    }
+
+    @Test
     void aLostValueHasItsFirstAndItsLastAttempt() {
         List<Long> tries = Stream.generate(() -> lose("n0", "n2", "{'type':'news','value':1}")).limit(3).toList();
 
         Spread spread = spreadOf(ELEMENT);
-        assertEquals(Optional.of(Progress.NOT_REPEATED), spread.progress());
+        assertEquals(Optional.of(Progress.GIVEN_UP), spread.progress());
         assertEquals(
                 List.of(tries.getFirst(), tries.getLast()),
                 spread.deliveryAttempts().stream().map(LinkedMessage::id).toList());
