@@ -414,7 +414,7 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             if (suggestions.isEmpty()) {
                 return Page.EMPTY;
             }
-            return Page.builder().gap().line("Next: " + String.join(", and ", suggestions) + ".").build();
+            return Page.builder().gap().line("Tip: " + String.join(", and ", suggestions) + ".").build();
         }
     }
 }
