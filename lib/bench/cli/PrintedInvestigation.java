@@ -2,24 +2,30 @@ package bench.cli;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.term.TerminalStream;
+import bench.base.text.Times;
 import bench.cli.print.Block;
 import bench.cli.print.Block.Extent;
+import bench.cli.print.CostSection;
 import bench.cli.print.CounterexampleSection;
 import bench.cli.print.Page;
 import bench.cli.print.RunSection;
 import bench.cli.print.progress.TestMonitor;
-import bench.cli.print.series.WhyPrinter;
 import bench.course.LevelCommand;
 import bench.course.Progress;
 import bench.course.ProgressFiles;
+import bench.program.ShellWords;
 import bench.report.RunReport;
 import bench.report.StoredRun;
+import bench.report.cost.Profile;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.run.SimVersion;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
+import bench.scenario.SeedText;
 import bench.search.RecordedRun;
+import bench.search.why.NoReturn.Chance;
 import bench.verify.Counterexample;
 import bench.verify.SavedScenario;
 import bench.verify.TestEvent;
@@ -37,9 +43,23 @@ import bench.verify.steps.Investigation;
  */
 public final class PrintedInvestigation {
 
+    /** The chart has a row for 0 %, and this many above it: one for every 20 %. */
+    private static final int ROWS_ABOVE_ZERO = 5;
+
+    /** The characters that one moment of the run takes in the chart. */
+    private static final int COLUMN_WIDTH = 2;
+
+    private static final String START_LABEL = "0 s";
+
+    /** After a valid seed, the output suggests a search of the seeds from 1 to this one. */
+    private static final int LAST_SUGGESTED_SEED = 1000;
+
+    private static final String NO_DECISIVE_STEP = "No single step decides whether a run stays within its limits.";
+
     private final TestService service;
     private final TestPlan plan;
     private final Context context;
+    private final TerminalStream out;
     private final TestSpec spec;
 
     /** For the work that is too short to show its progress. */
@@ -54,6 +74,7 @@ public final class PrintedInvestigation {
         this.service = service;
         this.plan = plan;
         this.context = service.engines().context();
+        this.out = context.out();
         this.spec = plan.spec();
         this.investigation = service.investigate(plan, TestListener.NONE);
     }
@@ -67,14 +88,14 @@ public final class PrintedInvestigation {
     public boolean saveScenario(Optional<Path> folder) throws IOException, InterruptedException {
         RecordedRun run = investigation.recordRun();
         if (run.result().cause().isValid()) {
-            CounterexampleSection.notReproducible("invalid", run.result().cause()).print(context.out());
+            CounterexampleSection.notReproducible("invalid", run.result().cause()).print(out);
             return false;
         }
         SavedScenario saved = interruptibly(run, monitored -> monitored.saveScenario(run, folder));
 
         Explanations findings = saved.counterexample().replay().findings();
         Page errors = Page.builder().problems(findings, Extent.USUAL).build();
-        describeScenario(saved).then(describeFiles(saved, errors)).print(context.out());
+        describeScenario(saved).then(describeFiles(saved, errors)).print(out);
         return !findings.errors().isEmpty();
     }
 
@@ -88,8 +109,11 @@ public final class PrintedInvestigation {
         RecordedRun run = investigation.recordRun();
         int simVersion = SimVersion.ofStored(spec.options());
         if (stored.isPresent() && simVersion != SimVersion.CURRENT && !stored.get().failsLike(run.result())) {
-            WhyPrinter.printSimulatorHasChanged(context.out(), simVersion);
-            Page.builder().problems(stored.get().findings(), Extent.UNABRIDGED).print(context.out());
+            String format =
+                    "The simulator has changed from %d to %d since this run, and the replay no longer gets its "
+                            + "failure.%nThat does not prove a fix. This is the stored explanation:%n%n";
+            out.printf(format, simVersion, SimVersion.CURRENT);
+            Page.builder().problems(stored.get().findings(), Extent.UNABRIDGED).print(out);
             return investigation.finalResult(stored.get().ending().orElseThrow(), Optional.empty());
         }
 
@@ -100,13 +124,19 @@ public final class PrintedInvestigation {
             // No single step exceeds a limit, and a quiet run has no schedule to blame. The run is not stored, so there
             // is no folder for a trace file, and the whole trace is printed.
             RunReport replay = investigation.explainWithoutStoring(run).replay();
-            new RunSection(context, replay).errors(replay.findings(), Extent.UNABRIDGED).print(context.out());
+            new RunSection(context, replay).errors(replay.findings(), Extent.UNABRIDGED).print(out);
         } else if (!cause.isValid()) {
             Investigation.Why why = interruptibly(run, monitored -> monitored.explainWhy(run));
             printWhy(why, /* isStored= */ stored.isPresent());
             storedReport = Optional.of(why.saved().counterexample().replay());
         }
         return investigation.finalResult(cause.ending(), storedReport);
+    }
+
+    /** Prints the stored explanation of a run that was stopped at its limit on messages. */
+    public static void printStoppedRun(TerminalStream out, Explanations findings, Profile profile) {
+        out.println(NO_DECISIVE_STEP);
+        new CostSection(profile).failure(findings).print(out);
     }
 
     /**
@@ -118,28 +148,50 @@ public final class PrintedInvestigation {
     private void printVerdict(RunResult replay) throws IOException {
         boolean testsOnlyElections = spec.options().checksRaft() && replay.operations() == 0;
         if (testsOnlyElections && replay.cause().isValid()) {
-            Consumer<String> printNote = note -> Page.builder().note(note).print(context.out());
+            Consumer<String> printNote = note -> Page.builder().note(note).print(out);
             Progress progress = new ProgressFiles(context.folder(), printNote).read();
             Optional<LevelCommand> level = LevelCommand.forElections(context, spec.options().workload(), progress);
             if (level.isPresent()) {
-                WhyPrinter.printElectionsNotJudged(context.out(), level.get().arguments(spec, List.of()));
+                out.println(
+                        "This run has no clients, and tests only the elections. Only challenge judges the items of "
+                                + "their checklist,\nand explains the first that fails:\n");
+                out.println("    maelstrom " + ShellWords.join(level.get().arguments(spec, List.of())));
                 return;
             }
         }
-        WhyPrinter.printVerdict(context.out(), spec.options(), replay.cause());
+
+        Reason cause = replay.cause();
+        String seed = "Seed " + SeedText.of(spec.options().seed());
+        if (cause.isValid()) {
+            String seeds = "1.." + LAST_SUGGESTED_SEED;
+            String advice = "--seeds " + seeds + " looks for one that is not.";
+            out.println(seed + " is valid: there is nothing to explain. " + advice);
+            return;
+        }
+
+        String subject = spec.options().hasPlan() ? "The scenario" : seed;
+        out.println(subject + " is " + cause);
+        if (cause.isOnlyLimits()) {
+            out.println(NO_DECISIVE_STEP);
+        }
     }
 
     /**
-     * Prints the decisive step, and a trace with all steps, so that it has that one. Without a decisive step, the trace
-     * is abridged as usual, and is left out if the test that stored the run has shown it already.
+     * Prints the decisive step below its chart, and a trace with all steps, so that it has that one. Without a decisive
+     * step, the trace is abridged as usual, and is left out if the test that stored the run has shown it already.
      */
     private void printWhy(Investigation.Why why, boolean isStored) {
         SavedScenario saved = why.saved();
         boolean isNewScenario = !spec.options().hasPlan();
         if (isNewScenario) {
-            describeScenario(saved).print(context.out());
+            describeScenario(saved).print(out);
         }
-        WhyPrinter.printAnswer(context.out(), why.step());
+        if (why.step().isFound()) {
+            printChart(why.step().answer().chances());
+            out.println();
+        }
+        why.step().lines().forEach(out::println);
+        out.println();
 
         Explanations findings = saved.counterexample().replay().findings();
         Page.Builder errors = Page.builder();
@@ -149,7 +201,33 @@ public final class PrintedInvestigation {
         } else if (isNewScenario || !isStored) {
             errors.problems(findings, Extent.USUAL);
         }
-        describeFiles(saved, errors.build()).print(context.out());
+        describeFiles(saved, errors.build()).print(out);
+    }
+
+    /**
+     * Charts the chance of failure over time: how many of the random continuations from each moment fail. Each moment
+     * has one column, however close the moments are in time, so that a quick jump is visible.
+     */
+    private void printChart(List<Chance> chances) {
+        out.println("The chance of failure in random continuations from each moment of the run:\n");
+        for (int row = ROWS_ABOVE_ZERO; row >= 0; row--) {
+            int percent = 100 * row / ROWS_ABOVE_ZERO;
+            StringBuilder line = new StringBuilder("%5d %% |".formatted(percent));
+            for (Chance chance : chances) {
+                line.append(nearestRow(chance) == row ? "●" : " ").append(" ".repeat(COLUMN_WIDTH - 1));
+            }
+            out.println(line.toString().stripTrailing());
+        }
+
+        int axisWidth = COLUMN_WIDTH * chances.size();
+        String endLabel = Times.seconds(chances.getLast().nanos());
+        int gap = Math.max(1, axisWidth - START_LABEL.length() - endLabel.length());
+        out.println("        +" + "-".repeat(axisWidth));
+        out.println("         " + START_LABEL + " ".repeat(gap) + endLabel);
+    }
+
+    private static long nearestRow(Chance chance) {
+        return Math.round((double) ROWS_ABOVE_ZERO * chance.failures() / chance.futures());
     }
 
     /** Returns how much the run has shrunk, its scenario, and the caveats and notes of its replay. */

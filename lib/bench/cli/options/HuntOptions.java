@@ -147,10 +147,6 @@ public final class HuntOptions {
         return keepGoing;
     }
 
-    public boolean hasSeedsOrScenario() {
-        return seeds != null || scenario != null;
-    }
-
     /** The stdout of a shard is JSON, so nothing else may be printed there. */
     public boolean isShard() {
         return shard != null && seeds != null;

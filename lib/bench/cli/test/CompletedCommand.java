@@ -18,7 +18,7 @@ import bench.verify.plan.TestPlan;
 
 /**
  * A {@code test}, {@code challenge} or {@code why} command whose input has been completed with its defaults. Its
- * methods are the steps that {@link TestDispatcher} and {@link WhyRunner} have in common.
+ * methods are the steps that {@link TestDispatcher} and {@link WhyCommand} have in common.
  */
 final class CompletedCommand {
 

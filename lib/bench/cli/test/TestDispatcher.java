@@ -5,12 +5,14 @@ import static bench.base.UsageException.require;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
-import bench.cli.PrintedTest;
+import bench.base.term.TerminalStream;
+import bench.cli.PrintedInvestigation;
 import bench.cli.course.Levels;
 import bench.cli.options.HuntOptions;
 import bench.cli.print.Page;
 import bench.cli.print.PagePrinter;
 import bench.cli.print.ResultPage;
+import bench.cli.print.progress.TestMonitor;
 import bench.cli.print.progress.UpdatePrinter;
 import bench.cli.watch.FinishedTest;
 import bench.cli.watch.RerunSession;
@@ -24,6 +26,7 @@ import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
+import bench.verify.TestState;
 import bench.verify.plan.TestPlan;
 
 /**
@@ -93,14 +96,43 @@ final class TestDispatcher {
     }
 
     /**
-     * Runs and prints one test, and returns the exit status.
+     * Runs one test, and returns the exit status. It prints the test's progress, its verdict, and for a failure the
+     * trace or the shrunk scenario.
      *
      * @param preface text that is printed once the node is built
      */
     private int runSingleTest(TestSpec spec, String preface) throws IOException, InterruptedException {
-        PrintedTest test = new PrintedTest(service, spec, invocation());
-        TestResult result = test.run(preface, beforeShrinking -> publish(spec, beforeShrinking));
-        return result.ending().status();
+        ResultPage.Invocation invocation = invocation();
+        TestState test;
+        try (TestMonitor monitor = TestMonitor.onConsole(context, preface)) {
+            test = service.runToEnd(spec, monitor);
+        }
+
+        ResultPage page = ResultPage.of(context, test, invocation);
+        page.summary().print(context.out());
+        publish(spec, test.result()); // before shrinking, because the user may not wait for that to end
+        if (spec.asksForShrink() && !test.result().isValid()) {
+            shrinkAndPrint(test, page.explanation().unabridged());
+        } else {
+            page.explanation().then(page.commands()).print(context.out());
+        }
+        page.nextStep().print(context.out());
+        return test.result().ending().status();
+    }
+
+    /** Shrinks the failing run, and prints the errors of the shrunk run, or else those of the whole run. */
+    private void shrinkAndPrint(TestState test, Page errorsOfWholeRun) throws IOException, InterruptedException {
+        TerminalStream out = context.out();
+        TestResult result = test.result();
+        if (result.exceedsOnlyLimits()) {
+            errorsOfWholeRun.print(out); // only the whole run has a profile that explains its cost
+        }
+
+        TestPlan failingPlan = test.plan().withOptions(result.run().orElseThrow().test());
+        boolean shrunkRunFails = new PrintedInvestigation(service, failingPlan).saveScenario(result.store());
+        if (!shrunkRunFails && !result.exceedsOnlyLimits()) {
+            errorsOfWholeRun.print(out);
+        }
     }
 
     /** Runs the test again on every save, until the user quits. Returns the exit status of the last test. */

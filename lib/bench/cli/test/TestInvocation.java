@@ -9,7 +9,6 @@ import bench.cli.Subcommand;
 import bench.cli.options.Validation;
 import bench.cli.test.InputCompleter.Purpose;
 import bench.program.ShellWords;
-import bench.report.StoredRun;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
@@ -17,7 +16,7 @@ import bench.verify.UserFacingError;
 
 /**
  * The entry point of one {@code test}, {@code challenge} or {@code why} command. It checks and completes the options,
- * and hands them to a {@link TestDispatcher} or a {@link WhyRunner}. An error still reaches the result files.
+ * and hands them to a {@link TestDispatcher} or a {@link WhyCommand}. An error still reaches the result files.
  */
 final class TestInvocation {
 
@@ -88,17 +87,7 @@ final class TestInvocation {
         return new TestDispatcher(completeWithDefaults(Purpose.TEST), service, grading).run();
     }
 
-    /**
-     * Runs the command {@code why}, and returns its exit status.
-     *
-     * @param stored the run that the options come from; empty if the user has typed them
-     */
-    int explain(Optional<StoredRun> stored) throws IOException, InterruptedException {
-        Purpose purpose = stored.isPresent() ? Purpose.WHY_OF_STORED_RUN : Purpose.WHY;
-        return new WhyRunner(completeWithDefaults(purpose), service).run(stored);
-    }
-
-    private CompletedCommand completeWithDefaults(Purpose purpose) throws IOException {
+    CompletedCommand completeWithDefaults(Purpose purpose) throws IOException {
         InputCompleter.Completed completed = new InputCompleter(input, validation, purpose).complete();
         input.flags.output.checkResultFiles(); // a scenario or a test line may have named further files
         return new CompletedCommand(cli, validation, name(), completed);

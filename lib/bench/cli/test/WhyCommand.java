@@ -1,13 +1,17 @@
 package bench.cli.test;
 
+import static bench.base.UsageException.require;
+
 import module java.base;
 import bench.base.UsageException;
 import bench.base.io.LenientText;
 import bench.base.shell.Arguments;
 import bench.check.Status;
+import bench.cli.PrintedInvestigation;
 import bench.cli.Subcommand;
+import bench.cli.options.HuntOptions;
 import bench.cli.print.Page;
-import bench.cli.print.series.WhyPrinter;
+import bench.cli.test.InputCompleter.Purpose;
 import bench.course.LevelHeader;
 import bench.program.ShellWords;
 import bench.report.StoredRun;
@@ -18,6 +22,10 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.LimitStop;
 import bench.run.storage.Store.StoredCommand;
+import bench.verify.TestResult;
+import bench.verify.TestService;
+import bench.verify.TestSpec;
+import bench.verify.plan.TestPlan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -51,7 +59,7 @@ public final class WhyCommand extends Subcommand {
         Optional<Profile> profile = ProfileFile.read(failed.folder());
         boolean wasStoppedAtLimit = LimitStop.inResults(failed.readableResults()).isPresent();
         if (wasStoppedAtLimit && profile.isPresent()) {
-            WhyPrinter.printStoppedRun(context().out(), failed.findings(), profile.get());
+            PrintedInvestigation.printStoppedRun(context().out(), failed.findings(), profile.get());
             return Status.INVALID.status();
         }
 
@@ -68,7 +76,51 @@ public final class WhyCommand extends Subcommand {
         TestOptions defaults = stored.isPresent() ? DEFAULTS_OF_STORED_RUNS : TestOptions.DEFAULTS;
         TestInput input = new TestInput(testFlags, bin, arguments, defaults, LevelHeader.NONE, testFlags.args);
         TestInvocation invocation = new TestInvocation(this, input);
-        return invocation.reportingErrors(invocation::name, () -> invocation.explain(stored));
+        Purpose purpose = stored.isPresent() ? Purpose.WHY_OF_STORED_RUN : Purpose.WHY;
+        return invocation.reportingErrors(invocation::name,
+                () -> investigate(invocation.completeWithDefaults(purpose), stored));
+    }
+
+    /**
+     * Explains the run that the options name, or the first of several that fails, and returns the exit status.
+     *
+     * @param stored the run that the options come from; empty if the user has typed them
+     */
+    private int investigate(CompletedCommand command, Optional<StoredRun> stored)
+            throws IOException, InterruptedException {
+        HuntOptions search = command.input.flags.search;
+        Optional<String> simOnly = Optional.of("why");
+        require(!command.input.flags.watch, "--watch cannot be combined with why");
+        TestService service = new TestService(cli.engines);
+        TestSpec test = command.buildSpec(simOnly).askingForShrink();
+        TestPlan series = service.prepareSeries(test);
+        boolean hasSeeds = search.seeds().isPresent();
+        TestPlan plan = hasSeeds ? series : service.planOfRun(series, test.options());
+        if (command.needsRestartForDebugger(plan)) {
+            require(cli.engines.sim().isDebuggable(plan.request()), "why --debug needs in-process nodes: "
+                    + "other programs are debugged in real time, with maelstrom test --debug");
+            return command.restartForDebugger("why", plan);
+        }
+
+        command.printNotes();
+        require(search.exhaustive().isEmpty(),
+                "why explains one run: use test --exhaustive to find a failing run and save its scenario");
+        command.printFallbacks(plan);
+
+        TestResult result;
+        if (hasSeeds) {
+            SeedSweep runs = command.manyRuns(plan).seedSweep();
+            SeedSweep.SweepResult sweep = runs.runSeeds();
+            if (sweep.firstFailurePlan().isEmpty()) {
+                return Status.VALID.status();
+            }
+            result = new PrintedInvestigation(service, sweep.firstFailurePlan().get()).explainWhy(Optional.empty());
+            runs.reprintRepeatCommand(sweep);
+        } else {
+            result = new PrintedInvestigation(service, plan).explainWhy(stored);
+        }
+        command.input.flags.output.publish(context(), result);
+        return result.ending().status();
     }
 
     /** Returns the run that failed last in a store, and prints which run that is. */

@@ -117,8 +117,8 @@ public record JUnitFile(OutputFile file) {
 
     /**
      * Stores the whole trace of a long failure, and returns a line that names its file; otherwise returns "". The
-     * explanation may mention steps that the console leaves out. The console's printer stores the trace, too, but only
-     * after the XML file is written.
+     * explanation may mention steps that the console leaves out. A test whose result is not printed, as in a
+     * scorecard, has no such file yet.
      */
     private static String storeTraceIfAbridged(TestResult test) {
         List<Explanation> errors = test.findings().errors();
