@@ -6,7 +6,7 @@
  * <p>A <i>fallback</i> is a finding that says that the nodes run in a weaker or slower way than the bench prefers. A
  * <i>notice</i> is a page that is printed while the test still runs, such as a fallback.
  *
- * <p>The subpackages have the status line and the notices ({@code progress}), the tables of a profile ({@code table}),
- * the results of many runs ({@code series}), and the files for other programs ({@code file}).
+ * <p>The subpackages have the status line and the notices ({@code progress}), the results of many runs ({@code
+ * series}), and the files for other programs ({@code file}).
  */
 package bench.cli.print;
