@@ -4,13 +4,16 @@ import module java.base;
 import bench.base.UsageException;
 import bench.base.io.Resource;
 import bench.base.os.Capability;
+import bench.base.text.LineWrapper;
 import bench.base.text.Misspelling;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;
 import bench.course.Catalogue;
 import bench.course.WorkloadPage;
+import bench.engine.EngineKind;
 import bench.history.FaultType;
 import bench.net.Service;
+import bench.net.nemesis.Faults;
 import bench.workload.Workloads;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -24,6 +27,14 @@ public final class HelpCommand extends Subcommand {
 
     private static final List<String> PAGES =
             List.of("terms", "helper", "protocol", "services", "faults", "journal", "scenario", "raft");
+
+    private static final int PAGE_COLUMNS = 100;
+
+    /** The column in which the description of a topic or a fault begins, to the right of its name. */
+    private static final int DESCRIPTION_COLUMN = 14;
+
+    /** Indents a fault's name by two spaces, and pads it up to the description. */
+    private static final String FAULT_NAME_FORMAT = "  %-" + (DESCRIPTION_COLUMN - 2) + "s";
 
     @Parameters(arity = "0..1", paramLabel = "TOPIC", completionCandidates = Topics.class,
             description = "A command (test), a workload (broadcast), a level (3d), terms, helper, protocol, "
@@ -44,13 +55,14 @@ public final class HelpCommand extends Subcommand {
         Map<String, CommandLine> commands = root.getSubcommands();
         if (topic == null) {
             root.usage(out);
-            out.print(Resource.text("bench/cli/help/topics.txt").replace("{workloads}",
-                    String.join(", ", Workloads.names()).replace(" txn-list", "\n              txn-list")));
+            String topics = Resource.text("bench/cli/help/topics.txt")
+                    .replace("{workloads}", String.join(", ", Workloads.names()));
+            out.println(LineWrapper.wrap(topics, DESCRIPTION_COLUMN, PAGE_COLUMNS));
         } else if (commands.containsKey(topic)) {
             commands.get(topic).usage(out);
             Capability.refusalOfCommand(topic).ifPresent(out::println);
         } else if (Set.of("faults", "nemesis").contains(topic) || FaultType.NAMES.contains(topic)) {
-            out.print(FaultsPage.text());
+            out.print(faultsPage());
         } else if (PAGES.contains(topic)) {
             out.print(Resource.text("bench/cli/help/" + topic + ".txt"));
         } else if (WorkloadPage.of(topic).isPresent()) {
@@ -61,6 +73,29 @@ public final class HelpCommand extends Subcommand {
             explainLevel(commands.keySet());
         }
         return ExitCode.OK;
+    }
+
+    /**
+     * Returns the text of {@code maelstrom help faults}. Its numbers and engines come from the code that injects the
+     * faults, so they cannot go out of date.
+     */
+    private static String faultsPage() {
+        String faults = FaultType.OF_NEMESIS.stream().map(HelpCommand::describe).collect(Collectors.joining("\n"));
+        long recoverySeconds = TimeUnit.NANOSECONDS.toSeconds(Faults.RECOVERY_NANOS);
+        return Resource.text("bench/cli/help/faults.txt")
+                .replace("{faults}", faults)
+                .replace("{recovery}", Long.toString(recoverySeconds));
+    }
+
+    /** Returns the lines for one fault: its name, its description, and the engines that can inject it. */
+    private static String describe(FaultType fault) {
+        String engines =
+                List.of(EngineKind.values()).reversed().stream()
+                        .filter(engine -> engine.injects(fault))
+                        .map(EngineKind::toString)
+                        .collect(Collectors.joining(", "));
+        String entry = FAULT_NAME_FORMAT.formatted(fault) + Faults.describe(fault) + " (" + engines + ")";
+        return LineWrapper.wrap(entry, DESCRIPTION_COLUMN, PAGE_COLUMNS);
     }
 
     private static void print(PrintStream out, WorkloadPage page) {
