@@ -1,10 +1,17 @@
 package bench.cli.compare;
 
 import module java.base;
+import bench.base.Version;
+import bench.base.io.LenientText;
 import bench.base.text.Nouns;
 import bench.base.text.Table;
 import bench.base.text.Table.Column;
 import bench.run.result.Figures;
+import bench.search.seeds.Tally;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Collects the results of {@code maelstrom compare}, and prints them as a Markdown table. Each row is a {@link
@@ -29,8 +36,13 @@ public final class ComparisonTable {
                     Column.text("median ms"),
                     Column.text("max ms"));
 
-    private final Optional<ComparisonFile> file;
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private final Optional<Path> file;
     private final List<Comparison> comparisons = new ArrayList<>();
+
+    /** Whether the file's last line lacks its line break, which must then be written before the next comparison. */
+    private boolean lacksFinalNewline;
 
     /**
      * Creates a table with the comparisons that the file already has.
@@ -38,8 +50,34 @@ public final class ComparisonTable {
      * @param file need not exist yet. Without a file, comparisons are only kept in memory
      */
     public ComparisonTable(Optional<Path> file) throws IOException {
-        this.file = file.isPresent() ? Optional.of(ComparisonFile.open(file.get())) : Optional.empty();
-        this.file.ifPresent(opened -> comparisons.addAll(opened.earlierComparisons()));
+        this.file = file;
+        if (file.isPresent() && Files.exists(file.get())) {
+            read(file.get());
+        }
+    }
+
+    private void read(Path path) throws IOException {
+        String text = LenientText.decodeUtf8(path, Files.readAllBytes(path));
+        List<String> lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            if (!lines.get(i).isBlank()) {
+                comparisons.add(parse(lines.get(i), path, i + 1));
+            }
+        }
+        lacksFinalNewline = !text.isEmpty() && !text.endsWith("\n");
+    }
+
+    private static Comparison parse(String line, Path path, int lineNumber) {
+        try {
+            JsonNode json = JSON.readTree(LenientText.plain(line));
+            Version.check(path, json.path(Version.FIELD).asLong(0));
+            if (json.has("node") && json.has("judge")) { // any other object would be bound to nulls
+                return JSON.treeToValue(json, Comparison.class);
+            }
+        } catch (JacksonException e) {
+            // Reported below, in the same words as valid JSON of another kind.
+        }
+        throw new LenientText.Unreadable(path, lineNumber, "it is not a comparison: " + Tally.shown(line));
     }
 
     public List<Comparison> all() {
@@ -56,7 +94,11 @@ public final class ComparisonTable {
     public void add(Comparison comparison) throws IOException {
         comparisons.add(comparison);
         if (file.isPresent()) {
-            file.get().append(comparison);
+            ObjectNode json = JSON.valueToTree(comparison);
+            json.put(Version.FIELD, Version.FILES);
+            String text = (lacksFinalNewline ? "\n" : "") + json + "\n";
+            Files.writeString(file.get(), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            lacksFinalNewline = false;
         }
     }
 

@@ -47,14 +47,14 @@ public final class InitCommand extends Subcommand {
         checkLanguage();
         checkFolder();
 
-        WorkshopFolder workshop = new WorkshopFolder(context(), folder, language);
+        int keptFiles;
         try {
-            workshop.writeMissingFiles();
+            keptFiles = new WorkshopFolder(context(), folder, language).writeMissingFiles();
         } catch (IOException e) {
             throw new IOException(context().shown(folder) + " cannot be written: " + Store.reason(e), e);
         }
 
-        printHowToBegin(workshop.keptFileCount());
+        printHowToBegin(keptFiles);
         return ExitCode.OK;
     }
 

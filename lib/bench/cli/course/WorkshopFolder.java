@@ -2,11 +2,15 @@ package bench.cli.course;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.AtomicFile;
+import bench.base.io.FileTree;
 import bench.base.io.Resource;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.course.WorkloadPage;
 import bench.history.format.Json;
+import bench.testkit.ReportOnFailure;
+import org.junit.jupiter.api.extension.Extension;
 
 /**
  * Fills the folder of a workshop participant, for {@code maelstrom init}. The folder gets a starter (the skeleton of a
@@ -34,13 +38,16 @@ public final class WorkshopFolder {
     /** The language of the starters, as a file extension such as {@code py}. */
     private final String extension;
 
-    private final MissingFileWriter files;
+    private int keptFileCount;
+
+    private interface FileCreator {
+        void create(Path file) throws IOException;
+    }
 
     WorkshopFolder(Context context, Path folder, String extension) {
         this.context = context;
         this.folder = folder.toAbsolutePath();
         this.extension = extension;
-        this.files = new MissingFileWriter(this.folder);
     }
 
     /** Whether {@code maelstrom init} has created this folder. */
@@ -48,13 +55,8 @@ public final class WorkshopFolder {
         return Files.exists(folder.resolve(MARKER));
     }
 
-    /** Returns how many files {@link #writeMissingFiles} has left alone because they already existed. */
-    int keptFileCount() {
-        return files.keptFileCount();
-    }
-
-    /** Creates the folder if necessary, and writes the files that it lacks. */
-    void writeMissingFiles() throws IOException {
+    /** Creates the folder if necessary, and writes the files that it lacks. Returns how many files existed already. */
+    int writeMissingFiles() throws IOException {
         Files.createDirectories(folder);
         addStarters();
         addStatements();
@@ -64,9 +66,10 @@ public final class WorkshopFolder {
             addJavaFiles();
             readme += "\n" + template("readme_java.md.txt");
         }
-        files.addText("README.md", readme);
-        files.addText(".gitignore", "store/\n.ide/\n.idea/\n.vscode/\n");
-        files.addText(MARKER, "This file marks a folder that maelstrom init has made.\n");
+        addText("README.md", readme);
+        addText(".gitignore", "store/\n.ide/\n.idea/\n.vscode/\n");
+        addText(MARKER, "This file marks a folder that maelstrom init has made.\n");
+        return keptFileCount;
     }
 
     /** Adds one starter for each script. Several challenges share a script, as all those on broadcast do. */
@@ -79,7 +82,7 @@ public final class WorkshopFolder {
             if (isNewScript) {
                 WorkloadPage page = WorkloadPage.of(challenge.workload()).orElseThrow();
                 String name = challenge.script().replace(".java", "." + extension);
-                files.addIfMissing(name, file -> new NewCommand.Starter(file, page, helper).write(header));
+                addIfMissing(name, file -> new NewCommand.Starter(file, page, helper).write(header));
             }
         }
     }
@@ -87,21 +90,57 @@ public final class WorkshopFolder {
     private void addStatements() throws IOException {
         for (Catalogue.Challenge challenge : Catalogue.levels()) {
             Lesson lesson = Lesson.of(challenge.level());
-            files.addText("levels/" + lesson.level() + ".txt", lesson.heading() + "\n\n" + lesson.statement() + "\n");
+            addText("levels/" + lesson.level() + ".txt", lesson.heading() + "\n\n" + lesson.statement() + "\n");
         }
     }
 
     private void addJavaFiles() throws IOException {
-        files.addCopy(HELPER, context.home().resolve(HELPER));
-        files.addText("tests/BroadcastTest.java", template("BroadcastTest.java.txt"));
+        addIfMissing(HELPER, file -> AtomicFile.write(file, Files.readAllBytes(context.home().resolve(HELPER))));
+        addText("tests/BroadcastTest.java", template("BroadcastTest.java.txt"));
 
-        files.addText(".vscode/settings.json", vsCodeSettings());
-        files.addText(".editorconfig", template("editorconfig.txt"));
-        files.addText(".idea/modules.xml", template("idea_modules.xml"));
-        files.addText(".idea/workshop.iml", template("idea_workshop.xml"));
+        addText(".vscode/settings.json", vsCodeSettings());
+        addText(".editorconfig", template("editorconfig.txt"));
+        addText(".idea/modules.xml", template("idea_modules.xml"));
+        addText(".idea/workshop.iml", template("idea_workshop.xml"));
 
-        IdeJars.copyBench(context, folder);
-        files.addIfMissing(".ide/jars/report-on-failure.jar", IdeJars::writeJUnitSettings);
+        copyBenchForIdes();
+        addIfMissing(".ide/jars/report-on-failure.jar", WorkshopFolder::writeJUnitSettings);
+    }
+
+    /**
+     * Copies the bench and its libraries into the folder, and replaces copies from earlier versions. The IDEs cannot
+     * use the originals, because the cache deletes a build of the bench when a newer build replaces it.
+     */
+    private void copyBenchForIdes() throws IOException {
+        Path build = context.installation().build().orElseThrow();
+        Path target = Files.createDirectories(folder.resolve(".ide/jars"));
+
+        List<Path> jars = new ArrayList<>();
+        jars.add(build.resolve("bench.jar"));
+        // The compiled helper is left out, because the folder has its source.
+        jars.addAll(FileTree.children(build.resolve("lib")).filter(jar -> !jar.endsWith("helper.jar")).toList());
+
+        for (Path jar : jars) {
+            Path copy = target.resolve(jar.getFileName());
+            // Files.mismatch returns -1 if both files have the same content.
+            boolean isMissingOrStale = Files.notExists(copy) || Files.mismatch(jar, copy) >= 0;
+            if (isMissingOrStale) {
+                AtomicFile.write(copy, Files.readAllBytes(jar));
+            }
+        }
+    }
+
+    /**
+     * Writes a jar that registers {@link ReportOnFailure} with JUnit. With this jar on the class path, any JUnit
+     * launcher adds the trace and the report to a failing test.
+     */
+    private static void writeJUnitSettings(Path jar) throws IOException {
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry("junit-platform.properties"));
+            out.write("junit.jupiter.extensions.autodetection.enabled=true\n".getBytes(StandardCharsets.UTF_8));
+            out.putNextEntry(new ZipEntry("META-INF/services/" + Extension.class.getName()));
+            out.write(ReportOnFailure.class.getName().getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     /** Returns settings that point VS Code to the JDK on which the bench runs. */
@@ -113,5 +152,20 @@ public final class WorkshopFolder {
 
     private static String template(String name) {
         return Resource.text(TEMPLATES + name);
+    }
+
+    private void addText(String name, String text) throws IOException {
+        addIfMissing(name, file -> AtomicFile.create(file, text));
+    }
+
+    /** Creates a file, but leaves alone one that exists, because the user may have edited it. */
+    private void addIfMissing(String name, FileCreator creator) throws IOException {
+        Path file = folder.resolve(name);
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            keptFileCount++;
+        } else {
+            Files.createDirectories(file.getParent());
+            creator.create(file);
+        }
     }
 }
