@@ -172,11 +172,6 @@ public record Context(
         return new Context(folder, environment, in, out, err, installation, processors, limits, listener);
     }
 
-    /** Returns a copy whose stdout is this stream. */
-    public Context withStdout(TerminalStream stream) {
-        return new Context(folder, environment, in, stream, err, installation, processors, limits, activities);
-    }
-
     /** Returns a copy whose stdout and stderr are both this stream. */
     public Context withStdoutAndStderr(TerminalStream stream) {
         return new Context(folder, environment, in, stream, stream, installation, processors, limits, activities);

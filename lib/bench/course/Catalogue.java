@@ -67,6 +67,16 @@ public final class Catalogue {
             return LEVELS.indexOf(this) <= LEVELS.indexOf(named(LAST_OF_FLY_IO).orElseThrow());
         }
 
+        /** Returns the level after this one, or empty at the end of the course. */
+        public Optional<Challenge> next() {
+            return LEVELS.stream().dropWhile(other -> !other.equals(this)).skip(1).findFirst();
+        }
+
+        /** Returns the name of a learner's file without its extension, such as {@code broadcast} or {@code lin_kv}. */
+        public String baseName() {
+            return isFlyIos() ? script().replace(".java", "") : workload().replace('-', '_');
+        }
+
         public String workload() {
             return arguments().value("-w").orElseThrow();
         }

@@ -76,7 +76,7 @@ public final class Levels {
             lines.add(sign(pass) + " " + describe(pass));
         }
         lines.add("\n" + lesson.statement());
-        String script = challenge.isFlyIos() ? challenge.script() : challenge.workload().replace('-', '_') + ".java";
+        String script = challenge.baseName() + ".java";
         lines.add("\nThe official test: maelstrom test " + String.join(" ",
                 new Arguments(challenge.options()).options()));
         if (WorkshopFolder.isMarked(here)) {
@@ -97,10 +97,9 @@ public final class Levels {
             return;
         }
         String warnings = result.findings().warning();
-        List<Catalogue.Challenge> levels = Catalogue.levels();
         String warning = warnings.isEmpty() ? "" : ", with a warning: " + Printable.text(warnings);
         context.out().println("Level " + level + " is passed" + warning + (warning.endsWith("?") ? " " : ". ")
-                + levels.stream().dropWhile(each -> !each.level().equals(level)).skip(1).findFirst()
+                + Catalogue.require(level).next()
                         .map(next -> (level.equals(Catalogue.LAST_OF_FLY_IO) ? "It was fly.io's last one. " : "")
                                 + "Next: maelstrom challenge " + next.level()).orElse("It was the last one."));
     }

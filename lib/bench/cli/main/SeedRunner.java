@@ -20,8 +20,7 @@ import bench.verify.plan.TestPlan;
 /** Simulates the seeds that a worker process receives, and keeps their program loaded from one job to the next. */
 final class SeedRunner {
 
-    private final Context processContext;
-    private final JobContexts jobContexts;
+    private final Supplier<Context> jobContexts;
 
     /** Null until the first job. All seeds use this one build, even if the source is edited meanwhile. */
     private LoadedProgram program;
@@ -29,8 +28,7 @@ final class SeedRunner {
     /** A program that has been built, and the {@link Player} that simulates its runs. */
     private record LoadedProgram(TestService service, TestPlan plan, Player player) {}
 
-    SeedRunner(Context processContext, JobContexts jobContexts) {
-        this.processContext = processContext;
+    SeedRunner(Supplier<Context> jobContexts) {
         this.jobContexts = jobContexts;
     }
 
@@ -61,7 +59,8 @@ final class SeedRunner {
 
     /** Builds the program of a series for the simulator. */
     private LoadedProgram load(SeedJob job, TestOptions options) throws IOException, InterruptedException {
-        TestService service = new TestService(jobContexts.newContext());
+        Context context = jobContexts.get();
+        TestService service = new TestService(context);
         TestSpec spec =
                 TestSpec.of(job.program().bin(), options)
                         .withArgs(job.program().args())
@@ -72,7 +71,7 @@ final class SeedRunner {
         Player player = sim.player(plan.request());
 
         // Nodes that are separate processes take turns with this worker, which is fastest on a single processor.
-        String workerNumber = processContext.environment().get(SeedPool.WORKER_NUMBER);
+        String workerNumber = context.environment().get(SeedPool.WORKER_NUMBER);
         if (workerNumber != null && !sim.runsInProcess(plan.request())) {
             CpuAffinity.pinToOneProcessor(Integer.parseInt(workerNumber));
         }

@@ -1,13 +1,16 @@
 package bench.cli.main;
 
 import module java.base;
+import bench.base.ActivityListener;
 import bench.base.Context;
 import bench.base.os.BackgroundTask;
 import bench.base.os.ShutdownHook;
+import bench.base.term.TerminalStream;
 import bench.check.Status;
-import bench.cli.watch.ReferenceJob;
+import bench.cli.print.progress.ActivityPrinter;
 import bench.cli.watch.WarmUp;
 import bench.cli.watch.WatchJob;
+import bench.course.ReferenceRun;
 import bench.node.jvm.AbandonedThreads;
 import bench.program.BuildMemo;
 import bench.search.pool.HeapTrimmer;
@@ -16,6 +19,7 @@ import bench.search.pool.WorkerMessage;
 import bench.search.pool.WorkerMessage.Done;
 import bench.search.pool.WorkerMessage.Failed;
 import bench.search.pool.WorkerMessage.Job;
+import bench.search.pool.WorkerMessage.Output;
 import bench.search.pool.WorkerMessage.Ready;
 import bench.search.pool.WorkerMessage.Spoiled;
 import bench.verify.BatchTest;
@@ -43,7 +47,6 @@ public final class WorkerServer {
     /** The context with the real stdin and stdout, which carry the protocol. Each job gets a context of its own. */
     private final Context processContext;
 
-    private final JobContexts jobContexts;
     private final SeedRunner seedRunner;
     private final WarmUp warmUp;
     private final HeapTrimmer heapTrimmer = new HeapTrimmer();
@@ -56,8 +59,7 @@ public final class WorkerServer {
 
     public WorkerServer(Context processContext) {
         this.processContext = processContext;
-        this.jobContexts = new JobContexts(processContext, this::send);
-        this.seedRunner = new SeedRunner(processContext, jobContexts);
+        this.seedRunner = new SeedRunner(this::newJobContext);
         this.warmUp = new WarmUp(processContext);
     }
 
@@ -148,12 +150,45 @@ public final class WorkerServer {
         return switch (job) {
             case WatchJob test -> {
                 warmUp.chooseLevelFor(test.spec());
-                yield test.run(jobContexts.newContext(), this::send).toJson();
+                yield test.run(newJobContext(), this::send).toJson();
             }
-            case ReferenceJob reference -> reference.run(jobContexts.newContext());
-            case BatchTest test -> test.run(jobContexts.newContext(), BuildMemo.NONE, () -> {}).toJson();
+            case ReferenceRun reference -> reference.run(newJobContext().with(ActivityListener.NONE)).toJson();
+            case BatchTest test -> test.run(newJobContext(), BuildMemo.NONE, () -> {}).toJson();
             case SeedJob seed -> seedRunner.run(seed);
             default -> throw new IllegalArgumentException("unknown job: " + job);
+        };
+    }
+
+    /**
+     * Returns a context for one job. A job cannot use the process's real streams, so it has no stdin, and its stdout
+     * and stderr go to the parent as messages. Its output is not formatted for a terminal.
+     */
+    private Context newJobContext() {
+        OutputStream stdout = forwardingStream(/* isStderr= */ false);
+        TerminalStream out = TerminalStream.of(stdout, /* isTerminal= */ false, processContext.environment());
+        TerminalStream err = out.redirectedTo(forwardingStream(/* isStderr= */ true));
+        return new Context(
+                processContext.folder(),
+                processContext.environment(),
+                InputStream.nullInputStream(),
+                out,
+                err,
+                processContext.installation(),
+                processContext.processors(),
+                processContext.limits(),
+                new ActivityPrinter(err));
+    }
+
+    /** Returns a stream that collects bytes, and sends them to the parent as one message when it is flushed. */
+    private OutputStream forwardingStream(boolean isStderr) {
+        return new ByteArrayOutputStream() {
+            @Override
+            public synchronized void flush() {
+                if (size() > 0) {
+                    send(new Output(toByteArray(), isStderr));
+                    reset();
+                }
+            }
         };
     }
 

@@ -23,9 +23,6 @@ import bench.verify.TestResult;
  */
 public record Prefetch(Builder builder, RealMaelstrom upstream) {
 
-    /** The seed of the run that checks this machine. It is fixed, so that every machine makes the same run. */
-    private static final long CHECK_SEED = 1;
-
     /**
      * Prepares the project's scripts, Go's standard library, the project's tests and upstream Maelstrom, as far as this
      * system supports them. Prints each step.
@@ -62,7 +59,7 @@ public record Prefetch(Builder builder, RealMaelstrom upstream) {
         Catalogue.Challenge firstLevel = Catalogue.levels().getFirst();
         print("testing " + firstLevel.script());
 
-        TestResult result = ReferenceRun.run(context(), Solution.of(firstLevel.level()), CHECK_SEED);
+        TestResult result = new ReferenceRun(Solution.of(firstLevel.level())).run(context());
         if (result.isValid()) {
             print("This machine is ready, and needs no network from now on.");
         } else {

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.term.TerminalStream;
+import bench.base.text.Printable;
 import bench.check.Status;
 import bench.cli.course.HintPrinter;
 import bench.cli.course.Levels;
@@ -19,6 +20,7 @@ import bench.course.Progress;
 import bench.course.ProgressFiles;
 import bench.course.RunRetention;
 import bench.engine.RunFlag;
+import bench.run.log.HelperLine;
 import bench.run.storage.Store;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
@@ -50,6 +52,12 @@ final class CourseSession implements WatchLoop.Session {
             d        how our solution differs from that of the previous level
             f        the full solution, at 3e, 5c and 6c
             """;
+
+    /** The most logs to print. With more logs on one screen, each would get too few lines. */
+    private static final int MAX_LOGS = 5;
+
+    /** About one screen. These lines are divided evenly among the logs. */
+    private static final int MAX_LOG_LINES = 30;
 
     private final Context context;
     private final Set<RunFlag> flags;
@@ -300,14 +308,42 @@ final class CourseSession implements WatchLoop.Session {
 
     private void showNodeLogs() {
         state.warningOnOutdatedResult().ifPresent(out::println);
-        List<String> nodes = state.exercise.challenge().test().settings().nodes();
         Optional<Path> run = state.lastResult().flatMap(TestResult::store);
         if (run.isPresent()) {
-            view.show(page -> new NodeLogPrinter(context.withStdout(page)).print(run.get(), nodes));
+            view.show(page -> printNodeLogs(page, run.get()));
         } else {
             out.println("There is no run yet.");
         }
         view.prompt();
+    }
+
+    /** Prints the first lines of those logs of a stored run that are not empty. */
+    private void printNodeLogs(TerminalStream page, Path run) {
+        List<String> nodes = state.exercise.challenge().test().settings().nodes();
+        List<Path> logs =
+                nodes.stream()
+                        .map(node -> Store.nodeLog(run, node))
+                        .filter(log -> log.toFile().length() > 0)
+                        .limit(MAX_LOGS)
+                        .toList();
+        if (logs.isEmpty()) {
+            page.println("The nodes printed nothing in the last run.");
+            return;
+        }
+
+        int linesPerLog = MAX_LOG_LINES / logs.size();
+        for (Path log : logs) {
+            printFirstLines(page, log, linesPerLog);
+        }
+    }
+
+    private void printFirstLines(TerminalStream page, Path log, int count) {
+        page.println(page.dim("The first lines of " + context.shown(log)));
+        try (Stream<String> lines = Files.lines(log)) {
+            lines.limit(count).forEach(line -> page.println("  " + Printable.brief(HelperLine.stripTags(line))));
+        } catch (IOException | UncheckedIOException e) {
+            page.println("  It cannot be read: " + e.getMessage());
+        }
     }
 
     private void showLevelMenu() {
@@ -318,7 +354,7 @@ final class CourseSession implements WatchLoop.Session {
 
     private void enterNextLevel() {
         if (state.passOfLevel().isPresent()) {
-            state.exercise.nextLevel().ifPresentOrElse(this::enterLevel, () -> out.println(SavePage.LAST_LEVEL));
+            state.exercise.challenge().next().ifPresentOrElse(this::enterLevel, () -> out.println(SavePage.LAST_LEVEL));
         } else {
             String level = state.exercise.level();
             out.println("Pass level " + level + " first. Press h for a hint, or l to choose another level.");

@@ -35,7 +35,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
                 extensionOfExistingFile(context, challenge)
                         .or(() -> extensionOfAnyLevel(context))
                         .orElse(EXTENSIONS.getFirst());
-        return new Exercise(context, challenge, baseName(challenge) + extension);
+        return new Exercise(context, challenge, challenge.baseName() + extension);
     }
 
     /**
@@ -59,15 +59,9 @@ record Exercise(Context context, Challenge challenge, String fileName) {
     }
 
     private static Optional<String> extensionOfExistingFile(Context context, Challenge challenge) {
-        String baseName = baseName(challenge);
         return EXTENSIONS.stream()
-                .filter(extension -> Files.isRegularFile(context.resolve(baseName + extension)))
+                .filter(extension -> Files.isRegularFile(context.resolve(challenge.baseName() + extension)))
                 .findFirst();
-    }
-
-    /** Returns the name of a level's file without its extension, such as {@code broadcast} or {@code lin_kv}. */
-    private static String baseName(Challenge challenge) {
-        return challenge.isFlyIos() ? challenge.script().replace(".java", "") : challenge.workload().replace('-', '_');
     }
 
     /** Returns the level's number, such as {@code 3b}. */
@@ -88,11 +82,6 @@ record Exercise(Context context, Challenge challenge, String fileName) {
         }
     }
 
-    /** Returns the level after this one, or empty at the end of the course. */
-    Optional<Challenge> nextLevel() {
-        return Catalogue.levels().stream().dropWhile(level -> !level.equals(challenge)).skip(1).findFirst();
-    }
-
     /**
      * Whether to show how many bytes the nodes exchange. That is done at the first level that has a limit on messages
      * or latency, and at all later levels.
@@ -107,7 +96,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
         return Catalogue.levels().stream()
                 .map(level -> Exercise.of(context, level))
                 .filter(other -> !programFiles.contains(other.file()))
-                .filter(other -> !baseName(other.challenge).equals(baseName(challenge)))
+                .filter(other -> !other.challenge.baseName().equals(challenge.baseName()))
                 .toList();
     }
 

@@ -97,7 +97,7 @@ record SavePage(CourseState state, Medium medium) {
             if (state.exercise.level().equals(Catalogue.LAST_OF_FLY_IO)) {
                 page.line("It was fly.io's last one.");
             }
-            Optional<String> next = state.exercise.nextLevel().map(Challenge::level);
+            Optional<String> next = state.exercise.challenge().next().map(Challenge::level);
             page.line(
                     next.isEmpty()
                             ? LAST_LEVEL

@@ -4,6 +4,8 @@ import module java.base;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
+import bench.base.text.Table;
+import bench.base.text.Table.Column;
 import bench.course.Progress;
 import bench.course.Solution;
 import bench.program.BuildException;
@@ -24,8 +26,8 @@ final class SolutionViewer {
         DIFF
     }
 
-    /** A row of the comparison: the name of a metric, the learner's value, and ours. */
-    private static final String ROW_FORMAT = "%-32s %8s %8s%n";
+    /** The width of the two columns with the learner's metrics and ours. */
+    private static final int METRIC_WIDTH = 7;
 
     /**
      * Matches the comment lines that say how to build and test a script: the shebang, JBang directives such as
@@ -127,17 +129,23 @@ final class SolutionViewer {
             return;
         }
 
-        out.printf(ROW_FORMAT, "Official run of level " + ours.test(), "yours", "ours");
-        out.printf(ROW_FORMAT, "engine", yours.engine(), ours.engine());
-        printRow("server messages per operation", yours.msgsPerOp(), ours.figures().msgsPerOp());
-        printRow("median latency (ms)", yours.medianMillis(), ours.figures().medianMillis());
-        printRow("largest latency (ms)", yours.maxMillis(), ours.figures().maxMillis());
+        List<Column> columns =
+                List.of(
+                        Column.text("Official run of level " + ours.test()),
+                        Column.number("yours").withMinWidth(METRIC_WIDTH),
+                        Column.number("ours").withMinWidth(METRIC_WIDTH));
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("engine", yours.engine(), ours.engine()));
+        addRow(rows, "server messages per operation", yours.msgsPerOp(), ours.figures().msgsPerOp());
+        addRow(rows, "median latency (ms)", yours.medianMillis(), ours.figures().medianMillis());
+        addRow(rows, "largest latency (ms)", yours.maxMillis(), ours.figures().maxMillis());
+        new Table(columns, rows).lines().forEach(out::println);
     }
 
-    /** Prints one row, unless a value is null because the workload does not have that metric. */
-    private void printRow(String metric, Double yours, Double ours) {
+    /** Adds one row, unless a value is null because the workload does not have that metric. */
+    private static void addRow(List<List<String>> rows, String metric, Double yours, Double ours) {
         if (yours != null && ours != null) {
-            out.printf(ROW_FORMAT, metric, Figures.digits(yours), Figures.digits(ours));
+            rows.add(List.of(metric, Figures.digits(yours), Figures.digits(ours)));
         }
     }
 

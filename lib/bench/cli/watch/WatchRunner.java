@@ -1,11 +1,13 @@
 package bench.cli.watch;
 
 import module java.base;
+import bench.base.ActivityListener;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
 import bench.base.term.TerminalStream;
 import bench.cli.print.ResultPage;
 import bench.cli.print.progress.TestUpdate;
+import bench.course.ReferenceRun;
 import bench.course.Solution;
 import bench.search.pool.Worker;
 import bench.search.pool.WorkerMessage;
@@ -51,8 +53,11 @@ public final class WatchRunner implements AutoCloseable {
 
     /** Runs one of this project's solutions, and returns its result. */
     TestResult measureSolution(Solution solution) throws IOException, InterruptedException {
-        ReferenceJob job = new ReferenceJob(solution);
-        return TestResult.fromJson(context.isDebugged() ? job.run(context) : worker.run(job, Worker.NO_TIMEOUT));
+        ReferenceRun job = new ReferenceRun(solution);
+        if (context.isDebugged()) {
+            return job.run(context.with(ActivityListener.NONE));
+        }
+        return TestResult.fromJson(worker.run(job, Worker.NO_TIMEOUT));
     }
 
     @Override

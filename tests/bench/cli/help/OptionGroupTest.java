@@ -28,7 +28,8 @@ class OptionGroupTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Context context =
                 Contexts.of(Shell.in(folder), out, out, 1, Context.NodeLimits.DEFAULT)
-                        .withStdout(TerminalStream.of(out, false, Map.of()).withWindowSize(new Tty.Size(24, columns)));
+                        .withStdoutAndStderr(
+                                TerminalStream.of(out, false, Map.of()).withWindowSize(new Tty.Size(24, columns)));
         assertEquals(0, Bench.run(context, null, command, option), out::toString);
         return out.toString(StandardCharsets.UTF_8);
     }
