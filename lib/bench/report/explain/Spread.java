@@ -1,6 +1,7 @@
 package bench.report.explain;
 
 import module java.base;
+import bench.base.Lazy;
 import bench.check.KeyAccess;
 import bench.check.MissedWrite;
 import bench.history.Op;
@@ -67,13 +68,16 @@ public final class Spread {
     /** Whether the origin has sent a server anything but a reply, between the write and the miss. */
     private final boolean hasOriginSentSince;
 
-    /** The carriers in the order of sending, including those from and to clients. */
-    private final Set<LinkedMessage> carriers = new LinkedHashSet<>();
+    /** Finding these takes a pass over the journal, and most findings of a run never need them. */
+    private final Supplier<Carriers> carriers;
 
-    /** The messages between servers that may have the write in a form that is not certain. */
-    private final Set<LinkedMessage> possibleCarriers = new LinkedHashSet<>();
+    /**
+     * @param certain  the carriers in the order of sending, including those from and to clients
+     * @param possible the messages between servers that may have the write in a form that is not certain
+     */
+    private record Carriers(Set<LinkedMessage> certain, Set<LinkedMessage> possible) {}
 
-    /** Follows a write. This takes one pass over the journal, which must show the write's operation. */
+    /** Follows a write, whose operation the journal must show. */
     public Spread(MissedWrite write, Run run) {
         this.invocation = run.history.invocationOf(write.operation());
         this.access = write.access();
@@ -86,7 +90,7 @@ public final class Spread {
                 };
         this.missedNanos = write.reader() instanceof MissedWrite.Read(Op read) ? read.time() : Long.MAX_VALUE;
         this.hasOriginSentSince = run.index.messages().stream().anyMatch(this::isLaterRequestOfOrigin);
-        findCarriers(run);
+        this.carriers = new Lazy<>(() -> findCarriers(run));
     }
 
     private boolean isLaterRequestOfOrigin(LinkedMessage message) {
@@ -96,7 +100,8 @@ public final class Spread {
 
     // ---- which messages have the write ----
 
-    private void findCarriers(Run run) {
+    private Carriers findCarriers(Run run) {
+        Carriers found = new Carriers(new LinkedHashSet<>(), new LinkedHashSet<>());
         Map<Long, Presence> presenceByHash = new HashMap<>(); // gossip repeats long bodies, which are slow to parse
         run.index.forEachBody(
                 message -> message.nanos() >= invocation.time() && message.header().hasPayload(),
@@ -106,11 +111,12 @@ public final class Spread {
                     boolean isWriteItself =
                             message.isClientRequest() && message.operation().equals(Optional.of(invocation));
                     if (presence == Presence.CERTAIN || isWriteItself) {
-                        carriers.add(message);
+                        found.certain.add(message);
                     } else if (presence == Presence.POSSIBLE && message.isBetweenServers()) {
-                        possibleCarriers.add(message);
+                        found.possible.add(message);
                     }
                 });
+        return found;
     }
 
     private Presence presenceIn(String body, Run run) {
@@ -178,16 +184,16 @@ public final class Spread {
     }
 
     public boolean isCarriedBy(LinkedMessage message) {
-        return carriers.contains(message);
+        return carriers.get().certain.contains(message);
     }
 
     public boolean mayBeCarriedBy(LinkedMessage message) {
-        return carriers.contains(message) || possibleCarriers.contains(message);
+        return isCarriedBy(message) || carriers.get().possible.contains(message);
     }
 
     /** Whether a node may have sent the write in a form that is not certain. Nobody may then say that it has not. */
     public boolean mayHaveOtherCarriersFrom(String node) {
-        return possibleCarriers.stream().anyMatch(message -> message.src().equals(node));
+        return carriers.get().possible.stream().anyMatch(message -> message.src().equals(node));
     }
 
     // ---- how far it got ----
@@ -237,7 +243,8 @@ public final class Spread {
 
         boolean isInFlight = carriersToReader().anyMatch(carrier -> !isInTime(carrier.loss()));
         boolean mayHaveArrived =
-                possibleCarriers.stream().anyMatch(message -> isToReader(message) && isInTime(message.arrival()));
+                carriers.get().possible.stream()
+                        .anyMatch(message -> isToReader(message) && isInTime(message.arrival()));
         if (isInFlight || mayHaveArrived) {
             return Optional.empty();
         }
@@ -277,7 +284,7 @@ public final class Spread {
     }
 
     private Stream<LinkedMessage> carriersInTime() {
-        return carriers.stream().filter(carrier -> carrier.nanos() <= missedNanos);
+        return carriers.get().certain.stream().filter(carrier -> carrier.nanos() <= missedNanos);
     }
 
     private Stream<LinkedMessage> carriersToReader() {
