@@ -1,6 +1,7 @@
 package bench.report.explain;
 
 import module java.base;
+import bench.base.Lazy;
 import bench.check.MissedWrite;
 import bench.check.Requirement;
 import bench.check.Status;
@@ -32,10 +33,11 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
         Violation firstLatencyLimit =
                 reported.stream().filter(ViolationFindings::isLatencyLimit).findFirst().orElse(null);
 
+        Supplier<Map<LinkedMessage, String>> polls = new Lazy<>(this::readPollRequests);
         List<Finding> findings = new ArrayList<>();
         for (Violation violation : reported) {
             boolean isFirstLatencyLimit = violation == firstLatencyLimit;
-            findings.add(toFinding(violation, isFirstLatencyLimit));
+            findings.add(toFinding(violation, proofOf(violation, polls), isFirstLatencyLimit));
         }
         return findings;
     }
@@ -45,8 +47,7 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
         return violation.anomaly().equals(Judge.LIMITS) && !violation.values().contains(Judge.MSGS_PER_OP);
     }
 
-    private Finding toFinding(Violation violation, boolean isFirstLatencyLimit) {
-        List<Op> proof = proofOf(violation);
+    private Finding toFinding(Violation violation, List<Op> proof, boolean isFirstLatencyLimit) {
         List<String> nodes = proof.stream().map(run::nodeOf).filter(Objects::nonNull).distinct().toList();
 
         boolean endsWithError = !proof.isEmpty() && proof.getLast().error() != null;
@@ -128,12 +129,20 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
     }
 
     /** Returns the operations that prove a violation. For a missed Kafka message, this adds the poll that missed it. */
-    private List<Op> proofOf(Violation violation) {
+    private List<Op> proofOf(Violation violation, Supplier<Map<LinkedMessage, String>> polls) {
         List<Op> proof = new ArrayList<>(violation.operations());
         if (MISSED_MESSAGE_ANOMALIES.contains(violation.anomaly()) && proof.getFirst().isOk()) {
-            pollThatMissed(proof.getFirst()).ifPresent(proof::add);
+            pollThatMissed(proof.getFirst(), polls.get()).ifPresent(proof::add);
         }
         return proof;
+    }
+
+    /** Returns the bodies of the clients' polls. This takes a pass over the journal, which all violations share. */
+    private Map<LinkedMessage, String> readPollRequests() {
+        return run.index.bodies(
+                run.index.messages().stream()
+                        .filter(message -> message.isClientRequest() && message.type().equals("poll"))
+                        .toList());
     }
 
     /**
@@ -143,16 +152,14 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
      *
      * @param send the completion of the operation that sent the message
      */
-    private Optional<Op> pollThatMissed(Op send) {
+    private Optional<Op> pollThatMissed(Op send, Map<LinkedMessage, String> pollRequests) {
         Map.Entry<String, Long> sent = OpRecords.of(send).maxOffsets().entrySet().iterator().next();
         Set<Op> coveringPolls = new HashSet<>();
-        run.index.forEachBody(
-                message -> message.isClientRequest() && message.type().equals("poll"),
-                (request, body) -> {
-                    if (Json.tree(body).path("offsets").path(sent.getKey()).asLong(Long.MAX_VALUE) <= sent.getValue()) {
-                        request.operation().ifPresent(coveringPolls::add);
-                    }
-                });
+        pollRequests.forEach((request, body) -> {
+            if (Json.tree(body).path("offsets").path(sent.getKey()).asLong(Long.MAX_VALUE) <= sent.getValue()) {
+                request.operation().ifPresent(coveringPolls::add);
+            }
+        });
 
         List<Op> laterPolls =
                 run.history
