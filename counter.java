@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Challenge 4, Counter: exact sums from a stale store
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES lib/Maelstrom.java
 
 // Challenge 4, Grow-only counter, on Maelstrom's seq-kv, whose reads may be stale. Guide: lib/docs/guide/counter.md

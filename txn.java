@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Challenge 6, Transactions: always available, even during a partition
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES lib/Maelstrom.java
 
 import com.fasterxml.jackson.annotation.JsonFormat; // Jackson 3 has kept the old package of its annotations

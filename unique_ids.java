@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Challenge 2, Unique IDs: no node asks another
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES lib/Maelstrom.java
 
 // Challenge 2, Unique IDs: no id is given twice, even during a partition. Guide: lib/docs/guide/unique-ids.md

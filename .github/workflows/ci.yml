@@ -22,6 +22,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: command -v shellcheck || brew install shellcheck
       - uses: mamba-org/setup-micromamba@v2
         if: matrix.part == 'newest-go'

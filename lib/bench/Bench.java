@@ -1,13 +1,13 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
-//DEPS info.picocli:picocli:4.7.7
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
+//DEPS tools.jackson.core:jackson-databind:3.3.1
+//DEPS info.picocli:picocli:4.7.7
 //DEPS org.fressian:fressian:0.6.8
 //DEPS io.github.java-diff-utils:java-diff-utils:4.18
-//DEPS org.jline:jline-terminal-ffm:4.6.0
-//DEPS org.webjars.npm:d3:7.9.0@fatjar
+//DEPS org.jline:jline-terminal-ffm:4.7.1
+//DEPS org.webjars.npm:d3:7.9.2@fatjar
 //DEPS org.webjars.npm:uplot:1.6.30
 //COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1
 //SOURCES ../Maelstrom.java

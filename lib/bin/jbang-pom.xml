@@ -13,7 +13,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
-        <version>3.3.2</version>
+        <version>3.5.0</version>
         <dependencies>
           <dependency>
             <groupId>dev.jbang</groupId>

@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Registers (levels 7a and 7b): one node decides, and the others ask it
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../Maelstrom.java
 
 // maelstrom test --bin lib/examples/leader.java

@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Challenge 4 with a bug: a counter that passes only some runs
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../Maelstrom.java
 
 // maelstrom test --bin lib/examples/lucky_counter.java

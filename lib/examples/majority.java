@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Registers (levels 7c and 7d): a majority of the nodes decides, and remembers it on disk
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../Maelstrom.java CasPaxos.java Registers.java
 
 import tools.jackson.core.JacksonException;

@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Registers (level 7c) with a bug: a read without its second round
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../Maelstrom.java Registers.java Rounds.java VersionedCopies.java
 
 // maelstrom test --bin lib/examples/no_write_back.java

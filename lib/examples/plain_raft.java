@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Registers (levels 7c and 7d): Raft, as in figure 2 of its paper
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../Maelstrom.java
 
 import tools.jackson.core.JacksonException;

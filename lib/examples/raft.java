@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Raft: a key-value store that behaves like one machine as long as a majority of its nodes can talk
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../Maelstrom.java Registers.java Log.java Leases.java Detours.java
 
 // maelstrom test --bin lib/examples/raft.java

@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Challenge 3, Broadcast, with the fewest messages: a star whose leaves wait for the hub
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../Maelstrom.java ../Replica.java ../Rhythm.java
 
 // The same as ../../broadcast.java, with fewer messages. Read that page first.

@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Challenge 5, Kafka, with the fewest messages: logs without a leader
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../Maelstrom.java ../Replica.java
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;

@@ -10,7 +10,7 @@
 static final Pattern RUNS = Pattern.compile("(\\d+) randomized runs");
 static final String SCRIPT = """
         //JAVA 25+
-        //DEPS tools.jackson.core:jackson-databind:3.2.4
+        //DEPS tools.jackson.core:jackson-databind:3.3.1
         //SOURCES %s/lib/Maelstrom.java
         record Topology() {}
         record TopologyOk() {}

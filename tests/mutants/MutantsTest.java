@@ -1,4 +1,4 @@
-//DEPS org.pitest:pitest-entry:1.30.2
+//DEPS org.pitest:pitest-entry:1.31.0
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

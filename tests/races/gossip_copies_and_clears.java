@@ -1,5 +1,5 @@
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES Server.java
 // level: 3b
 // A value that arrives between the copy and the clearing is never sent. No message tells when that moment is.

@@ -1,5 +1,5 @@
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES Server.java
 // level: 5a
 // The constructor of the superclass adds an entry to its log before the entry has its message.

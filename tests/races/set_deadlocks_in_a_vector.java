@@ -1,5 +1,5 @@
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES Server.java
 // level: 3a
 // A read takes the node's monitor inside that of the Vector, and a write takes them in the other order.

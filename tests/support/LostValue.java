@@ -4,7 +4,7 @@ import module java.base;
 final class LostValue {
     private static final String SCRIPT =
             """
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Topology() {} record TopologyOk() {}
             record Broadcast(long message) {} record BroadcastOk() {}

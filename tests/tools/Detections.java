@@ -1,4 +1,4 @@
-//DEPS org.pitest:pitest-command-line:1.30.2
+//DEPS org.pitest:pitest-command-line:1.31.0
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
 import bench.course.Catalogue;

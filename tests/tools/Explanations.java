@@ -1,4 +1,4 @@
-//DEPS org.pitest:pitest-command-line:1.30.2
+//DEPS org.pitest:pitest-command-line:1.31.0
 //DEPS org.pitest:pitest-junit5-plugin:1.2.3
 //RUNTIME_OPTIONS -XX:+UseSerialGC -XX:TieredStopAtLevel=1
 

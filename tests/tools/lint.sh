@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../.."
 # shellcheck source=SCRIPTDIR/newer-files.sh
 . tests/tools/newer-files.sh
 
-checkstyle=com.puppycrawl.tools:checkstyle:14.4.0
+checkstyle=com.puppycrawl.tools:checkstyle:14.6.0
 
 command -v shellcheck >/dev/null || {
   echo "lint: install shellcheck" >&2

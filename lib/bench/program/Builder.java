@@ -36,7 +36,7 @@ public final class Builder {
     private static final Pattern FORMATTED_DIRECTIVE =
             Pattern.compile("// +(SOURCES(?= .*\\.java)|DEPS(?= +\\S+:\\S+:)).*");
     private static final String NEW_SYNTAX = "import module java.base"; // every file of the helper begins with it
-    private static final String JACKSON = "tools.jackson.core:jackson-databind:3.2.4";
+    private static final String JACKSON = "tools.jackson.core:jackson-databind:3.3.1";
 
     private final Context context;
     private final Cache cache;

@@ -1,9 +1,9 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Registers (level 7c) on MicroRaft 0.7, which has two bugs
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
+//DEPS org.slf4j:slf4j-simple:2.0.20
 //DEPS io.microraft:microraft:0.7
-//DEPS org.slf4j:slf4j-simple:1.7.36
 //JAVA_OPTIONS -Dorg.slf4j.simpleLogger.showThreadName=false -Dorg.slf4j.simpleLogger.showLogName=false
 //SOURCES ../../Maelstrom.java
 //SOURCES EventLoopExecutor.java JsonTransport.java KvNode.java KvStore.java Messages.java Peer.java

@@ -26,7 +26,7 @@ class ResultsForScriptsTest {
     /** An echo node. Its first placeholder is the helper, and the second is the text of a reply. */
     private static final String ECHO =
             """
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Echo(String echo) {}
             record EchoOk(String echo) {}

@@ -207,7 +207,7 @@ class FallbackTest {
                 folder.resolve("own.java"),
                 """
                 //JAVA 25+
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES %s
                 %s
                 record Echo(Object echo) {}

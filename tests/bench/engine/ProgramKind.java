@@ -57,7 +57,7 @@ enum ProgramKind {
             case GUAVA ->
                     Files.writeString(
                             file,
-                            "//DEPS com.google.guava:guava:33.4.0-jre\n"
+                            "//DEPS com.google.guava:guava:33.8.0-jre\n"
                                     + script("on_helper.java")
                                             .replace("List.of(", "com.google.common.collect.ImmutableList.copyOf("));
             case SCRIPT -> Files.writeString(file, script("ordinary.java"));

@@ -271,7 +271,7 @@ class SourceLinesTest {
                 Files.writeString(
                         folder.resolve("waits.java"),
                         """
-                        //DEPS tools.jackson.core:jackson-databind:3.2.4
+                        //DEPS tools.jackson.core:jackson-databind:3.3.1
                         //SOURCES %s
                         record Echo(Object echo) {}
                         void main() {
@@ -503,7 +503,7 @@ require("node:readline").createInterface(process.stdin).on("line", (line) => {
                 Files.writeString(
                         folder.resolve("late.java"),
                         """
-                        //DEPS tools.jackson.core:jackson-databind:3.2.4
+                        //DEPS tools.jackson.core:jackson-databind:3.3.1
                         //SOURCES %s
                         record Echo(Object echo) {}
                         record EchoOk(Object echo) {}

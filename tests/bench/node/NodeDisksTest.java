@@ -74,7 +74,7 @@ class NodeDisksTest {
         Files.writeString(folder.resolve("starter.py"), STARTER_IN_PYTHON);
         Files.writeString(
                 folder.resolve("node.java"),
-                "//DEPS tools.jackson.core:jackson-databind:3.2.4\n"
+                "//DEPS tools.jackson.core:jackson-databind:3.3.1\n"
                         + "//SOURCES "
                         + Shell.home()
                         + "/lib/Maelstrom.java\n"

@@ -25,7 +25,7 @@ class SkippedSyncsTest {
         Files.writeString(
                 folder.resolve("node.java"),
                 """
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES %s/lib/Maelstrom.java
                 import static java.nio.file.StandardOpenOption.*;
                 record Echo(Object echo) {}

@@ -36,7 +36,7 @@ class FindingsTest {
         Files.writeString(
                 folder.resolve("node.java"),
                 """
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES %s
                 record Echo(Object echo) {}
                 record EchoOk(Object echo) {}

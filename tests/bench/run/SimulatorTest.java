@@ -460,7 +460,7 @@ class SimulatorTest {
     @Test
     void aScriptThatEndsTheBenchByReflectionHasNotPassed() throws Exception {
         Path file = Files.writeString(folder.resolve("script.java"), """
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES %s
                 void main() throws Exception { Maelstrom.serve(node -> exit()); }
                 void exit() {

@@ -13,7 +13,7 @@ class SameRepliesTest {
     /** Each node has a counter of its own. It takes three seconds to answer {@code nap}. */
     private static final String NODE =
             """
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
 
             record Add() {}

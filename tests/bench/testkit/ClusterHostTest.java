@@ -16,7 +16,7 @@ class ClusterHostTest {
     private static final String STARTS_A_CHILD =
             """
             //JAVA 25+
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             import tools.jackson.databind.json.JsonMapper;
 
             void main() throws Exception {

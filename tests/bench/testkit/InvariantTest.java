@@ -86,7 +86,7 @@ class InvariantTest {
                 folder.resolve("late.java"),
                 """
                 //JAVA 25+
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES Maelstrom.java
                 record Add(int millis) {}
                 record AddOk() {}

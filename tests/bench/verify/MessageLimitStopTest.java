@@ -24,7 +24,7 @@ class MessageLimitStopTest {
     private static final String SCRIPT =
             """
             //JAVA 25+
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Topology() {}
             record TopologyOk() {}

@@ -1,6 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../../../lib/Maelstrom.java
 
 // A naive solution of 3c: a node forwards each new value to every peer, and repeats it until the peer acknowledges it.

@@ -1,5 +1,5 @@
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../../../lib/Maelstrom.java HubState.java
 
 // The algorithm of hub_with_threads.java, on the helper.

@@ -1,5 +1,5 @@
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../../../lib/Maelstrom.java
 
 // A broadcast or counter node that gossips all its values twice a second. A counter's delta is a value's last digit.

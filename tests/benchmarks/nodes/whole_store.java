@@ -1,6 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //SOURCES ../../../lib/Maelstrom.java
 
 // A naive solution of 6b: a node sends all its registers to every peer, ten times a second. The last writer wins.

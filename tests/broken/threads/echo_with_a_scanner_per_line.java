@@ -1,5 +1,5 @@
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.2.4
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 // level: 1
 //
 // The bug: each request is read with a new Scanner. If two lines arrive together, the second stays in the old Scanner.

@@ -50,7 +50,7 @@ node.withLock(1, () -> kv.write("sum", kv.readOr("sum", 0L) + add.delta()))  | 1
         Files.writeString(
                 folder.resolve("my_counter.java"),
                 """
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES lib/Maelstrom.java
                 %s
                 void main() {

@@ -20,7 +20,7 @@ class LongFailureTest {
     private static final String FORGETFUL =
             """
             //JAVA 25+
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Topology() {}
             record TopologyOk() {}

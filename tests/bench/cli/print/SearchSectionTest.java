@@ -49,7 +49,7 @@ class SearchSectionTest {
                         folder.resolve("wasteful.java"),
                         """
                         //JAVA 25+
-                        //DEPS tools.jackson.core:jackson-databind:3.2.4
+                        //DEPS tools.jackson.core:jackson-databind:3.3.1
                         //SOURCES %s/lib/Maelstrom.java
                         //SOURCES %<s/tests/broken/Messages.java
                         void main() {

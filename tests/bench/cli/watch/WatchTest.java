@@ -17,7 +17,7 @@ class WatchTest {
 
     private static final String READY = "q quit";
     private static final String RIGHT = """
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES lib/Maelstrom.java
             //SOURCES Shout.java
             // test: -w echo --node-count 1 --time-limit 5

@@ -72,7 +72,7 @@ class ParityCheckTest {
                 folder.resolve("node.java"),
                 """
                 //JAVA 25+
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 void main() throws Exception { %s serve(); }
                 Object answer(Object echo) throws Exception { %s return echo; }
                 final boolean shared = !"app".equals(getClass().getClassLoader().getName());

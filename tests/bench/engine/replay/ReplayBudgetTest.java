@@ -15,7 +15,7 @@ class ReplayBudgetTest {
     /** A statement runs before each reply. The reply to the text "last" is wrong. */
     private static final String SCRIPT =
             """
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Echo(Object echo) {} record EchoOk(Object echo) {}
             final List<Integer> numbers = new ArrayList<>(Collections.nCopies(1_000, 0));

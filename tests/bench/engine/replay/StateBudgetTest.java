@@ -15,7 +15,7 @@ class StateBudgetTest {
     /** Its 900th reply is wrong. */
     private static final String SCRIPT =
             """
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Echo(Object echo) {} record EchoOk(Object echo) {}
             final Map<Integer, Object> texts = new HashMap<>();
@@ -43,7 +43,7 @@ class StateBudgetTest {
     /** Keeps each value in a file of its own, which it does not sync. */
     private static final String FILE_FOR_EACH_VALUE =
             """
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Topology() {} record TopologyOk() {} record Read() {} record ReadOk(Set<Long> messages) {}
             record Broadcast(long message) {} record BroadcastOk() {}

@@ -429,7 +429,7 @@ class JvmProbeTest {
     /** Log4j looks up the name of the machine, which the empty hosts file answers. */
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"2.23.1", "2.24.3"})
+    @CsvSource({"2.23.1", "2.26.1"})
     void log4jRunsInOneJvm(String version) throws IOException, InterruptedException {
         build("");
         List<Path> jars =

@@ -27,7 +27,7 @@ class InJvmEligibilityTest {
                 """
                 //JAVA 25+
                 //PREVIEW
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES %s
                 //JAVA_OPTIONS --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseParallelGC -Xmx200m
                 import java.lang.management.ManagementFactory;

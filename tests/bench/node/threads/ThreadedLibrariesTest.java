@@ -31,9 +31,9 @@ class ThreadedLibrariesTest {
                         new TestProject(Shell.home())
                                 .libraries(
                                         "echo.java",
-                                        "--deps=com.fasterxml.jackson.core:jackson-databind:2.22.3",
-                                        "--deps=com.google.code.gson:gson:2.13.2",
-                                        "--deps=com.google.guava:guava:33.4.0-jre",
+                                        "--deps=com.fasterxml.jackson.core:jackson-databind:2.23.1",
+                                        "--deps=com.google.code.gson:gson:2.15.0",
+                                        "--deps=com.google.guava:guava:33.8.0-jre",
                                         "--deps=org.slf4j:slf4j-simple:2.0.17",
                                         "--deps=ch.qos.logback:logback-classic:1.5.18"));
         withSimpleLogger = program.without("logback");

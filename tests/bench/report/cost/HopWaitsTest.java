@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HopWaitsTest {
     private static final String SCRIPT =
             """
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Topology() {}
             record TopologyOk() {}

@@ -17,7 +17,7 @@ class ProfileTest {
     /** A broadcast node without its gossip. The placeholders are the helper's path and a test's handlers. */
     private static final String NODE =
             """
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
 
             record Topology() {}

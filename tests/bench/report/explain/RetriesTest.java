@@ -13,7 +13,7 @@ class RetriesTest {
     private static final String NODE =
             """
             //JAVA 25+
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Echo(Object echo) {}
             void main(String[] args) {

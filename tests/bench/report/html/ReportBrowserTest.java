@@ -165,7 +165,7 @@ class ReportBrowserTest {
     void stepsMoveTheDiagramTheSourceAndTheFieldsTogether(@TempDir Path work) throws IOException {
         String markup = "</script><img src=x>";
         Files.writeString(work.resolve("node.java"), """
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES %s
                 record Generate() {}
                 record GenerateOk(String id) {}

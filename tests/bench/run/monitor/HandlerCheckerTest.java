@@ -138,7 +138,7 @@ class HandlerCheckerTest {
                 folder.resolve("sum.java"),
                 """
                 //JAVA 25+
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES %s
                 record Add(long delta) {}
                 record AddOk() {}

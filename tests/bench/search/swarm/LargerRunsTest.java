@@ -155,7 +155,7 @@ class LargerRunsTest {
         Files.writeString(
                 folder.resolve("costly.java"),
                 """
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES Maelstrom.java
                 record Add(long element) {}
                 record AddOk() {}

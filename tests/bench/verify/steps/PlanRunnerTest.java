@@ -84,7 +84,7 @@ class PlanRunnerTest {
                 folder.resolve("moody.java"),
                 """
                 //JAVA 25+
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES %s/lib/Maelstrom.java
                 //SOURCES %<s/tests/broken/Messages.java
                 void main() {
@@ -154,7 +154,7 @@ class PlanRunnerTest {
                 folder.resolve("node.java"),
                 """
                 //JAVA 25+
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES %s/lib/Maelstrom.java
                 record Write(long key, long value) {}
                 record WriteOk() {}

@@ -410,7 +410,7 @@ class AdviceTest {
 
     private Path script(String code) throws IOException {
         Path helper = Shell.home().resolve("lib/Maelstrom.java");
-        String header = "//DEPS tools.jackson.core:jackson-databind:3.2.4\n//SOURCES " + helper + "\n";
+        String header = "//DEPS tools.jackson.core:jackson-databind:3.3.1\n//SOURCES " + helper + "\n";
         return Files.writeString(folder.resolve("attempt.java"), header + code);
     }
 

@@ -18,7 +18,7 @@ class RefusedCommitTest {
     /** It has one log, and returns one message for each poll. It refuses a commit under a condition. */
     private static final String NODE =
             """
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Send(long msg) {}
             record SendOk(long offset) {}

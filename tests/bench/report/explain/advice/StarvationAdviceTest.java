@@ -20,7 +20,7 @@ class StarvationAdviceTest {
     private static final String OPTION = "--allow-starvation";
     private static final String NODE =
             """
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Generate() {}
             record GenerateOk(String id) {}

@@ -17,7 +17,7 @@ class WaitingHandlerTest {
     private static final String SCRIPT =
             """
             //JAVA 25+
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Topology() {}
             record TopologyOk() {}

@@ -18,7 +18,7 @@ class MissedWriteTest {
     private static final String NODE =
             """
             //JAVA 25+
-            //DEPS tools.jackson.core:jackson-databind:3.2.4
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
             //SOURCES %s
             record Write(int key, int value) {}
             record WriteOk() {}

@@ -37,7 +37,7 @@ class ScenarioTraceTest {
                 folder.resolve("node.java"),
                 """
                 //JAVA 25+
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
                 //SOURCES %s
                 record Echo(String echo) {}
                 record EchoOk(String echo) {}
