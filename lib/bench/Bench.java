@@ -29,6 +29,7 @@
 //FILES bench/node/preload/virtual_time/=node/preload/virtual_time/*
 //FILES bench/program/=program/*.txt
 //FILES bench/report/explain/=report/explain/*.txt
+//FILES bench/report/explain/advice/=report/explain/advice/*.txt
 //FILES bench/report/html/page/=report/html/page/*
 //FILES bench/run/log/=run/log/*.txt
 //FILES bench/workload/=workload/*.txt
