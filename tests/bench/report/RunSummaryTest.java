@@ -17,7 +17,8 @@ class RunSummaryTest {
     /** @param before null if the run was compared with none */
     private record Messages(String now, String before) {}
 
-    private List<Messages> test(int seed, int runs) {
+    /** Returns the line of the last run, which alone gets a summary. */
+    private Messages test(int seed, int runs) {
         Shell.Result result =
                 MaelstromCommand.run(
                         folder,
@@ -43,24 +44,23 @@ class RunSummaryTest {
                         .results()
                         .map(line -> new Messages(line.group(1), line.group(2)))
                         .toList();
-        assertEquals(runs, printed.size(), result.out() + result.err());
-        return printed;
+        assertEquals(1, printed.size(), result.out() + result.err());
+        return printed.getFirst();
     }
 
     @Test
-    void eachRunIsComparedWithTheEarlierCommandAndNotWithARunOfItsOwn() {
-        List<Messages> first = test(1, 2);
-        assertEquals(Arrays.asList(null, null), first.stream().map(Messages::before).toList());
-        String last = first.getLast().now();
-        assertEquals(List.of(last, last), test(3, 2).stream().map(Messages::before).toList());
+    void aRunIsComparedWithTheEarlierCommandAndNotWithARunOfItsOwn() {
+        Messages first = test(1, 2);
+        assertEquals(null, first.before());
+        assertEquals(first.now(), test(3, 2).before());
     }
 
     @Test
     void aRunOnAnotherEngineIsSkipped() throws IOException {
-        String simulated = test(1, 1).getFirst().now();
+        String simulated = test(1, 1).now();
         test(2, 1);
         Path command = folder.resolve("store/latest/test.edn");
         Files.writeString(command, Files.readString(command).replace(":engine \"sim\"", ":engine \"live\""));
-        assertEquals(simulated, test(3, 1).getFirst().before());
+        assertEquals(simulated, test(3, 1).before());
     }
 }

@@ -76,7 +76,7 @@ class ReportTest {
     void thePageHasTheLicencesOfWhatIsInIt() throws IOException {
         Report.writeTemplate(folder);
         String page = Files.readString(folder.resolve("report.html"));
-        assertTrue(page.contains("Copyright 2010-2023 Mike Bostock\n\nPermission to use, copy, modify"));
+        assertTrue(page.contains("Copyright 2010-2026 Mike Bostock\n\nPermission to use, copy, modify"));
         assertTrue(page.contains("Copyright (c) 2022 Leon Sorokin"));
         assertTrue(page.contains("The above copyright notice and this permission notice shall be included"));
     }
