@@ -80,7 +80,7 @@ public final class LinkedMessage {
     LinkedMessage reply;
     Fate fate = Fate.IN_FLIGHT;
     List<Arrived> duplicates = List.of();
-    boolean isLate;
+    Moment heldBack;
 
     /**
      * Creates a message. Each of the last four arguments may be null.
@@ -219,8 +219,8 @@ public final class LinkedMessage {
         return fate instanceof Lost lost && lost.fault.isPresent() ? Optional.of(lost.moment) : Optional.empty();
     }
 
-    /** Whether an injected fault has held the message back. */
-    public boolean isLate() {
-        return isLate;
+    /** Returns when an injected fault began to hold the message back. Empty if none did. */
+    public Optional<Moment> heldBack() {
+        return Optional.ofNullable(heldBack);
     }
 }

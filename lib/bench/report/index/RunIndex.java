@@ -208,7 +208,7 @@ public final class RunIndex {
                 case Event.Lost lost when messageOrNull(lost.id()) instanceof LinkedMessage message ->
                         readLoss(message, lost.why(), now);
                 case Event.Late late when messageOrNull(late.id()) instanceof LinkedMessage message ->
-                        message.isLate = late.untilNanos() - nanos >= MIN_DELAY_NANOS;
+                        message.heldBack = late.untilNanos() - nanos >= MIN_DELAY_NANOS ? now : null;
                 case Event.Operation operation -> readOperation(operation, now);
                 case Event.Fault fault -> readFault(fault, now);
                 case Event.NodeChange change -> readNodeChange(change, now);

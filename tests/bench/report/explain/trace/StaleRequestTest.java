@@ -76,7 +76,8 @@ class StaleRequestTest {
                 .filter(MessageEntry::isToService)
                 .toList()
                 .getLast()
-                .storeRemark();
+                .storeOutcome()
+                .remark();
     }
 
     private static void call(Journal journal, long id, String service, String request, String reply) {

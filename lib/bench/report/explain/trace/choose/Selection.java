@@ -270,7 +270,7 @@ public final class Selection {
         if (entry instanceof MessageEntry message) {
             message.request.ifPresent(request -> links.add(new Link(request, INSEPARABLE)));
             // Nodes affect each other through a store without any message between them.
-            message.lastWrite().ifPresent(write -> links.add(new Link(write, LINK)));
+            message.storeOutcome().lastWrite().ifPresent(write -> links.add(new Link(write, LINK)));
         }
         if (entry.isClientRequest() && entry.owner.operation().isPresent()) {
             for (Entry event : proof.entriesByOperation.getOrDefault(entry.owner.operation().get(), List.of())) {
@@ -305,10 +305,11 @@ public final class Selection {
         Map<MessageEntry, MessageEntry> lastConflicts = new HashMap<>();
         for (MessageEntry message : messages) {
             // A request that comes in while its node waits for a reply may change what the node then relies on.
-            message.interruptedCall().ifPresent(call -> linkOverlap(message, call));
+            timeline.openCalls().callInterruptedBy(message).ifPresent(call -> linkOverlap(message, call));
 
-            if (message.lastWrite().isPresent()) {
-                MessageEntry conflict = isConflict(message) ? message : lastConflicts.get(message.lastWrite().get());
+            Optional<MessageEntry> lastWrite = message.storeOutcome().lastWrite();
+            if (lastWrite.isPresent()) {
+                MessageEntry conflict = isConflict(message) ? message : lastConflicts.get(lastWrite.get());
                 if (conflict != null) {
                     lastConflicts.put(message, conflict);
                     link(message, conflict, SHORT_LINK);
@@ -329,7 +330,7 @@ public final class Selection {
 
     /** Whether a request to a store has destroyed a value, or follows an error such as a failed compare-and-set. */
     private static boolean isConflict(MessageEntry call) {
-        return call.destroysUnseenValue() || call.causalChain().stream().anyMatch(Entry::isError);
+        return call.storeOutcome().destroysUnseenValue() || call.causalChain().stream().anyMatch(Entry::isError);
     }
 
     private void link(Entry from, Entry to, int length) {
@@ -391,12 +392,12 @@ public final class Selection {
      * Whether a call to a store serves a client's request. A node that runs as a separate process does not report which
      * request it resumes after a sleep or a lock. Its call counts if it looks like a continuation of the earlier ones.
      */
-    private static boolean isCallFor(MessageEntry request, MessageEntry call, Set<MessageEntry> earlierCalls) {
+    private boolean isCallFor(MessageEntry request, MessageEntry call, Set<MessageEntry> earlierCalls) {
         if (call.owner.request().equals(OptionalLong.of(request.id()))) {
             return true;
         }
         boolean isTaskUnknown = call.linked.attribution().task() == Cause.UNKNOWN;
-        boolean isOwnerUncertain = call.owner.request().isEmpty() || call.hasDoubtfulOwner();
+        boolean isOwnerUncertain = call.owner.request().isEmpty() || timeline.openCalls().hasDoubtfulOwner(call);
         if (!isTaskUnknown || !isOwnerUncertain) {
             return false;
         }
@@ -460,7 +461,7 @@ public final class Selection {
                 .filter(entry ->
                         entry.isDisturbance()
                                 || entry.isError()
-                                || (entry instanceof MessageEntry request && request.interruptedCall().isPresent()))
+                                || timeline.openCalls().callInterruptedBy(entry).isPresent())
                 .count();
     }
 

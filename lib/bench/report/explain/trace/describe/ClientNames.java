@@ -108,8 +108,7 @@ final class ClientNames {
     String prefixFor(Entry entry) {
         Optional<MessageEntry> replyToClient = timeline.clientRequestOf(entry).flatMap(Entry::reply);
         boolean isAnswered = replyToClient.isPresent() && replyToClient.get().begin.position() < entry.begin.position();
-        boolean isClientInDoubt = entry instanceof MessageEntry message && message.hasDoubtfulOwner();
-        if (entry.involvesClient() || isClientInDoubt || isAnswered) {
+        if (entry.involvesClient() || timeline.openCalls().hasDoubtfulOwner(entry) || isAnswered) {
             return "";
         }
         return clientServedBy(entry).map(name -> name + ": ").orElse("");

@@ -95,7 +95,7 @@ record FlowBuilder(Selection selection, List<Fold> steps, List<String> nodes, Cl
             return Optional.of(Mishap.DROPPED);
         }
         // A write gets a remark only for an overwrite. That counts even if both values are equal, as two sums can be.
-        if (message.type().equals("write") && !message.storeRemark().isEmpty()) {
+        if (message.type().equals("write") && message.storeOutcome().hasRemark()) {
             return Optional.of(Mishap.OVERWRITE);
         }
         return isAbandonedCas(message) ? Optional.of(Mishap.ABANDONED_CAS) : Optional.empty();
@@ -171,10 +171,10 @@ record FlowBuilder(Selection selection, List<Fold> steps, List<String> nodes, Cl
 
     /** @param crossedStep the result of {@link #firstMisleadingStep} */
     private List<Remark> remarksOnMessage(Fold step, MessageEntry message, int crossedStep) {
-        Remark heldBack = message.isLate() && !message.hasArrived() ? fault("held back") : NO_REMARK;
+        Remark heldBack = message.isLate && !message.hasArrived() ? fault("held back") : NO_REMARK;
         Remark fate = describeFate(fateOf(message), message);
         Remark crossing = noteCrossing(step, message, crossedStep);
-        Remark ofStore = fault(message.storeRemark());
+        Remark ofStore = fault(message.storeOutcome().remark());
         Remark ignored = lines.lineThatIgnored(step).isPresent() ? plain("changes nothing") : NO_REMARK;
         Remark whichTry = plain(selection.proof.tryLabels.getOrDefault(message, ""));
         return remarks(heldBack, fate, crossing, ofStore, ignored, whichTry, countRepetitions(step));

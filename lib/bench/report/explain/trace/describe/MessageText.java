@@ -115,7 +115,7 @@ final class MessageText {
     /** Shows the id of a request or a reply only if two open requests share it, which can mix up their replies. */
     private String describeSharedId(MessageEntry message) {
         MessageEntry request = message.request.orElse(message);
-        if (!request.hasSharedId() || !timeline.answeredTypes.contains(request.type())) {
+        if (!timeline.openCalls().hasSharedId(request) || !timeline.answeredTypes.contains(request.type())) {
             return "";
         }
         String id = Printable.brief(request.linked.header().msgId());

@@ -7,6 +7,7 @@ import bench.history.Op;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
+import bench.report.explain.trace.timeline.OpenCalls;
 import bench.report.explain.trace.timeline.Shape;
 import bench.report.explain.trace.timeline.Timeline;
 import bench.report.explain.trace.timeline.TurnEntries;
@@ -31,6 +32,7 @@ import bench.report.explain.trace.timeline.TurnEntries;
 final class FoldBuilder {
     private final Map<Entry, Role> roles;
     private final TurnEntries turnEntries;
+    private final OpenCalls openCalls;
 
     /** The events that have a role, in order. */
     private final NavigableSet<Entry> chosen = new TreeSet<>(Entry.IN_ORDER);
@@ -82,6 +84,7 @@ final class FoldBuilder {
     private FoldBuilder(Timeline timeline, List<Entry> entries, Map<Entry, Role> roles, TurnEntries turnEntries) {
         this.roles = roles;
         this.turnEntries = turnEntries;
+        this.openCalls = timeline.openCalls();
         chosen.addAll(roles.keySet());
         this.activity = new NodeActivity(timeline, entries);
     }
@@ -211,14 +214,11 @@ final class FoldBuilder {
 
         String requestContent = "";
         String storeRemark = "";
-        Optional<Op> operation = entry.owner.operation();
         if (entry instanceof MessageEntry message) {
             requestContent = message.request.map(Entry::repetitionKey).orElse("");
-            storeRemark = message.storeRemark();
-            if (message.hasDoubtfulOwner()) {
-                operation = Optional.empty();
-            }
+            storeRemark = message.storeOutcome().remark();
         }
+        Optional<Op> operation = openCalls.hasDoubtfulOwner(entry) ? Optional.empty() : entry.owner.operation();
 
         Gist gist =
                 new Gist(entry.shape(), content, replyContent, requestContent, storeRemark, operation, changedFields);

@@ -142,22 +142,31 @@ public abstract sealed class Entry
     }
 
     /** Whether this is an error reply, or a log line that sounds like an error. */
-    public boolean isError() {
-        return false;
+    public final boolean isError() {
+        return switch (this) {
+            case MessageEntry message -> message.linked.header().isError();
+            case Log log -> log.isError;
+            default -> false;
+        };
     }
 
     /** Whether this would not happen in an undisturbed run, such as a fault, a lost message or a stall. */
-    public boolean isDisturbance() {
-        return isFault();
+    public final boolean isDisturbance() {
+        return switch (this) {
+            case MessageEntry message ->
+                    message.loss().isPresent() || message.isDuplicate || message.storeOutcome().hasRemark();
+            case Replayed replayed -> !(replayed.activity instanceof Runs);
+            default -> isFault();
+        };
     }
 
     /** Whether this is the {@code init} request to a node. */
-    public boolean isInit() {
-        return false;
+    public final boolean isInit() {
+        return this instanceof MessageEntry message && message.isSetup && message.type().equals("init");
     }
 
-    public boolean isClientRequest() {
-        return false;
+    public final boolean isClientRequest() {
+        return this instanceof MessageEntry message && message.linked.isClientRequest();
     }
 
     /** Whether this is a client's request for an operation other than a final read. */
@@ -241,11 +250,6 @@ public abstract sealed class Entry
         public Optional<MessageEntry> cause() {
             return cause;
         }
-
-        @Override
-        public boolean isError() {
-            return isError;
-        }
     }
 
     /** The nemesis begins a fault. */
@@ -325,11 +329,6 @@ public abstract sealed class Entry
             super(node, node, moment, owner);
             this.activity = activity;
             this.order = order;
-        }
-
-        @Override
-        public boolean isDisturbance() {
-            return !(activity instanceof Runs);
         }
 
         private boolean isDeadlock() {

@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
  * The entry of a message on a {@link Timeline}. It adds the body to a {@link LinkedMessage}.
  *
  * <p>The entry's position is where the message arrived or was lost. A message that the network has duplicated has a
- * second entry for its second arrival. The mutable fields need later entries, and do not change once the timeline is
- * complete.
+ * second entry for its second arrival. An entry never changes. What only later events tell, such as its reply, it
+ * looks up in its timeline.
  */
 public final class MessageEntry extends Entry {
     private static final Set<String> SETUP_TYPES = Set.of("init", "topology");
@@ -45,23 +45,14 @@ public final class MessageEntry extends Entry {
     /** Whether this is a request with a {@code msg_id}, and not one that a node forwards in a client's name. */
     public final boolean wantsReply;
 
+    /** Whether an injected fault has held this message back. */
+    public final boolean isLate;
+
+    private final Timeline timeline;
     private final Optional<MessageEntry> cause;
+
+    /** What has become of the message when the timeline ends. */
     private final Fate fate;
-
-    // The timeline fills in these fields.
-    boolean isLate;
-    Optional<MessageEntry> reply = Optional.empty();
-    Optional<MessageEntry> duplicate = Optional.empty();
-
-    // OpenCalls fills in these fields.
-    boolean hasDoubtfulOwner;
-    boolean hasSharedId;
-    Optional<MessageEntry> interruptedCall = Optional.empty();
-
-    // StoreModel fills in these fields of a request to a key-value store.
-    Optional<MessageEntry> lastWrite = Optional.empty();
-    String storeRemark = "";
-    boolean destroysUnseenValue;
 
     /**
      * A single value in the body of a message.
@@ -70,19 +61,16 @@ public final class MessageEntry extends Entry {
      */
     public record Field(String name, String value) {}
 
-    /** @param fate what has become of the message when the timeline ends */
-    MessageEntry(
-            Event.Send send,
-            LinkedMessage linked,
-            Fate fate,
-            Optional<MessageEntry> cause,
-            Optional<MessageEntry> request) {
+    /** Creates the entry of a message that is being sent. The timeline must have all earlier events. */
+    MessageEntry(Timeline timeline, Event.Send send, LinkedMessage linked) {
         super(send.src(), send.dest(), linked.sent(), Owner.of(linked));
+        this.timeline = timeline;
         this.linked = linked;
         this.bodyText = send.body();
-        this.fate = fate;
-        this.cause = cause;
-        this.request = request;
+        this.fate = timeline.includes(momentOf(linked.fate())) ? linked.fate() : Fate.IN_FLIGHT;
+        this.isLate = linked.heldBack().filter(timeline::includes).isPresent();
+        this.cause = timeline.lastArrivalOf(linked.attribution().cause());
+        this.request = timeline.message(send.request());
         this.isSetup = request.isPresent() ? request.get().isSetup : isSetupRequest(linked);
         this.isDuplicate = false;
         this.wantsReply = wantsReply(send, linked);
@@ -91,9 +79,11 @@ public final class MessageEntry extends Entry {
     /** Creates the entry for the second arrival of a message. */
     MessageEntry(MessageEntry original, Arrived arrival) {
         super(original.src, original.dest, original.begin, original.owner);
+        this.timeline = original.timeline;
         this.linked = original.linked;
         this.bodyText = original.bodyText;
         this.fate = arrival;
+        this.isLate = false;
         this.cause = Optional.empty();
         this.request = original.request;
         this.isSetup = false;
@@ -120,7 +110,11 @@ public final class MessageEntry extends Entry {
 
     @Override
     Moment moment() {
-        return switch (fate) {
+        return momentOf(fate);
+    }
+
+    private Moment momentOf(Fate decided) {
+        return switch (decided) {
             case InFlight _ -> begin;
             case Arrived arrived -> arrived.moment();
             case Lost lost -> lost.moment();
@@ -134,27 +128,7 @@ public final class MessageEntry extends Entry {
 
     @Override
     public Optional<MessageEntry> reply() {
-        return reply;
-    }
-
-    @Override
-    public boolean isError() {
-        return linked.header().isError();
-    }
-
-    @Override
-    public boolean isDisturbance() {
-        return loss().isPresent() || isDuplicate || !storeRemark.isEmpty();
-    }
-
-    @Override
-    public boolean isInit() {
-        return isSetup && type().equals("init");
-    }
-
-    @Override
-    public boolean isClientRequest() {
-        return linked.isClientRequest();
+        return isDuplicate ? Optional.empty() : linked.reply().flatMap(reply -> timeline.message(reply.id()));
     }
 
     /** Returns the number of the message in the journal. This is not its {@code msg_id}. */
@@ -199,47 +173,9 @@ public final class MessageEntry extends Entry {
         return !linked.header().hasPayload();
     }
 
-    /** Whether an injected fault has held this message back. */
-    public boolean isLate() {
-        return isLate;
-    }
-
-    /**
-     * Whether this message may serve another request than its {@link #owner} says.
-     *
-     * <p>If a node does not report its tasks, a message gets the owner of whatever woke the node. But the reply for one
-     * request may also resume another request, which has waited for a lock or in a queue.
-     */
-    public boolean hasDoubtfulOwner() {
-        return hasDoubtfulOwner;
-    }
-
-    /** Whether the sender of this call had a different call with the same {@code msg_id} open at the same time. */
-    public boolean hasSharedId() {
-        return hasSharedId;
-    }
-
-    /** For a client's request, returns the call that the receiving node was waiting for when the request was sent. */
-    public Optional<MessageEntry> interruptedCall() {
-        return interruptedCall;
-    }
-
-    /** For a request to a store, returns the last earlier request that wrote the same key. */
-    public Optional<MessageEntry> lastWrite() {
-        return lastWrite;
-    }
-
-    /**
-     * Returns a note on what the sender of this request did not know about the store, such as {@code stale: the newest
-     * is 7} or {@code overwrites 5}. Empty if there is nothing to note.
-     */
-    public String storeRemark() {
-        return storeRemark;
-    }
-
-    /** Whether this write has replaced a value that its sender had not seen with a different value. */
-    public boolean destroysUnseenValue() {
-        return destroysUnseenValue;
+    /** For a request to a key-value store, returns what it has met there. */
+    public StoreModel.Outcome storeOutcome() {
+        return timeline.storeOutcomeOf(this);
     }
 
     /** Whether the receiver is one of Maelstrom's services, such as {@code lin-kv}. */

@@ -10,7 +10,11 @@ import bench.history.Cause;
  * Overlaps are a common cause of bugs, and three kinds are noted: a client's request that is sent while its node has an
  * open call, two open calls with the same {@code msg_id}, and a message that could serve more than one client.
  */
-final class OpenCalls {
+public final class OpenCalls {
+    private final Map<Entry, MessageEntry> interruptedCalls = new HashMap<>();
+    private final Set<MessageEntry> callsWithSharedId = new HashSet<>();
+    private final Set<Entry> withDoubtfulOwner = new HashSet<>();
+
     private final Map<String, MessageEntry> lastCallByNode = new HashMap<>();
     private final Map<CallId, MessageEntry> lastCallById = new HashMap<>();
 
@@ -24,6 +28,26 @@ final class OpenCalls {
     private long now;
 
     private record CallId(String node, String msgId) {}
+
+    /** For a client's request, returns the call that the receiving node was waiting for when the request was sent. */
+    public Optional<MessageEntry> callInterruptedBy(Entry request) {
+        return Optional.ofNullable(interruptedCalls.get(request));
+    }
+
+    /** Whether the sender of a call had a different call with the same {@code msg_id} open at the same time. */
+    public boolean hasSharedId(MessageEntry call) {
+        return callsWithSharedId.contains(call);
+    }
+
+    /**
+     * Whether an entry is a message that may serve another request than its {@link Entry#owner} says.
+     *
+     * <p>If a node does not report its tasks, a message gets the owner of whatever woke the node. But the reply for one
+     * request may also resume another request, which has waited for a lock or in a queue.
+     */
+    public boolean hasDoubtfulOwner(Entry entry) {
+        return withDoubtfulOwner.contains(entry);
+    }
 
     /**
      * Notes that a message is sent.
@@ -55,14 +79,14 @@ final class OpenCalls {
 
         MessageEntry call = lastCallByNode.get(request.dest);
         if (call != null && isOpen(call) && !isLostByNow(call)) {
-            request.interruptedCall = Optional.of(call);
+            interruptedCalls.put(request, call);
         }
     }
 
     /** Notes a message between servers that, according to the journal, serves a client's request. */
     private void noteWorkFor(MessageEntry request, MessageEntry message) {
         if (mayServeAnotherRequest(message, request)) {
-            message.hasDoubtfulOwner = true;
+            withDoubtfulOwner.add(message);
         } else if (request.dest.equals(message.src)) {
             lastSentForClient.put(request.src, message);
         }
@@ -78,8 +102,8 @@ final class OpenCalls {
         boolean isRetry =
                 earlier.repetitionKey().equals(call.repetitionKey()) && !serveDifferentRequests(earlier, call);
         if (!isRetry) {
-            earlier.hasSharedId = true;
-            call.hasSharedId = true;
+            callsWithSharedId.add(earlier);
+            callsWithSharedId.add(call);
         }
     }
 
@@ -95,7 +119,7 @@ final class OpenCalls {
      */
     private boolean mayServeAnotherRequest(MessageEntry message, MessageEntry origin) {
         if (message.request.isPresent()) {
-            return message.request.get().hasDoubtfulOwner;
+            return hasDoubtfulOwner(message.request.get());
         }
         boolean isTaskKnown = message.linked.attribution().task() != Cause.UNKNOWN;
         if (isTaskKnown || message.cause().isEmpty()) {
@@ -103,7 +127,7 @@ final class OpenCalls {
         }
 
         MessageEntry cause = message.cause().get();
-        if (cause.hasDoubtfulOwner) {
+        if (hasDoubtfulOwner(cause)) {
             return true;
         }
         return !cause.isClientRequest() && holdsAnotherRequest(message.src, origin);
@@ -122,7 +146,7 @@ final class OpenCalls {
     }
 
     private boolean isOpen(MessageEntry call) {
-        return call.reply.isEmpty() || !hasArrivedByNow(call.reply.get());
+        return call.reply().filter(this::hasArrivedByNow).isEmpty();
     }
 
     private boolean hasArrivedByNow(MessageEntry message) {

@@ -36,7 +36,7 @@ public record Shape(
                 message.loss(),
                 message.isDelayed(),
                 message.isDuplicate,
-                !message.storeRemark().isEmpty(),
+                message.storeOutcome().hasRemark(),
                 message.reply().map(MessageEntry::type));
     }
 

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.MissingNode;
  * which its sender had not seen. For example, if n0 reads 1, n1 writes 2, and n0 then writes 3, the last request gets
  * the remark {@code overwrites 2}.
  */
-final class StoreModel {
+public final class StoreModel {
 
     private static final String SEQ_KV = "seq-kv";
 
@@ -34,6 +34,23 @@ final class StoreModel {
     /** By operation and key: by how much the number in the operation's last read was below the newest number. */
     private final Map<Op, Map<Key, Long>> shortfalls = new HashMap<>();
 
+    /**
+     * What a request has met in a store.
+     *
+     * @param lastWrite           the last earlier request that wrote the same key
+     * @param remark              what the sender did not know, such as {@code stale: the newest is 7} or {@code
+     *                            overwrites 5}. Empty if there is nothing to note
+     * @param destroysUnseenValue whether a write has replaced a value that its sender had not seen with another value
+     */
+    public record Outcome(Optional<MessageEntry> lastWrite, String remark, boolean destroysUnseenValue) {
+        /** For a message that no store has answered. */
+        static final Outcome NONE = new Outcome(Optional.empty(), "", false);
+
+        public boolean hasRemark() {
+            return !remark.isEmpty();
+        }
+    }
+
     private record Key(String service, JsonNode name) {}
 
     /** A node that uses a key on behalf of one client's request. */
@@ -47,6 +64,15 @@ final class StoreModel {
      */
     private record Version(JsonNode value, Optional<MessageEntry> write, boolean isCertain) {
         static final Version NONE = new Version(MissingNode.getInstance(), Optional.empty(), false);
+
+        /** Returns the outcome of a request that has destroyed nothing, and came while this version was the newest. */
+        Outcome outcome(String remark) {
+            return new Outcome(write, remark, /* destroysUnseenValue= */ false);
+        }
+
+        String describeAsNewest() {
+            return isCertain ? "the newest is " + MessageEntry.abbreviate(value) : "the newest differs";
+        }
     }
 
     /** Returns by how much, summed over all keys, the numbers that an operation read were below the newest ones. */
@@ -54,28 +80,28 @@ final class StoreModel {
         return shortfalls.getOrDefault(invocation, Map.of()).values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Applies a request to the model, and notes on it what it has met. Call this when the service sends the reply. */
-    void apply(MessageEntry request, JsonNode reply) {
+    /** Applies a request to the model, and returns what it has met. Call this when the service sends the reply. */
+    Outcome apply(MessageEntry request, JsonNode reply) {
         JsonNode body = request.body();
         Key key = new Key(request.dest, body.path("key"));
         Reader reader = new Reader(key, request.src, request.owner);
-        request.lastWrite = newestVersionOf(key).write;
+        Version newest = newestVersionOf(key);
 
-        boolean mayChangeKey = body.has("key") && !isError(reply);
         if (request.type().equals("read")) {
-            applyRead(request, reader, reply.path("value"));
-        } else if (request.type().equals("cas") && hasMetOldState(key, body, reply)) {
-            request.storeRemark = "changes nothing, so seq-kv may apply it to an old state; " + describeNewest(key);
-        } else if (mayChangeKey && request.type().equals("write")) {
-            applyWrite(request, reader, body.path("value"));
-        } else if (mayChangeKey) { // this needs no remark, because the sender has named the value that it replaces
+            return applyRead(reader, reply.path("value"));
+        }
+        if (request.type().equals("cas") && hasMetOldState(key, body, reply)) {
+            String doubt = "changes nothing, so seq-kv may apply it to an old state; ";
+            return newest.outcome(doubt + newest.describeAsNewest());
+        }
+        boolean mayChangeKey = body.has("key") && !isError(reply);
+        if (mayChangeKey && request.type().equals("write")) {
+            return applyWrite(request, reader, body.path("value"));
+        }
+        if (mayChangeKey) { // this needs no remark, because the sender has named the value that it replaces
             applyCompareAndSet(request, reader, body.path("from"), body.path("to"));
         }
-    }
-
-    private String describeNewest(Key key) {
-        Version newest = newestVersionOf(key);
-        return newest.isCertain ? "the newest is " + MessageEntry.abbreviate(newest.value) : "the newest differs";
+        return newest.outcome("");
     }
 
     private static boolean isError(JsonNode reply) {
@@ -103,7 +129,7 @@ final class StoreModel {
     }
 
     /** Notes what a reader has seen. A stale read gets a remark. */
-    private void applyRead(MessageEntry request, Reader reader, JsonNode valueRead) {
+    private Outcome applyRead(Reader reader, JsonNode valueRead) {
         Version newest = newestVersionOf(reader.key);
         boolean isStale = possibleValues.containsKey(reader.key) && !possibleValues.get(reader.key).contains(valueRead);
         seenVersions.put(reader, isStale ? Version.NONE : newest);
@@ -113,20 +139,18 @@ final class StoreModel {
             long shortfall = isStale && newest.isCertain ? newest.value.asLong(0) - valueRead.asLong(0) : 0;
             shortfalls.computeIfAbsent(operation.get(), _ -> new HashMap<>()).put(reader.key, shortfall);
         }
-        if (isStale) {
-            request.storeRemark = "stale: " + describeNewest(reader.key);
-        }
+        return newest.outcome(isStale ? "stale: " + newest.describeAsNewest() : "");
     }
 
     /** Stores a value. The write gets a remark if it is known to replace a value which the writer has missed. */
-    private void applyWrite(MessageEntry request, Reader writer, JsonNode value) {
+    private Outcome applyWrite(MessageEntry request, Reader writer, JsonNode value) {
         Version replaced = newestVersionOf(writer.key);
         Version written = new Version(value, Optional.of(request), isCertainToTakeEffect(writer.key, value));
-        if (written.isCertain && replaced.isCertain && hasMissed(writer, replaced)) {
-            request.storeRemark = "overwrites " + MessageEntry.abbreviate(replaced.value);
-            request.destroysUnseenValue = !replaced.value.equals(value);
-        }
+        boolean isOverwrite = written.isCertain && replaced.isCertain && hasMissed(writer, replaced);
         store(writer, written);
+
+        String remark = isOverwrite ? "overwrites " + MessageEntry.abbreviate(replaced.value) : "";
+        return new Outcome(replaced.write, remark, isOverwrite && !replaced.value.equals(value));
     }
 
     /**

@@ -7,7 +7,6 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.report.explain.Run;
-import bench.report.index.LinkedMessage.Fate;
 import bench.report.index.LinkedMessage;
 import bench.report.index.Moment;
 import bench.report.index.RunIndex;
@@ -45,7 +44,13 @@ public final class Timeline {
     private final long lastPosition;
 
     private final Map<Long, MessageEntry> messagesById = new HashMap<>();
+
+    /** By the first entry of a message that the network has duplicated, the entry of its last arrival. */
+    private final Map<MessageEntry, MessageEntry> duplicates = new HashMap<>();
+
     private final StoreModel stores = new StoreModel();
+    private final Map<MessageEntry, StoreModel.Outcome> storeOutcomes = new HashMap<>();
+    private OpenCalls openCalls = new OpenCalls();
     private long auditPosition = Long.MAX_VALUE;
 
     /** The time of each event of the journal, by its position. */
@@ -76,11 +81,10 @@ public final class Timeline {
     }
 
     private void addFaults() {
-        Predicate<Moment> isShown = moment -> moment.position() <= lastPosition;
         for (RunIndex.Fault fault : index.faults()) {
             boolean isEmptyPartition = fault.event().target() instanceof Partition partition && partition.isEmpty();
-            if (isShown.test(fault.begin()) && !isEmptyPartition) {
-                entries.add(new Entry.Fault(fault.event(), fault.begin(), fault.end().filter(isShown)));
+            if (includes(fault.begin()) && !isEmptyPartition) {
+                entries.add(new Entry.Fault(fault.event(), fault.begin(), fault.end().filter(this::includes)));
             }
         }
     }
@@ -96,6 +100,20 @@ public final class Timeline {
     /** Returns by how much the numbers that an operation read from key-value stores were below the newest ones. */
     public long staleReadShortfallOf(Op invocation) {
         return stores.shortfallOf(invocation);
+    }
+
+    /** Returns where the requests and calls of the run overlap. */
+    public OpenCalls openCalls() {
+        return openCalls;
+    }
+
+    StoreModel.Outcome storeOutcomeOf(MessageEntry request) {
+        return storeOutcomes.getOrDefault(request, StoreModel.Outcome.NONE);
+    }
+
+    /** Whether a moment is not after the timeline's last event. */
+    boolean includes(Moment moment) {
+        return moment.position() <= lastPosition;
     }
 
     int nodeCount() {
@@ -129,6 +147,16 @@ public final class Timeline {
     /** Returns the message whose arrival is this cause. Empty for other causes, such as a timer. */
     public Optional<MessageEntry> message(Cause cause) {
         return cause instanceof Cause.Arrival(long id) ? message(id) : Optional.empty();
+    }
+
+    /** Returns the message whose arrival is this cause, or its duplicate if the timeline has one so far. */
+    Optional<MessageEntry> lastArrivalOf(Cause cause) {
+        return message(cause).map(this::lastCopyOf);
+    }
+
+    /** Returns the duplicate of a message if the timeline has one so far, and otherwise the message itself. */
+    MessageEntry lastCopyOf(MessageEntry message) {
+        return duplicates.getOrDefault(message, message);
     }
 
     /** Returns the client's request that an event serves. */
@@ -165,7 +193,6 @@ public final class Timeline {
         /** By node, its latest start. */
         private final Map<String, Entry.NodeChange> latestStarts = new HashMap<>();
 
-        private OpenCalls openCalls = new OpenCalls();
         private LogEntries logs = new LogEntries();
         private long sizeInCharacters;
 
@@ -179,7 +206,7 @@ public final class Timeline {
         public void record(long nanos, Event event) {
             now = new Moment(now.position() + 1, nanos);
             eventNanos[(int) now.position()] = nanos;
-            if (now.position() <= lastPosition) {
+            if (includes(now)) {
                 readEvent(event);
             }
         }
@@ -191,11 +218,9 @@ public final class Timeline {
             switch (event) {
                 case Event.Send send -> readSend(send);
                 case Event.Recv recv -> message(recv.id()).ifPresent(this::noteArrival);
-                case Event.Late late ->
-                        message(late.id()).ifPresent(message -> message.isLate = message.linked.isLate());
                 case Event.Log log -> readLog(log);
                 case Event.Operation operation -> readOperation(operation);
-                case Event.Lost _, Event.Fault _ -> {} // the index has these
+                case Event.Late _, Event.Lost _, Event.Fault _ -> {} // the index has these
                 case Event.NodeChange change -> readNodeChange(change);
                 case Event.PowerLoss loss -> readPowerLoss(loss);
             }
@@ -208,19 +233,17 @@ public final class Timeline {
         private void discardAllButFaults() {
             entries.removeIf(entry -> !entry.isFault());
             messagesById.clear();
+            duplicates.clear();
+            storeOutcomes.clear();
             openCalls = new OpenCalls();
             logs = new LogEntries();
             sizeInCharacters = 0;
         }
 
         private void readSend(Event.Send send) {
-            LinkedMessage linked = index.message(send.id());
-            Optional<MessageEntry> cause = lastArrivalOf(linked.attribution().cause());
-            Optional<MessageEntry> request = message(send.request());
-            MessageEntry message = new MessageEntry(send, linked, fateOf(linked), cause, request);
-
-            if (request.isPresent()) {
-                noteReply(request.get(), message);
+            MessageEntry message = new MessageEntry(Timeline.this, send, index.message(send.id()));
+            if (message.request.isPresent()) {
+                noteReply(message.request.get(), message);
             } else if (message.isInit() && latestStarts.containsKey(message.dest)) {
                 latestStarts.get(message.dest).init = Optional.of(message);
             } else if (mayBeAuditRequest(message)) {
@@ -234,17 +257,6 @@ public final class Timeline {
                 openCalls.noteSent(message, message(message.owner.request()));
                 logs.noteSent(message);
             }
-        }
-
-        /** A message whose fate is decided after the timeline's last event is still in flight. */
-        private Fate fateOf(LinkedMessage message) {
-            boolean isDecidedLater =
-                    switch (message.fate()) {
-                        case LinkedMessage.Arrived arrived -> arrived.moment().position() > lastPosition;
-                        case LinkedMessage.Lost lost -> lost.moment().position() > lastPosition;
-                        case LinkedMessage.InFlight _ -> true;
-                    };
-            return isDecidedLater ? Fate.IN_FLIGHT : message.fate();
         }
 
         /**
@@ -261,22 +273,11 @@ public final class Timeline {
             return answersKeptRequest || message.isToService() || servesProof || endsWith(message);
         }
 
-        /** Returns the message whose arrival is this cause, or its duplicate if that has arrived by now. */
-        private Optional<MessageEntry> lastArrivalOf(Cause cause) {
-            return message(cause).map(Reader::latestCopyOf);
-        }
-
-        private static MessageEntry latestCopyOf(MessageEntry message) {
-            return message.duplicate.orElse(message);
-        }
-
         private void noteReply(MessageEntry request, MessageEntry reply) {
             answeredTypes.add(request.type());
-            if (request.reply.isEmpty()) {
-                request.reply = Optional.of(reply);
-            }
             if (request.isToService()) {
-                stores.apply(latestCopyOf(request), reply.body());
+                MessageEntry answered = lastCopyOf(request);
+                storeOutcomes.put(answered, stores.apply(answered, reply.body()));
             }
         }
 
@@ -286,7 +287,7 @@ public final class Timeline {
                 if (copy.moment().equals(now)) {
                     MessageEntry duplicate = new MessageEntry(message, copy);
                     add(duplicate);
-                    message.duplicate = Optional.of(duplicate);
+                    duplicates.put(message, duplicate);
                 }
             }
         }

@@ -123,8 +123,7 @@ final class TurnPlaces {
             return Optional.empty();
         }
 
-        Optional<MessageEntry> duplicate = original.get().duplicate;
-        boolean hasDuplicateArrived = duplicate.isPresent() && duplicate.get().nanos() <= turn.nanos();
-        return hasDuplicateArrived ? duplicate : original;
+        MessageEntry lastCopy = timeline.lastCopyOf(original.get());
+        return lastCopy.nanos() <= turn.nanos() ? Optional.of(lastCopy) : original;
     }
 }
