@@ -5,6 +5,7 @@ import module java.base;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.history.History;
+import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.print.ExplanationLayout;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +38,14 @@ class RoutineSetupTest {
         run.add("@0.15 n0 STARTED");
         request("topology", "\"type\":\"topology_ok\"");
         assertEquals(List.of(1, 3, 4, 5), printedSteps(layOutFailure()));
+    }
+
+    @Test
+    void onlyTheUsualTypeOfAReplyIsShortened() {
+        request("init", "\"type\":\"init_ok\"");
+        request("topology", "\"type\":\"set_topology_ok\"");
+        List<Trace.Step> setup = layOutFailure().explanation().trace().steps().subList(1, 3);
+        assertEquals(List.of("ok", "set_topology_ok"), setup.stream().map(step -> step.wording().reply()).toList());
     }
 
     /** Adds a request of the bench and its reply. The first is sent at 0.1 s, the second at 0.2 s. */

@@ -205,6 +205,20 @@ class TraceTableTest {
     }
 
     @Test
+    void aLongStepBreaksBeforeItsReply() {
+        add(Kind.MESSAGE, Role.FAILURE, "write value=" + "7".repeat(49));
+        List<String> rows = failure(Coverage.SENDS);
+        assertEquals("⇒ ok", rows.get(1).strip(), text(rows));
+    }
+
+    @Test
+    void aValueIsNotPartedFromItsCount() {
+        add(Kind.MESSAGE, Role.FAILURE, "write key=" + "k".repeat(42) + " values=[7 (12×),8]");
+        List<String> rows = failure(Coverage.SENDS);
+        assertEquals("values=[7 (12×),8] ⇒ ok", rows.get(1).strip(), text(rows));
+    }
+
+    @Test
     void aLongLineKeepsItsEndAndBreaksBetweenWords() {
         Frame line = new Frame("a.py", 1);
         Trace.Code code = new Trace.Code("a.py", 1, "pending.values().stream().anyMatch(isLate)");

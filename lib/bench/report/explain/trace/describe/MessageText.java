@@ -38,7 +38,8 @@ final class MessageText {
 
     /** Describes a reply that is shown behind its request. Its type is shortened from {@code read_ok} to {@code ok}. */
     String describeReply(MessageEntry request, MessageEntry reply) {
-        return describe(reply, reply.type().replace(request.type() + "_ok", "ok"));
+        boolean isUsualType = reply.type().equals(request.type() + "_ok");
+        return describe(reply, isUsualType ? "ok" : reply.type());
     }
 
     private String describe(MessageEntry message, String shownType) {
@@ -60,7 +61,7 @@ final class MessageText {
         StringBuilder text = new StringBuilder(Printable.shortened(shownType, MAX_VALUE_LENGTH));
         for (String name : shownNames) {
             // A field that is named like the type needs no label: echo "hi", and not echo echo="hi".
-            boolean repeatsType = message.type().replace("_ok", "").equals(name);
+            boolean repeatsType = message.type().equals(name) || message.type().equals(name + "_ok");
             String label = repeatsType ? "" : Printable.shortened(name, MAX_VALUE_LENGTH) + "=";
             text.append(' ').append(label).append(describeValue(body.get(name)));
         }

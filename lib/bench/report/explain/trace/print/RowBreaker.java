@@ -11,12 +11,12 @@ final class RowBreaker {
     /** The indentation of all rows but the first. */
     private static final String INDENT = "    ";
 
-    /** The places at which to break, the best first. A value is never parted from its count, as in {@code 7 (12×)}. */
-    private static final List<Pattern> GOOD_BREAKS =
-            List.of(
-                    Pattern.compile(" ⇒| \\((?!\\d+×\\))"), // before a reply, or before a remark in parentheses
-                    Pattern.compile(" (?!\\(\\d+×\\))"), // at a blank
-                    Pattern.compile("(?<=,)")); // after a comma
+    /** Rules out a break before a lone number in parentheses, such as (3) or (5%), which qualifies the word before. */
+    private static final String NO_NUMBER_FOLLOWS = "(?!\\(\\d+[^\\s\\w]?\\))";
+
+    private static final Pattern BEFORE_PARENTHESIS = Pattern.compile(" " + NO_NUMBER_FOLLOWS + "\\(");
+    private static final Pattern AT_BLANK = Pattern.compile(" " + NO_NUMBER_FOLLOWS);
+    private static final Pattern AFTER_COMMA = Pattern.compile("(?<=,)");
 
     /** Any place that splits no word or number: at a blank, after most punctuation, or before a dot and a letter. */
     private static final Pattern OUTSIDE_A_WORD = Pattern.compile("(?U) |(?<=[^\\w.\"'-])|(?=\\.\\p{L})");
@@ -25,16 +25,20 @@ final class RowBreaker {
 
     /** Breaks a text into rows of at most this many columns. A word is only broken if it is longer than its row. */
     static List<String> wrap(String text, int columns) {
-        return wrap(text, columns, columns);
+        return wrap(text, "", columns, columns);
     }
 
-    /** Breaks a text into a mutable list of rows, the first of which has a width of its own. */
-    static List<String> wrap(String text, int firstRowColumns, int otherRowColumns) {
+    /**
+     * Breaks a text of two clauses into rows, the first of which has a width of its own.
+     *
+     * @param secondClause begins with a blank, which is a preferred place for a break; may be empty
+     */
+    static List<String> wrap(String firstClause, String secondClause, int firstRowColumns, int otherRowColumns) {
         List<String> rows = new ArrayList<>();
-        String rest = text;
+        String rest = firstClause + secondClause;
         int columns = firstRowColumns;
         while (Printable.width(rest) > columns) {
-            int end = endOfRow(rest, columns);
+            int end = endOfRow(rest, rest.length() - secondClause.length(), columns);
             rows.add(rest.substring(0, end).stripTrailing());
             rest = INDENT + rest.substring(end).stripLeading();
             columns = otherRowColumns;
@@ -44,10 +48,15 @@ final class RowBreaker {
     }
 
     /** Returns the index at which to break a text that is too wide. A good break must fill more than half the row. */
-    private static int endOfRow(String text, int columns) {
+    private static int endOfRow(String text, int endOfFirstClause, int columns) {
         int limit = longestFittingPrefix(text, columns);
-        for (Pattern goodBreak : GOOD_BREAKS) {
-            int end = lastMatchUpTo(limit, goodBreak, text);
+        int betweenClauses = endOfFirstClause <= limit ? endOfFirstClause : 0;
+        List<Integer> bestFirst =
+                List.of(
+                        Math.max(betweenClauses, lastMatchUpTo(limit, BEFORE_PARENTHESIS, text)),
+                        lastMatchUpTo(limit, AT_BLANK, text),
+                        lastMatchUpTo(limit, AFTER_COMMA, text));
+        for (int end : bestFirst) {
             if (end > limit / 2) {
                 return end;
             }

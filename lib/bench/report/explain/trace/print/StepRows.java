@@ -84,24 +84,25 @@ final class StepRows {
      */
     List<String> rowsOf(Step step) {
         String prefix = prefixOf(step);
-        String text = textOf(step.wording());
+        String text = step.wording().text();
+        String result = resultOf(step.wording());
         Optional<Frame> mainLine = step.execution().source().map(SourceExcerpt::frame);
         List<String> changes = step.execution().changes();
         List<Optional<Frame>> changeLines =
                 changes.stream().map(change -> Optional.ofNullable(step.execution().changedAt().get(change))).toList();
 
         if (changes.size() == 1 && changeLines.getFirst().equals(mainLine)) {
-            String textWithChange = text + BULLET + changes.getFirst();
-            if (Printable.width(textWithChange) <= textColumnsBeside(mainLine)) {
-                return layOut(prefix, textWithChange, mainLine);
+            String resultWithChange = result + BULLET + changes.getFirst();
+            if (Printable.width(text + resultWithChange) <= textColumnsBeside(mainLine)) {
+                return layOut(prefix, text, resultWithChange, mainLine);
             }
         }
 
         // The main line is not shown twice.
         Optional<Frame> lineBesideText = changeLines.contains(mainLine) ? Optional.empty() : mainLine;
-        List<String> rows = layOut(prefix, text, lineBesideText);
+        List<String> rows = layOut(prefix, text, result, lineBesideText);
         for (int i = 0; i < changes.size(); i++) {
-            rows.addAll(layOut(blankPrefix(), BULLET + changes.get(i), changeLines.get(i)));
+            rows.addAll(layOut(blankPrefix(), BULLET + changes.get(i), "", changeLines.get(i)));
         }
         return rows;
     }
@@ -125,16 +126,18 @@ final class StepRows {
         return Times.exact(step.place().nanos());
     }
 
-    private static String textOf(Trace.Wording wording) {
+    /** Returns what follows a step's text: the reply and the remarks, each after a blank. */
+    private static String resultOf(Trace.Wording wording) {
         String reply = wording.reply().isEmpty() ? "" : " ⇒ " + wording.reply();
         String outcome = wording.outcome().isEmpty() ? "" : " (" + wording.outcome() + ")";
-        return wording.text() + reply + outcome;
+        return reply + outcome;
     }
 
     /** Returns a mutable list of the rows of a wrapped text. The first row has the prefix and the source line. */
-    private List<String> layOut(String prefix, String text, Optional<Frame> line) {
+    private List<String> layOut(String prefix, String text, String result, Optional<Frame> line) {
         List<String> rows = new ArrayList<>();
-        for (String part : RowBreaker.wrap(text, textColumnsBeside(line), textColumnsBeside(Optional.empty()))) {
+        for (String part :
+                RowBreaker.wrap(text, result, textColumnsBeside(line), textColumnsBeside(Optional.empty()))) {
             rows.add((rows.isEmpty() ? prefix : blankPrefix()) + part);
         }
         if (line.isEmpty()) {
