@@ -18,12 +18,6 @@ import bench.node.threads.Fiber.WaitReason;
  * has no message boundaries, so every second such read ends in the middle of its last line.
  */
 public final class NodeStdin extends InputStream {
-    /** Begins the line in a node's log that records a read of several messages. */
-    public static final String BULK_READ_PREFIX = "[stdin] ";
-
-    /** Ends that line if the read has returned only a part of its last message. */
-    public static final String SPLIT_READ_SUFFIX = ", but only half of the last";
-
     /**
      * How long a waiting reader takes to wake up, with bulk input. The network hands a node one message at a time, so a
      * reader that woke at once would never find a second one. Two and a half deliveries let two more messages arrive.
@@ -230,15 +224,14 @@ public final class NodeStdin extends InputStream {
         restOfLine = Optional.of(Arrays.copyOfRange(batch, end, batch.length));
     }
 
-    /** Logs a line such as {@code [stdin] one read returns 2 lines: broadcast, gossip from n2}. */
+    /** Records a read of several messages in the log of the node. */
     private void logBulkRead(List<Message> messages) {
         List<Frame> stack = node.observer.stackIfReplay();
         if (!stack.isEmpty()) {
             node.observer.executes(stack.getFirst()); // so that a trace shows the text at the line that reads
         }
         List<String> names = messages.stream().map(NodeStdin::describe).toList();
-        String read = "one read returns %d lines: %s".formatted(names.size(), String.join(", ", names));
-        node.streams.log(BULK_READ_PREFIX + read + (restOfLine.isPresent() ? SPLIT_READ_SUFFIX : ""));
+        node.streams.log(BulkRead.of(names, restOfLine.isPresent()).toLogLine());
     }
 
     /** Returns a message's type and its sender. A client is not named, because traces give clients other names. */

@@ -7,7 +7,7 @@ import bench.engine.sim.Player;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.node.threads.NodeStdin;
+import bench.node.threads.BulkRead;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -148,6 +148,6 @@ class BulkInputTest {
     }
 
     private static boolean isBulkRead(Event event) {
-        return event instanceof Event.Log log && log.line().startsWith(NodeStdin.BULK_READ_PREFIX);
+        return event instanceof Event.Log log && BulkRead.fromLogLine(log.line()).isPresent();
     }
 }

@@ -16,7 +16,7 @@ import bench.history.Event;
 import bench.history.FaultType.Property;
 import bench.history.Op;
 import bench.node.NodeFailure;
-import bench.node.threads.NodeStdin;
+import bench.node.threads.BulkRead;
 import bench.report.explain.Evidence;
 import bench.report.explain.Retries;
 import bench.report.explain.Run;
@@ -129,15 +129,18 @@ public record Facts(
     /** Adds the first read of stdin that got several lines, and the first that ended inside a line. */
     private void addBulkReads(Sheet facts) {
         run.index.replay((nanos, event) -> {
-            if (event instanceof Event.Log log && log.line().startsWith(NodeStdin.BULK_READ_PREFIX)) {
-                String read = log.line().substring(NodeStdin.BULK_READ_PREFIX.length());
-                String description = "%s, at %s s, %s".formatted(log.node(), Times.exact(nanos), read);
-                facts.values.putIfAbsent("bulk-read", description);
-                if (read.endsWith(NodeStdin.SPLIT_READ_SUFFIX)) {
-                    facts.values.putIfAbsent("split-read", description);
-                }
+            if (event instanceof Event.Log log) {
+                BulkRead.fromLogLine(log.line()).ifPresent(read -> addBulkRead(facts, log.node(), nanos, read));
             }
         });
+    }
+
+    private static void addBulkRead(Sheet facts, String node, long nanos, BulkRead read) {
+        String description = "%s, at %s s, %s".formatted(node, Times.exact(nanos), read.describe());
+        facts.values.putIfAbsent("bulk-read", description);
+        if (read.isSplit()) {
+            facts.values.putIfAbsent("split-read", description);
+        }
     }
 
     private void addAbort(Sheet facts, NodeFailure failure) {
