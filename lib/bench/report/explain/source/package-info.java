@@ -3,8 +3,7 @@
  * replays a part of the run with recording turned on. {@link SourceAnnotator} then chooses the lines to show, and
  * {@link SourceFiles} quotes them. {@link CostSampler} does the same for the profile of a run.
  *
- * <p>A replay records the work of the nodes as turns. A <em>turn</em> is what one task (a handler, a timer or a thread)
- * does from waking up until it waits or ends.
+ * <p>A replay records the work of the nodes as {@linkplain bench.engine.replay.Turn turns}.
  *
  * <p>Each step of a trace gets the lines that it has executed. A crash or an exception points to the innermost line of
  * the user's code in its stack trace. A deaf node, which has printed something after which Maelstrom no longer reads

@@ -13,8 +13,8 @@
  * <li>{@code print} lays a trace out as text.
  * </ol>
  *
- * <p>These packages share a few terms. A <i>task</i> is a handler, a timer or a thread of a node. A <i>turn</i> is what
- * a task does from waking until it waits, ends or is stalled. Turns are not in the journal; only a replay records them.
+ * <p>{@link bench.engine.replay.Turn} defines the terms <i>task</i> and <i>turn</i>. Turns are not in the journal; only
+ * a replay records them.
  *
  * <p>Do not add a heuristic to these packages for the sake of a single bug. If a trace misses a cause, let the checker
  * name more of its proof, or let the shrinker remove more of the run.

@@ -81,7 +81,7 @@ function sendingLines(lines) {
       element("code", {}, shorten(line.text, MAX_CODE_LENGTH)))));
 }
 
-/** What became of the messages of a row, in the words of MessageTable in the bench. It leaves no share out. */
+/** What became of the messages of a row, in the words of CostSection in the bench. It leaves no share out. */
 function fateOf(row, allRows, hasRates) {
   const mayResend = allRows.some(other => other.type === row.type && other.lost > 0);
   const ofAll = (count, words) => count === 0 ? [] : [`${figure(count)} (${percent(count, row.count)}) ${words}`];
