@@ -84,17 +84,21 @@ public record TestResult(
         RunReport report = deciding.report();
         RunResult run = report.run();
         EdnMap results = report.results();
-        String engine = deciding.engine().name();
-        TestResult verdict =
-                new TestResult(spec.name(), spec.bin(), engine, run.ending(), report.findings(), Duration.ZERO);
-        return verdict.copyWith(draft -> {
-            draft.store = run.store().map(Store::folder);
-            draft.results = results;
-            draft.figures = Figures.of(results);
-            draft.bytesPerOperation = report.recorded().bytesPerOperation();
-            draft.cases = run.anomalyCounts();
-            draft.deciding = Optional.of(deciding);
-        });
+        return new TestResult(
+                spec.name(),
+                spec.bin(),
+                deciding.engine().name(),
+                run.ending(),
+                report.findings(),
+                Duration.ZERO,
+                run.store().map(Store::folder),
+                results,
+                Figures.of(results),
+                report.recorded().bytesPerOperation(),
+                /* search= */ Optional.empty(),
+                run.anomalyCounts(),
+                Optional.of(deciding),
+                /* wholeRun= */ Optional.empty());
     }
 
     /** Returns the result of a test that ended for this reason, and has no run to show. */
