@@ -11,6 +11,7 @@ import bench.net.Header;
 import bench.net.Message;
 import bench.report.explain.Explanations;
 import bench.report.explain.Run;
+import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -51,7 +52,6 @@ public final class Excerpt {
     private long bytesWithShortBodies;
     private long serverBytes;
     private long operationBytes;
-    private long allLogBytes;
     private boolean shortensAll;
     private long keepsOneIn = 1;
 
@@ -80,8 +80,9 @@ public final class Excerpt {
             kept.addAll(story.finding().messages());
             kept.addAll(story.trace().messages());
         });
-        index.replay(this::measure);
-        long forMessages = maxBytes - operationBytes - Math.min(allLogBytes, mostLogBytes);
+        index.messages().forEach(this::measure);
+        index.operations().forEach(this::measure);
+        long forMessages = maxBytes - operationBytes - Math.min(index.logSize(EVENT_BYTES), mostLogBytes);
         shortensAll = bytesWithShortAnswers > forMessages;
         if (shortensAll && bytesWithShortBodies > forMessages) {
             long forServers = Math.max(maxBytes / 10, forMessages - (bytesWithShortBodies - serverBytes));
@@ -89,24 +90,21 @@ public final class Excerpt {
         }
     }
 
-    private void measure(long nanos, Event event) {
-        switch (event) {
-            case Event.Send send -> {
-                int whole = EVENT_BYTES + send.body().length();
-                int shortened = EVENT_BYTES + Math.min(LONG_BODY, send.body().length());
-                bytesWithShortAnswers += Message.isClient(send.dest()) ? shortened : whole;
-                bytesWithShortBodies += shortened;
-                serverBytes += isBetweenServers(send) ? shortened : 0;
-            }
-            case Event.Lost loss -> kept.add(loss.id());
-            case Event.Operation operation -> {
-                operationBytes += EVENT_BYTES + Json.write(shorten(operation).op().value()).length();
-                if (marks.contains(operation.op().index())) {
-                    markedNanos.add(nanos);
-                }
-            }
-            case Event.Log log -> allLogBytes += EVENT_BYTES + log.line().length();
-            default -> { }
+    private void measure(LinkedMessage message) {
+        int whole = EVENT_BYTES + message.bytes();
+        int shortened = EVENT_BYTES + Math.min(LONG_BODY, message.bytes());
+        bytesWithShortAnswers += Message.isClient(message.dest()) ? shortened : whole;
+        bytesWithShortBodies += shortened;
+        serverBytes += message.isBetweenServers() ? shortened : 0;
+        if (message.fate() instanceof LinkedMessage.Lost) {
+            kept.add(message.id());
+        }
+    }
+
+    private void measure(RunIndex.Timed<Event.Operation> operation) {
+        operationBytes += EVENT_BYTES + Json.write(shorten(operation.event()).op().value()).length();
+        if (marks.contains(operation.event().op().index())) {
+            markedNanos.add(operation.moment().nanos());
         }
     }
 
@@ -122,6 +120,7 @@ public final class Excerpt {
                 }
                 case Event.Send send -> page.record(nanos, shorten(send));
                 case Event.Recv recv when leftOut.contains(recv.id()) -> { }
+                case Event.Lost lost when leftOut.contains(lost.id()) -> { } // another copy of it has arrived
                 case Event.Operation operation -> page.record(nanos, shorten(operation));
                 case Event.Log log when leavesOut(log) -> logLines++;
                 default -> page.record(nanos, event);

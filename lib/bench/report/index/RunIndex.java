@@ -56,6 +56,8 @@ public final class RunIndex {
 
     private long eventCount;
     private long endNanos;
+    private long logLineCount;
+    private long logCharacters;
 
     /**
      * Reads a journal.
@@ -174,6 +176,11 @@ public final class RunIndex {
         return Optional.ofNullable(lastOperationsByProcess.get(op.process())).map(Event.Operation::client);
     }
 
+    /** Returns the size of all nodes' logs in characters, if each line takes this many besides its text. */
+    public long logSize(int overheadPerLine) {
+        return logCharacters + overheadPerLine * logLineCount;
+    }
+
     /** Passes all events to a listener, with their text. This is for what no list has, such as the lines of logs. */
     public <T extends Journal> T replay(T listener) {
         journal.accept(listener);
@@ -212,6 +219,10 @@ public final class RunIndex {
                 case Event.Operation operation -> readOperation(operation, now);
                 case Event.Fault fault -> readFault(fault, now);
                 case Event.NodeChange change -> readNodeChange(change, now);
+                case Event.Log log -> {
+                    logLineCount++;
+                    logCharacters += log.line().length();
+                }
                 default -> {}
             }
         }
