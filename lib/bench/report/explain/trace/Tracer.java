@@ -71,7 +71,7 @@ public final class Tracer {
     public static long staleShortfall(Run run, List<Op> operations) {
         List<Op> invocations = operations.stream().map(run.history::invocationOf).distinct().toList();
         Timeline timeline = new Timeline(run, new HashSet<>(invocations), OptionalLong.empty());
-        return invocations.stream().mapToLong(timeline::staleReadShortfallOf).sum();
+        return invocations.stream().mapToLong(timeline.stores::shortfallOf).sum();
     }
 
     /**

@@ -159,7 +159,7 @@ public final class Selection {
         this.timeline = proof.timeline;
         this.proof = proof;
         this.turnEntries = new TurnEntries(timeline, replay);
-        this.scenarioFaults = findScenarioFaults(timeline);
+        this.scenarioFaults = run.isScenario ? findScenarioFaults(timeline) : Set.of();
 
         timeline.entries.stream().filter(this::mayMatter).forEach(entries::add);
         this.coversWholeRun = !entries.isEmpty() && isSmall(entries);
@@ -532,7 +532,7 @@ public final class Selection {
      */
     private static Set<Entry> findScenarioFaults(Timeline timeline) {
         List<Entry> injected = timeline.entries.stream().filter(Entry::isInjected).toList();
-        if (!timeline.isScenario || injected.size() > MAX_NEEDED_FAULTS) {
+        if (injected.size() > MAX_NEEDED_FAULTS) {
             return Set.of();
         }
         return injected.stream().filter(entry -> !isPointlessDelay(entry, injected)).collect(Collectors.toSet());

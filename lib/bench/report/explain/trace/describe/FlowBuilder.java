@@ -172,7 +172,7 @@ record FlowBuilder(Selection selection, List<Fold> steps, List<String> nodes, Cl
     /** @param crossedStep the result of {@link #firstMisleadingStep} */
     private List<Remark> remarksOnMessage(Fold step, MessageEntry message, int crossedStep) {
         Remark heldBack = message.isLate && !message.hasArrived() ? fault("held back") : NO_REMARK;
-        Remark fate = describeFate(fateOf(message), message);
+        Remark fate = describeFate(message);
         Remark crossing = noteCrossing(step, message, crossedStep);
         Remark ofStore = fault(message.storeOutcome().remark());
         Remark ignored = lines.lineThatIgnored(step).isPresent() ? plain("changes nothing") : NO_REMARK;
@@ -195,9 +195,9 @@ record FlowBuilder(Selection selection, List<Fold> steps, List<String> nodes, Cl
         return !Times.exact(message.begin.nanos()).equals(Times.exact(message.nanos()));
     }
 
-    private Remark describeFate(Fate fate, MessageEntry message) {
+    private Remark describeFate(MessageEntry message) {
         String sendTime = Times.exact(message.begin.nanos());
-        return switch (fate) {
+        return switch (fateOf(message)) {
             case LOST -> fault(describeLoss(message.loss().orElseThrow()));
             case DUPLICATED -> fault("a duplicate");
             case LATE -> fault(tookVisibleTime(message) ? "late: sent at " + sendTime : "overtaken");

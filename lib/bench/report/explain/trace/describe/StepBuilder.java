@@ -44,7 +44,7 @@ public final class StepBuilder {
         this.trail = selection.trail;
         this.clients = new ClientNames(nodes, timeline, selection.proof.invocations, shownEvents);
         this.lines = new StepLines(replay, selection.turnEntries);
-        this.text = new StepText(nodes, valuesOfFinding, timeline, clients);
+        this.text = new StepText(nodes, timeline, clients, new MessageText(valuesOfFinding, timeline));
         this.flows = new FlowBuilder(selection, folds, nodes, clients, lines);
     }
 

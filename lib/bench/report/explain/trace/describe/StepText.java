@@ -45,12 +45,11 @@ final class StepText {
     private final ClientNames clients;
     private final MessageText messages;
 
-    /** @param valuesOfFinding the values that a shortened message must still show, such as a lost element */
-    StepText(List<String> nodes, List<Object> valuesOfFinding, Timeline timeline, ClientNames clients) {
+    StepText(List<String> nodes, Timeline timeline, ClientNames clients, MessageText messages) {
         this.nodes = nodes;
         this.timeline = timeline;
         this.clients = clients;
-        this.messages = new MessageText(valuesOfFinding, timeline);
+        this.messages = messages;
     }
 
     /** Returns what happens in a step, without the reply. */

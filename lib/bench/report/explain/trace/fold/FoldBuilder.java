@@ -5,11 +5,11 @@ import bench.engine.replay.FieldPath;
 import bench.engine.replay.Turn;
 import bench.history.Op;
 import bench.report.explain.trace.Trace.Role;
+import bench.report.explain.trace.choose.Selection;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.OpenCalls;
 import bench.report.explain.trace.timeline.Shape;
-import bench.report.explain.trace.timeline.Timeline;
 import bench.report.explain.trace.timeline.TurnEntries;
 
 /**
@@ -81,12 +81,12 @@ final class FoldBuilder {
             Optional<Op> operation,
             List<FieldPath> changedFields) {}
 
-    private FoldBuilder(Timeline timeline, List<Entry> entries, Map<Entry, Role> roles, TurnEntries turnEntries) {
+    private FoldBuilder(Selection selection, Map<Entry, Role> roles) {
         this.roles = roles;
-        this.turnEntries = turnEntries;
-        this.openCalls = timeline.openCalls();
+        this.turnEntries = selection.turnEntries;
+        this.openCalls = selection.timeline.openCalls();
         chosen.addAll(roles.keySet());
-        this.activity = new NodeActivity(timeline, entries);
+        this.activity = new NodeActivity(selection.timeline, selection.entries());
     }
 
     /**
@@ -94,9 +94,9 @@ final class FoldBuilder {
      *
      * @param roles the chosen entries. Any other entry begins no fold, but is counted if it repeats a chosen one
      */
-    static List<Fold> fold(Timeline timeline, List<Entry> entries, Map<Entry, Role> roles, TurnEntries turnEntries) {
-        FoldBuilder builder = new FoldBuilder(timeline, entries, roles, turnEntries);
-        entries.forEach(builder::add);
+    static List<Fold> fold(Selection selection, Map<Entry, Role> roles) {
+        FoldBuilder builder = new FoldBuilder(selection, roles);
+        selection.entries().forEach(builder::add);
         return builder.folds;
     }
 

@@ -51,7 +51,7 @@ public final class Folding {
     }
 
     private List<Fold> fold() {
-        List<Fold> folds = foldEqualEvents(selection.roles());
+        List<Fold> folds = FoldBuilder.fold(selection, selection.roles());
         if (!selection.coversWholeRun) {
             return folds;
         }
@@ -65,19 +65,13 @@ public final class Folding {
         return RepeatFolder.collapse(folds, operationsWithOwnSteps(), selection.turnEntries);
     }
 
-    private List<Fold> foldEqualEvents(Map<Entry, Role> roles) {
-        return FoldBuilder.fold(selection.timeline, selection.entries(), roles, selection.turnEntries);
-    }
-
     /** Folds the run again, and this time sums up the events that show nothing new. */
     private List<Fold> foldWithPeriodicSteps() {
-        PeriodicEvents periodic =
-                new PeriodicEvents(
-                        selection.entries(), selection.turnEntries, selection::needsOwnStep, stuckSincePosition());
+        PeriodicEvents periodic = new PeriodicEvents(selection, stuckSincePosition());
         Map<Entry, Role> remainingRoles = selection.roles();
         periodic.events.forEach(remainingRoles::remove);
 
-        List<Fold> folds = foldEqualEvents(remainingRoles);
+        List<Fold> folds = FoldBuilder.fold(selection, remainingRoles);
         folds.addAll(periodic.summarize(folds));
         return folds;
     }

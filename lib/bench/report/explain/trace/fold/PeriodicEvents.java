@@ -2,9 +2,9 @@ package bench.report.explain.trace.fold;
 
 import module java.base;
 import bench.engine.replay.Turn;
+import bench.report.explain.trace.choose.Selection;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.Shape;
-import bench.report.explain.trace.timeline.TurnEntries;
 
 /**
  * The heartbeats, timers and retries of a run that only repeat earlier ones. A trace does not show these periodic
@@ -13,7 +13,7 @@ import bench.report.explain.trace.timeline.TurnEntries;
  * <p>Every event is periodic, unless one of these rules applies:
  *
  * <ol>
- * <li>It is notable: it shows something new, as {@link NoveltyDetector} decides, or the caller wants it shown.
+ * <li>It is notable: it shows something new, as {@link NoveltyDetector} decides, or it is very near to the proof.
  * <li>It is among the causes of a notable event, or is the reply to a notable event or to such a cause.
  * <li>It is the turn in which a node goes on with a client's request that is shown.
  * <li>Too few events of its type are left to be worth a summary.
@@ -30,23 +30,19 @@ final class PeriodicEvents {
     /** The periodic events, in the order of the run. */
     final Set<Entry> events;
 
-    private final List<Entry> allEntries;
-    private final TurnEntries turnEntries;
+    private final Selection selection;
 
     /**
-     * Finds the periodic events among these entries, which are in the order of the run.
+     * Finds the periodic events among the entries of a selection.
      *
-     * @param mustBeShown        whether an event is notable even if it shows nothing new
      * @param freshStartPosition from this position on, each type of event is shown once more; -1 for none
      */
-    PeriodicEvents(
-            List<Entry> entries, TurnEntries turnEntries, Predicate<Entry> mustBeShown, long freshStartPosition) {
-        this.allEntries = entries;
-        this.turnEntries = turnEntries;
-        this.events = new LinkedHashSet<>(entries);
+    PeriodicEvents(Selection selection, long freshStartPosition) {
+        this.selection = selection;
+        this.events = new LinkedHashSet<>(selection.entries());
 
         Set<Long> shownRequests = new HashSet<>();
-        for (Entry notable : findNotable(mustBeShown, freshStartPosition)) {
+        for (Entry notable : findNotable(freshStartPosition)) {
             for (Entry shown : notable.causalChain()) {
                 events.remove(shown);
                 shown.reply().ifPresent(events::remove);
@@ -62,11 +58,11 @@ final class PeriodicEvents {
         events.removeIf(entry -> countsByType.get(entry.shape().type()) < MIN_EVENTS);
     }
 
-    private List<Entry> findNotable(Predicate<Entry> mustBeShown, long freshStartPosition) {
-        NoveltyDetector detector = new NoveltyDetector(allEntries, turnEntries);
+    private List<Entry> findNotable(long freshStartPosition) {
+        NoveltyDetector detector = new NoveltyDetector(selection.entries(), selection.turnEntries);
         List<Entry> notable = new ArrayList<>();
         long previousPosition = -1;
-        for (Entry entry : allEntries) {
+        for (Entry entry : selection.entries()) {
             boolean reachesFreshStart = previousPosition < freshStartPosition && freshStartPosition <= entry.position();
             if (reachesFreshStart) {
                 detector.forgetExamples();
@@ -74,7 +70,7 @@ final class PeriodicEvents {
             previousPosition = entry.position();
 
             boolean isNew = detector.recordAndCheckNew(entry);
-            if (isNew || mustBeShown.test(entry)) {
+            if (isNew || selection.needsOwnStep(entry)) {
                 notable.add(entry);
             }
         }
@@ -100,7 +96,7 @@ final class PeriodicEvents {
      */
     List<Fold> summarize(List<Fold> otherFolds) {
         Map<Shape, Entry> firstExamples = new HashMap<>();
-        allEntries.forEach(entry -> firstExamples.putIfAbsent(entry.shape(), entry));
+        selection.entries().forEach(entry -> firstExamples.putIfAbsent(entry.shape(), entry));
 
         List<Fold> summaries = new ArrayList<>();
         for (List<Entry> interval : splitAt(boundariesOf(otherFolds), withoutEventsOf(otherFolds))) {
@@ -108,7 +104,7 @@ final class PeriodicEvents {
             for (Entry event : interval) {
                 Entry example = firstExamples.get(event.shape());
                 if (beginsSummary || Entry.IN_ORDER.compare(example, summaries.getLast().first()) > 0) {
-                    summaries.add(Fold.withoutReplies(Fold.Form.PERIODIC, turnEntries));
+                    summaries.add(Fold.withoutReplies(Fold.Form.PERIODIC, selection.turnEntries));
                     beginsSummary = false;
                 }
                 summaries.getLast().entries.add(event);

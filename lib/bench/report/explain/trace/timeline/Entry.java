@@ -226,11 +226,7 @@ public abstract sealed class Entry
         private final Optional<MessageEntry> cause;
         private final boolean isError;
 
-        Log(Event.Log log, Moment moment, Owner owner, Optional<MessageEntry> cause) {
-            this(log, List.of(log.line()), moment, owner, cause);
-        }
-
-        private Log(Event.Log log, List<String> lines, Moment moment, Owner owner, Optional<MessageEntry> cause) {
+        Log(Event.Log log, List<String> lines, Moment moment, Owner owner, Optional<MessageEntry> cause) {
             super(log.node(), log.node(), moment, owner);
             this.event = log;
             this.lines = lines;

@@ -76,7 +76,7 @@ public final class StoreModel {
     }
 
     /** Returns by how much, summed over all keys, the numbers that an operation read were below the newest ones. */
-    long shortfallOf(Op invocation) {
+    public long shortfallOf(Op invocation) {
         return shortfalls.getOrDefault(invocation, Map.of()).values().stream().mapToLong(Long::longValue).sum();
     }
 

@@ -30,11 +30,10 @@ public final class Timeline {
 
     public final List<Entry> entries = new ArrayList<>();
 
-    /** Whether the user or the shrinker has chosen each fault of the run. */
-    public final boolean isScenario;
-
     /** The types of message that have got a reply at least once. */
     public final Set<String> answeredTypes = new HashSet<>();
+
+    public final StoreModel stores = new StoreModel();
 
     private final RunIndex index;
     private final Set<Op> proof;
@@ -48,7 +47,6 @@ public final class Timeline {
     /** By the first entry of a message that the network has duplicated, the entry of its last arrival. */
     private final Map<MessageEntry, MessageEntry> duplicates = new HashMap<>();
 
-    private final StoreModel stores = new StoreModel();
     private final Map<MessageEntry, StoreModel.Outcome> storeOutcomes = new HashMap<>();
     private OpenCalls openCalls = new OpenCalls();
     private long auditPosition = Long.MAX_VALUE;
@@ -64,7 +62,6 @@ public final class Timeline {
      */
     public Timeline(Run run, Set<Op> proof, OptionalLong lastMessage) {
         this.index = run.index;
-        this.isScenario = run.isScenario;
         this.proof = proof;
         this.lastMessage = lastMessage;
         this.eventNanos = new long[Math.toIntExact(index.eventCount())];
@@ -95,11 +92,6 @@ public final class Timeline {
      */
     public long auditPosition() {
         return auditPosition;
-    }
-
-    /** Returns by how much the numbers that an operation read from key-value stores were below the newest ones. */
-    public long staleReadShortfallOf(Op invocation) {
-        return stores.shortfallOf(invocation);
     }
 
     /** Returns where the requests and calls of the run overlap. */
@@ -304,7 +296,7 @@ public final class Timeline {
 
         private Entry.Log newLogEntry(Event.Log log) {
             Owner owner = ownerOf(log.attribution().owner());
-            return new Entry.Log(log, now, owner, lastArrivalOf(log.attribution().cause()));
+            return new Entry.Log(log, List.of(log.line()), now, owner, lastArrivalOf(log.attribution().cause()));
         }
 
         private void readOperation(Event.Operation event) {
