@@ -120,9 +120,11 @@ public final class PrintedInvestigation {
         Reason cause = run.result().cause();
         printVerdict(run.result());
         Optional<RunReport> storedReport = Optional.empty();
-        if (cause.isOnlyLimits() || (!cause.isValid() && spec.options().isQuietRun())) {
-            // No single step exceeds a limit, and a quiet run has no schedule to blame. The run is not stored, so there
-            // is no folder for a trace file, and the whole trace is printed.
+        boolean isFailedQuietRun = !cause.isValid() && spec.options().isQuietRun();
+        if (isFailedQuietRun && stored.isPresent()) { // the test has shown its trace already
+            Page.builder().verbatim("Results", context.shown(stored.get().folder())).print(out);
+        } else if (isFailedQuietRun || cause.isOnlyLimits()) {
+            // The run is not stored, so there is no folder for a trace file, and the whole trace is printed.
             RunReport replay = investigation.explainWithoutStoring(run).replay();
             new RunSection(context, replay).errors(replay.findings(), Extent.UNABRIDGED).print(out);
         } else if (!cause.isValid()) {
@@ -173,6 +175,8 @@ public final class PrintedInvestigation {
         out.println(subject + " is " + cause);
         if (cause.isOnlyLimits()) {
             out.println(NO_DECISIVE_STEP);
+        } else if (spec.options().isQuietRun()) {
+            out.println("No single step decides it: the quiet run has no faults, and one request at a time.");
         }
     }
 

@@ -405,7 +405,9 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             } else if (endsWithTrace && trace.extent() == Trace.Extent.WHOLE) {
                 suggestions.add("maelstrom report draws these steps");
             } else if (endsWithTrace) {
-                String command = result.ranOn(EngineKind.SIM) ? "why" : "report"; // why needs the simulator
+                // why needs the simulator, and finds nothing more in a quiet run.
+                boolean canAskWhy = result.ranOn(EngineKind.SIM) && !result.run().orElseThrow().test().isQuietRun();
+                String command = canAskWhy ? "why" : "report";
                 suggestions.add("maelstrom " + command + " shows more steps");
             }
             if (spec.level().isPresent() && !result.hasFailedToStart()) {
