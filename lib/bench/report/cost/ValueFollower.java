@@ -49,6 +49,9 @@ final class ValueFollower {
     /** For each node, what it got after each of its starts. */
     final Map<String, List<Incarnation>> incarnations = new LinkedHashMap<>();
 
+    /** The types of the server messages in which a value was found. */
+    final Set<String> typesWithValues = new HashSet<>();
+
     /** The nodes that were down when the last operation ended. */
     Set<String> downAtEnd = Set.of();
 
@@ -140,6 +143,9 @@ final class ValueFollower {
         LinkedMessage message = index.message(send.id());
         int[] senderClock = clocks.clockOf(send.src());
         ParsedBody body = parseAndRefute(message.type(), send.body(), senderClock);
+        if (!body.mentions.isEmpty()) {
+            typesWithValues.add(message.type());
+        }
         List<Mention> newValues = valuesNewTo(currentIncarnation(send.dest()), body);
         newValues.forEach(mention -> mention.field().markReliedOn());
 

@@ -20,7 +20,7 @@ public final class ValuePropagation {
 
     private static final long NANOS_PER_MICRO = 1_000;
 
-    /** Whether a message has a value, from the weakest evidence to the strongest. */
+    /** Whether a message has a value. */
     public enum Presence {
         NONE,
         POSSIBLE,
@@ -212,23 +212,39 @@ public final class ValuePropagation {
     /**
      * Says whether a body has a value, by what the whole run has shown about the fields of its type of message.
      *
+     * <p>A short run refutes few fields. So a single number is not certain to be the value if it stands beside a
+     * collection that may be meant for the values, as in {@code {"round":1,"batch":[]}}.
+     *
      * @param isInString whether a string has the value as a part of it
      */
     public Presence presenceOf(Object value, String body, Predicate<String> isInString) {
-        SortedSet<Presence> found = new TreeSet<>(Set.of(Presence.NONE));
+        List<Map.Entry<Object, BodyField>> scalars = new ArrayList<>();
         BodyScanner.forEachScalar(
-                body,
-                fields.member(Header.of(body).type()),
-                (scalar, field) -> {
-                    if (scalar.equals(value) && !field.isRefuted()) {
-                        found.add(Presence.CERTAIN);
-                    } else if (scalar.equals(value) && field.isInList()) {
-                        found.add(Presence.POSSIBLE); // a list may mix values with other data
-                    } else if (scalar instanceof String text && isInString.test(text)) {
-                        found.add(Presence.POSSIBLE);
-                    }
-                });
-        return found.last();
+                body, fields.member(Header.of(body).type()), (scalar, field) -> scalars.add(Map.entry(scalar, field)));
+        boolean hasCollectionForValues =
+                scalars.stream().map(Map.Entry::getValue).anyMatch(field -> field.isInList() && !field.isRefuted())
+                        || Json.tree(body).valueStream().anyMatch(member -> member.isContainer() && member.isEmpty());
+
+        Presence presence = Presence.NONE;
+        for (Map.Entry<Object, BodyField> scalar : scalars) {
+            BodyField field = scalar.getValue();
+            if (scalar.getKey().equals(value)) {
+                if (!field.isRefuted() && (field.isInList() || !hasCollectionForValues)) {
+                    return Presence.CERTAIN;
+                }
+                if (!field.isRefuted() || field.isInList()) { // a refuted list may mix values with other data
+                    presence = Presence.POSSIBLE;
+                }
+            } else if (scalar.getKey() instanceof String text && isInString.test(text)) {
+                presence = Presence.POSSIBLE;
+            }
+        }
+        return presence;
+    }
+
+    /** Whether messages of this type are known to carry values as they are. Others may carry them encoded. */
+    public boolean carriesPlainValues(String type) {
+        return follower.typesWithValues.contains(type);
     }
 
     /** Returns the value of the {@link #medianRoute}, or else one that took the median time, with unknown hops. */

@@ -57,6 +57,7 @@ public final class Spread {
     /** The key and the value that it wrote. */
     public final KeyAccess access;
 
+    private final Run run;
     private final String origin;
 
     /** Empty if no single node has missed the write. */
@@ -79,6 +80,7 @@ public final class Spread {
 
     /** Follows a write, whose operation the journal must show. */
     public Spread(MissedWrite write, Run run) {
+        this.run = run;
         this.invocation = run.history.invocationOf(write.operation());
         this.access = write.access();
         this.origin = run.index.nodeOf(invocation).orElseThrow();
@@ -90,7 +92,7 @@ public final class Spread {
                 };
         this.missedNanos = write.reader() instanceof MissedWrite.Read(Op read) ? read.time() : Long.MAX_VALUE;
         this.hasOriginSentSince = run.index.messages().stream().anyMatch(this::isLaterRequestOfOrigin);
-        this.carriers = new Lazy<>(() -> findCarriers(run));
+        this.carriers = new Lazy<>(this::findCarriers);
     }
 
     private boolean isLaterRequestOfOrigin(LinkedMessage message) {
@@ -100,14 +102,13 @@ public final class Spread {
 
     // ---- which messages have the write ----
 
-    private Carriers findCarriers(Run run) {
+    private Carriers findCarriers() {
         Carriers found = new Carriers(new LinkedHashSet<>(), new LinkedHashSet<>());
         Map<Long, Presence> presenceByHash = new HashMap<>(); // gossip repeats long bodies, which are slow to parse
         run.index.forEachBody(
                 message -> message.nanos() >= invocation.time() && message.header().hasPayload(),
                 (message, body) -> {
-                    Presence presence =
-                            presenceByHash.computeIfAbsent(message.contentHash(), _ -> presenceIn(body, run));
+                    Presence presence = presenceByHash.computeIfAbsent(message.contentHash(), _ -> presenceIn(body));
                     boolean isWriteItself =
                             message.isClientRequest() && message.operation().equals(Optional.of(invocation));
                     if (presence == Presence.CERTAIN || isWriteItself) {
@@ -119,7 +120,7 @@ public final class Spread {
         return found;
     }
 
-    private Presence presenceIn(String body, Run run) {
+    private Presence presenceIn(String body) {
         if (!body.contains(String.valueOf(access.value()))) {
             return Presence.NONE; // saves parsing the body
         }
@@ -191,8 +192,25 @@ public final class Spread {
         return isCarriedBy(message) || carriers.get().possible.contains(message);
     }
 
-    /** Whether a node may have sent the write in a form that is not certain. Nobody may then say that it has not. */
-    public boolean mayHaveOtherCarriersFrom(String node) {
+    public boolean isMissedBy(String node) {
+        return reader.equals(Optional.of(node));
+    }
+
+    /**
+     * Whether a node may have sent the write in this period, although no carrier shows that. For example, a bit mask
+     * travels in a type of message in which no value was ever found. Nobody may then say that the node has not sent it.
+     */
+    public boolean mayBeSentUnnoticed(String node, long beginNanos, long endNanos) {
+        boolean hasSentOtherData =
+                run.index.messages().stream()
+                        .filter(message -> message.src().equals(node) && message.isBetweenServers())
+                        .filter(message -> beginNanos <= message.nanos() && message.nanos() <= endNanos)
+                        .filter(message -> message.header().hasPayload())
+                        .anyMatch(message -> !run.propagation().carriesPlainValues(message.type()));
+        return hasSentOtherData || mayHaveOtherCarriersFrom(node);
+    }
+
+    private boolean mayHaveOtherCarriersFrom(String node) {
         return carriers.get().possible.stream().anyMatch(message -> message.src().equals(node));
     }
 
@@ -273,7 +291,21 @@ public final class Spread {
         if (!receivers.isEmpty()) {
             return Optional.of(Progress.SENT_TO_ITSELF);
         }
-        return Optional.of(hasOriginSentSince ? Progress.LEFT_OUT : Progress.NOT_SENT);
+        if (!hasOriginSentSince) {
+            return Optional.of(Progress.NOT_SENT);
+        }
+        return hasOriginSentKey() ? Optional.empty() : Optional.of(Progress.LEFT_OUT);
+    }
+
+    /** Whether the origin has sent the key since. Another value may then have replaced the write before it was sent. */
+    private boolean hasOriginSentKey() {
+        if (!access.hasKey()) {
+            return false;
+        }
+        List<LinkedMessage> sent = run.index.messages().stream().filter(this::isLaterRequestOfOrigin).toList();
+        String key = String.valueOf(access.key());
+        return run.index.bodies(sent).values().stream()
+                .anyMatch(body -> wordsOf(Message.withoutIds(body)).contains(key));
     }
 
     /** The value of a key does not count, because a later write may rightly have replaced it. */
@@ -292,7 +324,7 @@ public final class Spread {
     }
 
     private boolean isToReader(LinkedMessage message) {
-        return message.isBetweenServers() && reader.equals(Optional.of(message.dest()));
+        return message.isBetweenServers() && isMissedBy(message.dest());
     }
 
     private boolean isInTime(Optional<Moment> moment) {

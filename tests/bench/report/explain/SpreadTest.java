@@ -77,6 +77,8 @@ class SpreadTest {
                 "n2     | 'in_reply_to':1       | NOT_SENT",
                 "seq-kv | 'value':[1]           |",
                 "n2     | 'mixed':[1,9]         |",
+                "n2     | 'round':1,'batch':[]  |",
+                "n2     | 'value':1,'via':['n0']| ARRIVED",
                 "n2     | 'text':'1,'           |"
             })
     void oneMessageOfTheOriginShowsHowFarAnElementGot(String dest, String fields, Progress expected) {
@@ -96,6 +98,7 @@ class SpreadTest {
                 "'key':5,'entry':[1,3]                      | ARRIVED",
                 "'txn':[['r',4,null],['w',5,1]]             | ARRIVED",
                 "'round':1,'all':{}                         | LEFT_OUT",
+                "'all':{'5':2}                              |",
                 "'round':1,'all':{'5':2}                    |",
                 "'all':{'4':5,'6':1}                        |",
                 "'log':[{'key':5,'to':2},{'key':4,'to':1}]  |"
@@ -110,7 +113,7 @@ class SpreadTest {
     void oneNumberIsNotBothKeyAndValue() {
         deliver("n0", "n2", "{'type':'gossip','round':1}");
 
-        assertEquals(Optional.of(Progress.LEFT_OUT), spreadOf(new KeyAccess(1L, 1L, /* isWrite= */ true)).progress());
+        assertEquals(Optional.empty(), spreadOf(new KeyAccess(1L, 1L, /* isWrite= */ true)).progress());
     }
 
     @Test

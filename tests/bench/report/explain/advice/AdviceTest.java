@@ -233,8 +233,8 @@ class AdviceTest {
         assertFalse(test.findings().toString().contains("still waiting for the"), test.findings()::toString);
     }
 
-    @Test
-    void aBatchThatIsClearedAfterAWaitIsToldWhereTheValueLeftIt() throws Exception {
+    /** Returns the output for a node that keeps its values in a batch, too. The value 1 is the second to be added. */
+    private String outputWithBatch(String statements, String reader) throws IOException {
         String code =
                 """
                 record Broadcast(long message) {}
@@ -245,22 +245,25 @@ class AdviceTest {
                 record TopologyOk() {}
                 record Gossip(Set<Long> values) {}
                 record GossipOk() {}
+                record Packed(String text) {}
                 Set<Long> seen = new HashSet<>();
                 Set<Long> batch = new HashSet<>();
+                Set<Long> shown = seen;
+                Map<String, Integer> tries = new HashMap<>();
                 void main() {
                     Maelstrom.serve(node -> {
                         node.on(Topology.class, _ -> new TopologyOk());
-                        node.on(Read.class, _ -> new ReadOk(seen));
+                        node.on(Read.class, _ -> new ReadOk(shown));
                         node.on(Gossip.class, gossip -> { seen.addAll(gossip.values()); return new GossipOk(); });
+                        node.hear(Packed.class, (_, _) -> {});
                         node.on(Broadcast.class, request -> {
                             seen.add(request.message());
                             batch.add(request.message());
                             return new BroadcastOk();
                         });
+                        String peer = node.peers().getFirst();
                         node.every(100, () -> {
-                            if (batch.isEmpty()) return;
-                            node.rpc(node.peers().getFirst(), new Gossip(batch), GossipOk.class);
-                            batch.clear();
+                            if (!batch.isEmpty()) { %s }
                         });
                     });
                 }
@@ -270,13 +273,41 @@ class AdviceTest {
                 """
                 test -w broadcast --nodes n0,n1 --latency 200 --seed 1
                 ----
-                2.0 s  n0 broadcast 1
-                2.3 s  n0 broadcast 2
-                12 s  n1 read nil :final?
-                """);
-        String node = script(code).toString();
-        String out = MaelstromCommand.run(folder, "test", "--scenario", "run.scenario", "--bin", node).out();
+                2.0 s  n0 broadcast 5
+                2.3 s  n0 broadcast 1
+                12 s  %s read nil :final?
+                """
+                        .formatted(reader));
+        String node = script(code.formatted(statements)).toString();
+        Shell.Result result = MaelstromCommand.run(folder, "test", "--scenario", "run.scenario", "--bin", node);
+        assertEquals(1, result.status(), result::toString);
+        return result.out();
+    }
+
+    @Test
+    void aBatchThatIsClearedAfterAWaitIsToldWhereTheValueLeftIt() throws Exception {
+        String out = outputWithBatch("node.rpc(peer, new Gossip(batch), GossipOk.class); batch.clear();", "n1");
         assertTrue(out.contains("Next: The value left n0.batch without having been sent."), out);
+    }
+
+    @Test
+    void aValueThatMayTravelEncodedIsNotCalledUnsent() throws Exception {
+        String send = "node.send(peer, new Packed(Base64.getEncoder().encodeToString(batch.toString().getBytes())));";
+        String out = outputWithBatch(send + "batch.clear();", "n1");
+        assertFalse(out.contains("without having been sent"), out);
+    }
+
+    @Test
+    void aFieldThatTheReadReturnsIsNoOutbox() throws Exception {
+        String out = outputWithBatch("shown = batch; batch.clear();", "n0");
+        assertFalse(out.contains("without having been sent"), out);
+    }
+
+    @Test
+    void aCountInAMapIsNotTheValue() throws Exception {
+        String count = "tries.put(peer, 1); node.rpc(peer, new Gossip(Set.of(5L)), GossipOk.class); tries.clear();";
+        String out = outputWithBatch(count, "n1");
+        assertFalse(out.contains("appears in n0.tries") || out.contains("left n0.tries"), out);
     }
 
     @Test

@@ -155,12 +155,16 @@ public final class WriteTrail {
     }
 
     /**
-     * Whether a change may have the written value only by chance. For example, after a broadcast of 7, a field that
-     * goes from 6 to 7 is more likely a count than the element of a set.
+     * Whether a change may have the written value only by chance. For example, after a broadcast of 7, a field or
+     * an entry of a map that becomes 7 is more likely a count than the element of a set.
      */
     private boolean mayBeCounter(Snapshot.Change change) {
-        boolean replacesValue = !change.isOfItems() && !change.removed().isEmpty() && !change.added().isEmpty();
-        return !canBeOverwritten && replacesValue;
+        if (canBeOverwritten || change.isOfItems()) {
+            return false;
+        }
+        boolean replacesValue = !change.removed().isEmpty() && !change.added().isEmpty();
+        boolean isBareNumber = !write.access.hasKey() && change.added().contains(String.valueOf(write.access.value()));
+        return replacesValue || isBareNumber;
     }
 
     /**
@@ -201,10 +205,13 @@ public final class WriteTrail {
         }
     }
 
-    /** Whether the node keeps an element in another field, so that this field only held it until it was sent. */
+    /**
+     * Whether a field has only held an element until it was sent: the node keeps it in another field, and is not the
+     * one that has missed it.
+     */
     private boolean isFromOutbox(Loss loss) {
         boolean isKept = held.stream().anyMatch(move -> move.event.dest.equals(loss.node()));
-        return !canBeOverwritten && isKept && loss.kill.isEmpty();
+        return !canBeOverwritten && isKept && loss.kill.isEmpty() && !write.isMissedBy(loss.node());
     }
 
     /** Whether a write that has left an outbox has reached its receiver, or has only moved to another field. */
@@ -238,7 +245,10 @@ public final class WriteTrail {
     }
 
     private boolean isUnsent(Loss loss) {
-        return isFromOutbox(loss) && triesOf(loss).findAny().isEmpty() && !write.mayHaveOtherCarriersFrom(loss.node());
+        if (!isFromOutbox(loss) || triesOf(loss).findAny().isPresent()) {
+            return false;
+        }
+        return !write.mayBeSentUnnoticed(loss.node(), loss.gain.event.nanos(), loss.removal.event.nanos());
     }
 
     // ---- results ----
