@@ -99,6 +99,16 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
         return new Partition(shape, remainingDrops);
     }
 
+    /** Returns the partition that drops the links of both, under the other one's shape. Its nodes are sorted. */
+    public Partition plus(Partition other) {
+        Map<String, Set<String>> allDrops = new TreeMap<>();
+        for (Partition part : List.of(this, other)) {
+            part.drops.forEach(
+                    (receiver, senders) -> allDrops.computeIfAbsent(receiver, _ -> new TreeSet<>()).addAll(senders));
+        }
+        return new Partition(other.shape, allDrops);
+    }
+
     /** Whether no message is dropped. Jepsen sometimes generates such a partition. */
     public boolean isEmpty() {
         return drops.values().stream().allMatch(Set::isEmpty);

@@ -27,10 +27,6 @@ import tools.jackson.databind.JsonNode;
 public final class Cluster implements AutoCloseable {
 
     private final ClusterRun run;
-
-    /** For each node, the nodes whose messages do not reach it. */
-    private final Map<String, Set<String>> blockedSenders = new TreeMap<>();
-
     private boolean isClosed;
 
     Cluster(ClusterRun run) {
@@ -105,21 +101,19 @@ public final class Cluster implements AutoCloseable {
 
     /** Drops the messages from one node to another until {@link #heal}. Those in the other direction still arrive. */
     public void partitionOneWay(String from, String to) {
-        block(requireNode(to), List.of(requireNode(from)));
-        applyPartition();
+        block(Map.of(requireNode(to), Set.of(requireNode(from))));
     }
 
     private void separate(List<String> left, List<String> right) {
-        left.forEach(node -> block(node, right));
-        right.forEach(node -> block(node, left));
-        applyPartition();
+        Map<String, Set<String>> blockedSenders = new TreeMap<>();
+        left.forEach(node -> blockedSenders.put(node, new TreeSet<>(right)));
+        right.forEach(node -> blockedSenders.put(node, new TreeSet<>(left)));
+        block(blockedSenders);
     }
 
-    private void block(String receiver, List<String> senders) {
-        // Copy the set, because the journal's record of the previous partition still refers to it.
-        Set<String> blocked = new TreeSet<>(blockedSenders.getOrDefault(receiver, Set.of()));
-        blocked.addAll(senders);
-        blockedSenders.put(receiver, blocked);
+    /** Begins a partition. The map has for each node the senders whose messages no longer reach it. */
+    private void block(Map<String, Set<String>> blockedSenders) {
+        useSimulation().partition(new Partition("cut", blockedSenders));
     }
 
     /** Drops the messages of this record's type that nodes and services send to each other, until {@link #heal}. */
@@ -145,12 +139,7 @@ public final class Cluster implements AutoCloseable {
     /** Ends all partitions and drops. Dropped messages stay lost, and held ones stay held. */
     public void heal() {
         useSimulation().stopDropping();
-        blockedSenders.clear();
-        applyPartition();
-    }
-
-    private void applyPartition() {
-        useSimulation().partition(new Partition("cut", new TreeMap<>(blockedSenders)));
+        useSimulation().heal();
     }
 
     /** Stops a node without warning. It loses its memory, and keeps its disk. */

@@ -118,6 +118,45 @@ class InvariantTest {
     }
 
     @Test
+    void aPartitionDoesNotEndInTheTraceWhenAnotherOneBegins() throws IOException {
+        Files.writeString(
+                folder.resolve("ticks.java"),
+                """
+                //JAVA 25+
+                //DEPS tools.jackson.core:jackson-databind:3.3.1
+                //SOURCES %s
+                int ticks;
+                void main() {
+                    Maelstrom.serve(node -> node.every(1000, () -> ticks++));
+                }
+                """
+                        .formatted(Shell.home().resolve("lib/Maelstrom.java")));
+        Shell.Result run =
+                junit(
+                        """
+                        var few = Invariant.always("few", step -> step.node().get("ticks").asInt() < 5);
+                        try (var cluster = Cluster.of("ticks.java").nodes(2).invariants(few).start()) {
+                            cluster.partitionOneWay("n0", "n1");
+                            cluster.advance(Duration.ofSeconds(1));
+                            cluster.partitionOneWay("n1", "n0");
+                            cluster.advance(Duration.ofSeconds(8));
+                        }
+                        """);
+        List<String> partitions =
+                Pattern.compile("partition: .*").matcher(run.out()).results().map(MatchResult::group).toList();
+        assertEquals(List.of("partition: n1 does not hear n0", "partition: n0 does not hear n1"), partitions, run::out);
+
+        // A history has one partition at a time, as Jepsen's does.
+        List<String> history = Files.readAllLines(folder.resolve("store/junit/latest/history.edn"));
+        assertEquals(
+                List.of(
+                        ":start-partition, :value [\"cut\" {\"n1\" [\"n0\"]}]}",
+                        ":stop-partition, :value nil}",
+                        ":start-partition, :value [\"cut\" {\"n0\" [\"n1\"], \"n1\" [\"n0\"]}]}"),
+                history.stream().map(line -> line.replaceFirst(".*:f ", "")).toList());
+    }
+
+    @Test
     void aClusterChecksFieldsAndMessagesAfterEachStep() throws IOException {
         Shell.Result run =
                 junit(

@@ -28,17 +28,21 @@ public final class FaultSummary {
     /** The faults for the report: in words, and the nodes that each hits, such as the smaller sides of a partition. */
     public static List<Map<Keyword, Object>> shown(RunIndex run) {
         List<String> nodes = run.nodes();
-        return run.faults().stream().map(fault -> shown(fault.event(), nodes)).toList();
-    }
-
-    private static Map<Keyword, Object> shown(Event.Fault fault, List<String> nodes) {
-        Map<Keyword, Object> shown = Keyword.map("words", describe(fault, nodes), "nodes", nodesHitBy(fault, nodes));
-        if (fault.target() instanceof Partition partition) {
-            List<List<String>> sides = partition.sides(nodes);
-            shown.put(Keyword.of("sides"), sides);
-            shown.put(Keyword.of("cutLinks"), sides.isEmpty() ? cutLinks(partition, nodes) : List.of());
+        // Partitions that overlap end together. The view of the cluster draws their sum.
+        Map<Optional<Moment>, Partition> sumsByEnd = new HashMap<>();
+        List<Map<Keyword, Object>> shownFaults = new ArrayList<>();
+        for (Fault fault : run.faults()) {
+            Event.Fault event = fault.event();
+            var shown = Keyword.map("words", describe(event, nodes), "nodes", nodesHitBy(event, nodes));
+            if (event.target() instanceof Partition added) {
+                Partition sum = sumsByEnd.merge(fault.end(), added, Partition::plus);
+                List<List<String>> sides = sum.sides(nodes);
+                shown.put(Keyword.of("sides"), sides);
+                shown.put(Keyword.of("cutLinks"), sides.isEmpty() ? cutLinks(sum, nodes) : List.of());
+            }
+            shownFaults.add(shown);
         }
-        return shown;
+        return shownFaults;
     }
 
     /** Returns the sender and the receiver of each link whose messages a partition drops. */

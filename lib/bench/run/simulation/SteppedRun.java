@@ -44,6 +44,9 @@ public final class SteppedRun implements AutoCloseable {
     private final Set<String> killedNodes = new HashSet<>();
     private int nextProcess;
 
+    /** The sum of all partitions since the network was last healed. */
+    private Partition activePartition = Partition.NONE;
+
     /** A client in the network, with the number of its current process in the history. */
     private record Client(RpcClient rpc, int process) {}
 
@@ -198,13 +201,34 @@ public final class SteppedRun implements AutoCloseable {
         }
     }
 
-    /** Replaces the current partition. An empty partition heals the network. */
-    public void partition(Partition partition) {
+    /**
+     * Adds a partition to the active ones, until {@link #heal}.
+     *
+     * <p>In the journal, partitions add up, as those of a scenario do, so a trace shows each with its real end. The
+     * history follows Jepsen, which has one partition at a time: the old one stops, and the sum starts.
+     */
+    public void partition(Partition added) {
         runNow(() -> {
-            bed.faults.end(FaultType.PARTITION);
-            if (!partition.isEmpty()) {
-                bed.faults.begin(FaultType.PARTITION, partition);
+            if (!activePartition.isEmpty()) {
+                bed.recordFaultInHistory(new Event.Fault(FaultType.PARTITION, /* begins= */ false, FaultTarget.ALL));
             }
+            activePartition = activePartition.plus(added);
+            if (!activePartition.isEmpty()) {
+                bed.network.cut(added);
+                bed.recordFaultInHistory(new Event.Fault(FaultType.PARTITION, /* begins= */ true, activePartition));
+                bed.recordFaultInJournal(new Event.Fault(FaultType.PARTITION, /* begins= */ true, added));
+            }
+        });
+    }
+
+    /** Ends all partitions. */
+    public void heal() {
+        runNow(() -> {
+            if (!activePartition.isEmpty()) {
+                bed.network.heal();
+                noteFaultEnds(FaultType.PARTITION);
+            }
+            activePartition = Partition.NONE;
         });
     }
 

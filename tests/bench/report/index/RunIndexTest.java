@@ -10,7 +10,9 @@ import bench.history.Partition;
 import bench.report.cost.Profiler;
 import bench.report.cost.Sample;
 import bench.report.cost.ValuePropagation;
+import bench.report.explain.FaultSummary;
 import bench.report.index.LinkedMessage;
+import bench.history.format.Keyword;
 import bench.report.index.LinkedMessage.Arrived;
 import bench.report.index.LinkedMessage.Lost;
 import bench.report.index.Moment;
@@ -80,6 +82,20 @@ class RunIndexTest {
                         new RunIndex.Fault(second, at(1), Optional.of(at(2))),
                         new RunIndex.Fault(first, at(3), Optional.empty()));
         assertEquals(expected, indexOf(first, second, heal, first).faults());
+    }
+
+    @Test
+    void theReportDrawsTheSumOfOverlappingPartitions() {
+        Event first = new Event.Fault(FaultType.PARTITION, true, Partition.parse("{\"n1\" [\"n0\"]}"));
+        Event second = new Event.Fault(FaultType.PARTITION, true, Partition.parse("{\"n0\" [\"n1\"]}"));
+        Event heal = new Event.Fault(FaultType.PARTITION, false, FaultTarget.ALL);
+        Event start = new Event.NodeChange("n0", Event.State.STARTED, null);
+
+        List<Map<Keyword, Object>> shown = FaultSummary.shown(indexOf(start, RESTART, first, second, heal, second));
+
+        assertEquals(List.of(List.of("n0", "n1")), shown.get(0).get(Keyword.of("cutLinks")));
+        assertEquals(List.of(List.of("n0"), List.of("n1")), shown.get(1).get(Keyword.of("sides")));
+        assertEquals(List.of(List.of("n1", "n0")), shown.get(2).get(Keyword.of("cutLinks")));
     }
 
     @Test
