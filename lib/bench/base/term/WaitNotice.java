@@ -21,6 +21,9 @@ public final class WaitNotice implements AutoCloseable {
     private String activity;
     private boolean hasShownStatusLine;
 
+    /** The activity in the last line that a pipe got; empty before the first line. */
+    private String printedActivity = "";
+
     /** Whether the next tick must leave the status line alone. */
     private boolean isPostponed;
 
@@ -63,15 +66,21 @@ public final class WaitNotice implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        String text = out.withElapsedSeconds(activity);
         boolean isDueInPipe = tick % TICKS_PER_LINE_IN_PIPE == 1; // at the ticks 1, 11, 21 and so on
         if (out.isTerminal() && !isPostponed) {
-            statusLine.show(() -> text);
+            statusLine.show(() -> out.withElapsedSeconds(activity));
             hasShownStatusLine = true;
         } else if (!out.isTerminal() && isDueInPipe) {
-            out.println(text);
+            printLine();
         }
         isPostponed = false;
+    }
+
+    /** Prints the activity to a pipe. A repeated line says so, or else the work would seem to be done twice. */
+    private void printLine() {
+        boolean isRepeated = activity.equals(printedActivity);
+        out.println(out.withElapsedSeconds(isRepeated ? activity + ", still in progress" : activity));
+        printedActivity = activity;
     }
 
     @Override

@@ -1,8 +1,10 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.term.TerminalStream;
 import bench.base.term.WaitNotice;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WaitNoticeTest {
@@ -25,6 +27,18 @@ class WaitNoticeTest {
         String first = printedUntilTheFirstNotice(pipe).lines().findFirst().orElseThrow();
         String second = printedUntilTheFirstNotice(pipe.redirectedTo(printed)).lines().findFirst().orElseThrow();
         assertTrue(first.matches("[ \\d]{4} s  building") && second.compareTo(first) > 0, first + second);
+    }
+
+    @Test
+    @Tag("slow") // the second line comes after 11 s
+    void aPipeIsToldThatALongActivityHasNotBegunAgain() throws InterruptedException {
+        try (WaitNotice _ = WaitNotice.start(TerminalStream.of(printed, false, Map.of()), "building")) {
+            while (printed.toString().lines().count() < 2) {
+                Thread.sleep(20);
+            }
+        }
+        List<String> texts = printed.toString().lines().map(line -> line.replaceFirst(" *\\d+ s  ", "")).toList();
+        assertEquals(List.of("building", "building, still in progress"), texts.subList(0, 2));
     }
 
     @Test
