@@ -30,6 +30,9 @@ public final class ThreadObserver implements LineListener {
      */
     private final Map<Fiber, List<Frame>> queuedAt = new HashMap<>();
 
+    /** For each element in a channel of Kotlin, the stacks that have sent it, oldest first. Filled only in a replay. */
+    private final Map<Object, Deque<List<Frame>>> sentToChannelAt = new IdentityHashMap<>();
+
     /** The objects in whose fields a replay looks for the node's state; see {@link #stateRoots()}. */
     private final List<Object> stateRoots = new ArrayList<>();
 
@@ -62,6 +65,31 @@ public final class ThreadObserver implements LineListener {
         if (replayListener.isPresent()) {
             boolean isData = !(work instanceof Runnable);
             queuedAt.put(fiber, isData ? queuingStack : List.of());
+        }
+    }
+
+    /** Notes that the running thread sends an element to one of Kotlin's channels. */
+    public void noteSentToChannel(Object element) {
+        if (replayListener.isPresent() && !isSharedValue(element)) {
+            sentToChannelAt.computeIfAbsent(element, _ -> new ArrayDeque<>()).add(stackIfReplay());
+        }
+    }
+
+    /** Whether unrelated coroutines may get this same object. For example, every {@code delay} ends with Unit. */
+    private static boolean isSharedValue(Object value) {
+        boolean isConstant = value == null || value instanceof Boolean || value instanceof Number;
+        return isConstant || value.getClass().getName().equals("kotlin.Unit");
+    }
+
+    /**
+     * Notes that a coroutine goes on with a value. If that is an element of a channel, what the coroutine prints comes
+     * from the element's sender. Otherwise the origin is unknown, because the thread may have run another one before.
+     */
+    public void noteCoroutineContinues(Object value) {
+        if (replayListener.isPresent()) {
+            Deque<List<Frame>> senders = sentToChannelAt.get(value);
+            boolean isElement = senders != null && !senders.isEmpty();
+            queuedAt.put(node.scheduler.runningFiber(), isElement ? senders.remove() : List.of());
         }
     }
 
@@ -113,12 +141,16 @@ public final class ThreadObserver implements LineListener {
         }
     }
 
-    /** Reports that the running thread writes these bytes to stdout. */
+    /**
+     * Reports that the running thread writes these bytes to stdout. Several lines at once get no origin, because a
+     * buffer may have collected them from several senders, of which only the last is known.
+     */
     void reportWrite(byte[] bytes, int offset, int length) {
         if (replayListener.isPresent()) {
             byte[] written = Arrays.copyOfRange(bytes, offset, offset + length);
             List<Frame> origin = queuedAt.getOrDefault(node.scheduler.runningFiber(), List.of());
-            replayListener.get().wrote(written, stackIfReplay(), origin);
+            boolean isBatch = new String(written, StandardCharsets.UTF_8).lines().count() > 1;
+            replayListener.get().wrote(written, stackIfReplay(), isBatch ? List.of() : origin);
         }
     }
 

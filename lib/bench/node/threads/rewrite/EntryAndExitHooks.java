@@ -55,6 +55,11 @@ final class EntryAndExitHooks {
             Hook.ENTER_MONITOR.emitCall(loadMonitor(code));
         } else if (origin == ClassOrigin.JDK) {
             reportArguments(code);
+        } else if (RedirectTable.SENDS_TO_CHANNEL.includes(methodName)) {
+            Hook.SEND_TO_CHANNEL.emitCall(code.aload(FIRST_ARGUMENT_SLOT));
+        } else if (RedirectTable.CONTINUES_COROUTINE.includes(methodName)
+                && method.methodTypeSymbol().returnType().isPrimitive()) {
+            Hook.CONTINUE_COROUTINE.emitCall(code.aload(FIRST_ARGUMENT_SLOT));
         }
         bodyStart = code.newBoundLabel();
     }
@@ -77,8 +82,11 @@ final class EntryAndExitHooks {
 
     /** Emits a return, after hooks that report a task taken from a queue, a new object, or the method's exit. */
     void emitReturn(CodeBuilder code, ReturnInstruction instruction) {
-        if (instruction.typeKind() == TypeKind.REFERENCE && RedirectTable.TAKES_OVER.includes(methodName)) {
+        boolean returnsObject = instruction.typeKind() == TypeKind.REFERENCE;
+        if (returnsObject && RedirectTable.TAKES_OVER.includes(methodName)) {
             Hook.TAKE_OVER.emitCall(code.dup());
+        } else if (returnsObject && RedirectTable.CONTINUES_COROUTINE.includes(methodName)) {
+            Hook.CONTINUE_COROUTINE.emitCall(code.dup());
         } else if (isConstructor && origin == ClassOrigin.PROBED_PROGRAM) {
             Hook.CONSTRUCTED.emitCall(code.aload(THIS_SLOT));
         }

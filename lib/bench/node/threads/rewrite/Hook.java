@@ -22,6 +22,8 @@ enum Hook {
     HAND_OVER("handOver", void.class, Object.class),
     SCHEDULE("schedule", void.class, Object.class),
     TAKE_OVER("takeOver", void.class, Object.class),
+    SEND_TO_CHANNEL("sendToChannel", void.class, Object.class),
+    CONTINUE_COROUTINE("continueCoroutine", void.class, Object.class),
     SET_OWNER("setOwner", void.class, Object.class, Thread.class),
     CONSTRUCTED("constructed", void.class, Object.class),
     KEPT_IN_FUTURE("keptInFuture", void.class, Throwable.class),

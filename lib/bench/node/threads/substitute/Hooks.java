@@ -159,6 +159,20 @@ public final class Hooks {
         }
     }
 
+    /** Called when an element is sent to one of Kotlin's channels. */
+    public static void sendToChannel(Object element) {
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            node.observer.noteSentToChannel(element);
+        }
+    }
+
+    /** Called with what a coroutine of Kotlin has received from a channel, or is resumed with. */
+    public static void continueCoroutine(Object value) {
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            node.observer.noteCoroutineContinues(value);
+        }
+    }
+
     /** Called when a lock such as ReentrantLock is taken, and, with null as the owner, when it is released. */
     public static void setOwner(Object lock, Thread owner) {
         if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {

@@ -57,19 +57,22 @@ record StepLines(Replay replay, TurnEntries turnEntries) {
         return quote(mainLineOfOtherEvent(step), first.dest + " was", messageNumbers);
     }
 
-    /** Prefers the line that made a change, then the branch that ignored the message, then the line that sent it. */
+    /** Prefers the line that sent a stale read or an overwrite, then a change, an ignoring branch, and any sender. */
     private Optional<SourceExcerpt> mainLineOfMessage(Fold step, MessageEntry message, List<Long> numbers) {
         String type = message.type().isEmpty() ? "the message" : "\"" + Printable.brief(message.type()) + "\"";
         String node = message.dest;
         String receiver = Message.isClient(node) ? "its client" : node;
         Optional<Frame> handlingLine = lineThatHandled(message);
         Optional<Frame> finalLine = endsInReceiver(step, message) ? handlingLine : Optional.empty();
+        Optional<SourceExcerpt> sending =
+                quote(lineThatSent(message), message.src + " sent " + type + " to " + receiver, numbers);
 
         List<Optional<SourceExcerpt>> bestFirst = new ArrayList<>();
+        bestFirst.add(sending.filter(_ -> message.storeOutcome().hasRemark()));
         bestFirst.add(quote(lineOfFirstChange(step), "This step made its first change", numbers));
         bestFirst.add(quote(lineThatIgnored(step), node + " ignored " + type, numbers));
         bestFirst.add(quote(finalLine, node + " handled " + type, numbers));
-        bestFirst.add(quote(lineThatSent(message), message.src + " sent " + type + " to " + receiver, numbers));
+        bestFirst.add(sending);
         bestFirst.add(quote(step.reply().flatMap(this::lineThatSent), node + " answered " + type, numbers));
         bestFirst.add(quote(handlingLine, node + " handled " + type, numbers));
         bestFirst.add(quote(message.request.flatMap(this::lineThatSent), node + " asked for this", numbers));
