@@ -60,13 +60,29 @@ record Explainer(Run run) {
         return new Explanation(located, title, List.of(title), List.of(), "", List.of(), source, trace, "");
     }
 
+    /** A trace without a trail, Raft tables or a crash. */
+    static Trace trace(
+            List<Trace.Step> steps,
+            long messageCount,
+            Trace.Extent extent,
+            List<Trace.Code> listing,
+            Map<Integer, String> clients,
+            Trace.Coverage coverage) {
+        return new Trace(steps, messageCount, extent, listing, clients, coverage, null, null, null);
+    }
+
     /** A violation with these sentences. */
     static Explanation madeUp(List<String> text, List<String> hint, List<Integer> operations) {
         return new Explanation(
                 Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR).withEvidence(operations, List.of()),
                 text.getFirst(),
                 text,
-                hint);
+                hint,
+                "",
+                List.of(),
+                List.of(),
+                Trace.NONE,
+                "");
     }
 
     /** The text of each finding of this kind that was noticed during a run. */

@@ -27,6 +27,8 @@ final class Searches {
                 List.of(
                         new BudgetSlice(Position.MAIN, Split.EVENLY, 1, kinds),
                         new BudgetSlice(Position.LAST, Split.IN_ORDER, 1, repeats)),
-                costs);
+                costs,
+                Optional.empty(),
+                () -> false);
     }
 }

@@ -27,13 +27,13 @@ import bench.scenario.SeedText;
 import bench.search.RecordedRun;
 import bench.search.why.NoReturn.Chance;
 import bench.verify.Counterexample;
-import bench.verify.SavedScenario;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.plan.TestPlan;
+import bench.verify.steps.Investigation.SavedScenario;
 import bench.verify.steps.Investigation;
 
 /**

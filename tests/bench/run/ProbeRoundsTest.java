@@ -145,7 +145,7 @@ class ProbeRoundsTest {
     private void assertShrinksToFairScenario(Player buggy, String options, String verdict) throws IOException {
         RecordedRun failing = firstRunWhere(RunResult::hasFailedProbe, options, buggy);
         TestOptions shrunk =
-                CounterexampleSearch.withWork(failing, buggy, (_, _) -> {}, CostModel.IN_JVM)
+                CounterexampleSearch.withWork(failing, buggy, (_, _) -> {}, CostModel.IN_JVM, () -> false)
                         .shrink()
                         .orElseThrow()
                         .after();

@@ -32,11 +32,6 @@ public record Explanation(
     /** What an explanation says of its finding, apart from the trace and the source lines. */
     public record Sentences(String label, List<String> text, List<String> hint, String value, List<String> log) {}
 
-    /** Creates an explanation that has only sentences: no value, log, source or trace. */
-    public Explanation(Finding finding, String label, List<String> text, List<String> hint) {
-        this(finding, label, text, hint, "", List.of(), List.of(), Trace.NONE, "");
-    }
-
     /** Returns the same explanation for another finding, such as one with a lower severity. */
     Explanation about(Finding other) {
         return new Explanation(other, label, text, hint, value, log, source, trace, repeat);

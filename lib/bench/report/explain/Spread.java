@@ -66,9 +66,6 @@ public final class Spread {
     /** When the write was missed. What happened later explains nothing. */
     private final long missedNanos;
 
-    /** Whether the origin has sent a server anything but a reply, between the write and the miss. */
-    private final boolean hasOriginSentSince;
-
     /** Finding these takes a pass over the journal, and most findings of a run never need them. */
     private final Supplier<Carriers> carriers;
 
@@ -91,10 +88,10 @@ public final class Spread {
                     case MissedWrite.Everybody _ -> Optional.empty();
                 };
         this.missedNanos = write.reader() instanceof MissedWrite.Read(Op read) ? read.time() : Long.MAX_VALUE;
-        this.hasOriginSentSince = run.index.messages().stream().anyMatch(this::isLaterRequestOfOrigin);
         this.carriers = new Lazy<>(this::findCarriers);
     }
 
+    /** Whether the origin has sent this to a server between the write and the miss, and not as a reply. */
     private boolean isLaterRequestOfOrigin(LinkedMessage message) {
         boolean isInTime = invocation.time() <= message.nanos() && message.nanos() <= missedNanos;
         return isInTime && message.src().equals(origin) && message.isBetweenServers() && !message.header().isReply();
@@ -291,21 +288,15 @@ public final class Spread {
         if (!receivers.isEmpty()) {
             return Optional.of(Progress.SENT_TO_ITSELF);
         }
-        if (!hasOriginSentSince) {
+        List<LinkedMessage> sent = run.index.messages().stream().filter(this::isLaterRequestOfOrigin).toList();
+        if (sent.isEmpty()) {
             return Optional.of(Progress.NOT_SENT);
         }
-        return hasOriginSentKey() ? Optional.empty() : Optional.of(Progress.LEFT_OUT);
-    }
 
-    /** Whether the origin has sent the key since. Another value may then have replaced the write before it was sent. */
-    private boolean hasOriginSentKey() {
-        if (!access.hasKey()) {
-            return false;
-        }
-        List<LinkedMessage> sent = run.index.messages().stream().filter(this::isLaterRequestOfOrigin).toList();
-        String key = String.valueOf(access.key());
-        return run.index.bodies(sent).values().stream()
-                .anyMatch(body -> wordsOf(Message.withoutIds(body)).contains(key));
+        // If the origin has sent the key, another value may have replaced the write before it could be sent.
+        Predicate<String> hasKey = body -> wordsOf(Message.withoutIds(body)).contains(String.valueOf(access.key()));
+        boolean hasSentKey = access.hasKey() && run.index.bodies(sent).values().stream().anyMatch(hasKey);
+        return hasSentKey ? Optional.empty() : Optional.of(Progress.LEFT_OUT);
     }
 
     /** The value of a key does not count, because a later write may rightly have replaced it. */

@@ -67,19 +67,13 @@ public final class SwarmSearch {
     private record Task(SimulationPool pool, int index) {}
 
     /**
-     * Plans a search with the given kinds of runs, in which every duplicate id is a bug.
+     * Plans a search with the given kinds of runs.
      *
      * @param official the official test, whose seed determines all runs of the search
-     */
-    public SwarmSearch(TestOptions official, List<BudgetSlice> table, CostModel costs) {
-        this(official, table, costs, Optional.empty(), () -> false);
-    }
-
-    /**
      * @param shortIds the evidence that the node's random ids are too short, if there is any
      * @param hasLongRandomIds see {@link #hasLongRandomIds}. It is asked only after a duplicate, as it runs the node
      */
-    private SwarmSearch(
+    public SwarmSearch(
             TestOptions official,
             List<BudgetSlice> table,
             CostModel costs,

@@ -29,7 +29,6 @@ import bench.search.why.RaceDiagnosis;
 import bench.verify.Counterexample;
 import bench.verify.Counterexample.Shrinking;
 import bench.verify.DecisiveStep;
-import bench.verify.SavedScenario;
 import bench.verify.SearchResult;
 import bench.verify.ShownRun;
 import bench.verify.TestEvent;
@@ -54,6 +53,17 @@ public final class Investigation {
 
     /** A counterexample with more operations than this is worth a larger budget. */
     private static final int FEW_OPERATIONS = 5;
+
+    /**
+     * A counterexample that has been saved as a scenario, which the user can edit and replay. This is what {@code
+     * --shrink}, {@code --seeds}, {@code --exhaustive} and {@code why} make of a failing run.
+     *
+     * @param file      where the scenario is saved
+     * @param traceFile where the whole trace belongs, if only a part of it is printed
+     * @param report    the HTML report of the counterexample; empty if its replay was not stored
+     */
+    public record SavedScenario(
+            Counterexample counterexample, Scenario scenario, Path file, TraceFile traceFile, Optional<Path> report) {}
 
     /** The answer of {@code maelstrom why}: a small failing run, and the step that decides it. */
     public record Why(SavedScenario saved, DecisiveStep step) {}

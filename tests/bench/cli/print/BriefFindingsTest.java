@@ -6,6 +6,7 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
+import bench.report.explain.trace.Trace;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,7 +27,17 @@ class BriefFindingsTest {
         "REAL_TIME, true"
     })
     void onlyBackgroundNotesAreLeftOut(Code code, boolean isShown) {
-        Explanation explanation = new Explanation(Finding.of(code), "label", List.of("title"), List.of());
+        Explanation explanation =
+                new Explanation(
+                        Finding.of(code),
+                        "label",
+                        List.of("title"),
+                        List.of(),
+                        "",
+                        List.of(),
+                        List.of(),
+                        Trace.NONE,
+                        "");
         Explanations brief = BriefFindings.of(new Explanations(List.of(explanation)));
         assertEquals(isShown, brief.ranked().contains(explanation));
     }

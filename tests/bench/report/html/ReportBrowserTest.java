@@ -223,7 +223,7 @@ class ReportBrowserTest {
             steps.addAll(Collections.nCopies(10, stepWithText(kind, "T2 → n1", "long ".repeat(100))));
         }
         steps.add(step(26, 700, Role.FAILURE, "n0", "a timer fires"));
-        open(new Trace(steps, 10, Extent.WHOLE, List.of(), Map.of(), Trace.Coverage.SENDS));
+        open(Explainer.trace(steps, 10, Extent.WHOLE, List.of(), Map.of(), Trace.Coverage.SENDS));
         assertEquals(List.of(true, "failure"), browser.executeScript("""
                 const rows = [...byId("sequence-steps").children].map(row => row.getBoundingClientRect());
                 const apart = (a, b) =>
@@ -306,8 +306,8 @@ class ReportBrowserTest {
     @Test
     void noTextOfAStepBecomesMarkup() throws IOException {
         String markup = "\"></svg></script><img src=x onerror=document.title='taken'>";
-        open(new Trace(List.of(stepWithText(Trace.Kind.MESSAGE, "n0 → <img>", markup)), 10, Extent.WHOLE, List.of(),
-                Map.of(), Trace.Coverage.SENDS));
+        open(Explainer.trace(List.of(stepWithText(Trace.Kind.MESSAGE, "n0 → <img>", markup)), 10, Extent.WHOLE,
+                List.of(), Map.of(), Trace.Coverage.SENDS));
         assertEquals(List.of(markup, "<img>", markup, "(" + markup + ")", markup),
                 texts("#step-1 :is(.lane-name, .what, .reply, em, ins)"));
         assertEquals(List.of(markup + " = " + markup), texts("#step-fields dd"));
@@ -369,8 +369,8 @@ class ReportBrowserTest {
 
     @Test
     void aRemarkOnRepetitionsIsNoFault() throws IOException {
-        open(new Trace(List.of(stepWithText(Trace.Kind.MESSAGE, "A → 3 nodes", "overwrites 1; 2× until 0.500")), 10,
-                Extent.WHOLE, List.of(), Map.of(), Trace.Coverage.SENDS));
+        open(Explainer.trace(List.of(stepWithText(Trace.Kind.MESSAGE, "A → 3 nodes", "overwrites 1; 2× until 0.500")),
+                10, Extent.WHOLE, List.of(), Map.of(), Trace.Coverage.SENDS));
         assertEquals(List.of("(overwrites 1)"), texts("#sequence em.fault"));
         assertEquals(List.of("clients", "n0", "n1", "n2"), texts("#lane-names span"));
     }
@@ -420,7 +420,7 @@ class ReportBrowserTest {
 
     @Test
     void aTraceOfAnEarlierReleaseShowsTheExcerptOfItsStep() throws IOException {
-        open(new Trace(sampleTrace(Extent.WHOLE).steps(), 10, null, null, null, null));
+        open(Explainer.trace(sampleTrace(Extent.WHOLE).steps(), 10, null, null, null, null));
         element("#step-2").click();
         assertEquals(List.of("11 seen.add(7)"), texts("#step-source mark"));
         assertEquals(List.of(), logs(LogType.BROWSER));
@@ -446,7 +446,7 @@ class ReportBrowserTest {
                 Role.PROOF, 0, new Trace.Wording("A → n0", "broadcast", "ok", ""), execution, Optional.empty());
         List<Trace.Code> code = Stream.of("a.py", "b.py").flatMap(file -> IntStream.rangeClosed(1, 30)
                 .mapToObj(line -> new Trace.Code(file, line, "<img src=" + line + ">"))).toList();
-        return new Trace(List.of(step(3, 100, Role.CAUSE, "", "partition"), broadcast,
+        return Explainer.trace(List.of(step(3, 100, Role.CAUSE, "", "partition"), broadcast,
                 step(13, 303, Role.CAUSE, "", "gossip", 3L), step(14, 350, Role.CONTEXT, "n1", "a timer fires"),
                 step(15, 401, Role.CONTEXT, "", "hello", 4L), step(26, 701, Role.FAILURE, "", "read", 7L, 8L)),
                 10, extent, code,

@@ -248,7 +248,8 @@ class CounterexampleSearchTest {
 
     /** The scenario as a search would store it. */
     private static Optional<String> shrink(RecordedRun large, Player player) {
-        CounterexampleSearch search = CounterexampleSearch.withWork(large, player, (_, _) -> {}, CostModel.IN_JVM);
+        CounterexampleSearch search =
+                CounterexampleSearch.withWork(large, player, (_, _) -> {}, CostModel.IN_JVM, () -> false);
         return search.shrink()
                 .map(search::withSmallNumbers)
                 .map(result -> new Scenario("", result.after(), List.of(), "").write());

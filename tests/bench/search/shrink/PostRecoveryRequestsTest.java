@@ -92,7 +92,7 @@ class PostRecoveryRequestsTest {
     private static String shrink(RecordedRun large, Player player) {
         return new Scenario(
                         "",
-                        CounterexampleSearch.withWork(large, player, (_, _) -> {}, CostModel.IN_JVM)
+                        CounterexampleSearch.withWork(large, player, (_, _) -> {}, CostModel.IN_JVM, () -> false)
                                 .shrink()
                                 .orElseThrow()
                                 .after(),

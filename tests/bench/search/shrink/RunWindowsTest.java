@@ -51,7 +51,9 @@ class RunWindowsTest {
         Player buggy = player(RaftBug.STALE_CANDIDATE);
         RecordedRun large = failingRun(buggy);
         ShrinkResult result =
-                CounterexampleSearch.withWork(large, buggy, (_, _) -> {}, CostModel.IN_JVM).shrink().orElseThrow();
+                CounterexampleSearch.withWork(large, buggy, (_, _) -> {}, CostModel.IN_JVM, () -> false)
+                        .shrink()
+                        .orElseThrow();
         String stored = new Scenario("", result.after(), List.of(), "").write();
         TestOptions small = Scripts.parse(Scripts.scenario(stored));
 
@@ -83,7 +85,7 @@ class RunWindowsTest {
                         buggy);
         assertEquals(
                 3,
-                CounterexampleSearch.withWork(large, buggy, (_, _) -> {}, CostModel.IN_JVM)
+                CounterexampleSearch.withWork(large, buggy, (_, _) -> {}, CostModel.IN_JVM, () -> false)
                         .shrink()
                         .orElseThrow()
                         .operationsAfter());

@@ -23,8 +23,8 @@ class ShrinkerTest {
             () -> DeliveryTimes.NONE);
 
     private static ShrinkResult shrink(TestOptions failing, Player player) {
-        return CounterexampleSearch.withWork(RecordedRun.of(failing, player), player, (_, _) -> { }, CostModel.IN_JVM)
-                .shrink().orElseThrow();
+        return CounterexampleSearch.withWork(RecordedRun.of(failing, player), player, (_, _) -> { }, CostModel.IN_JVM,
+                () -> false).shrink().orElseThrow();
     }
 
     /** Leaving out any earlier operation gives the lost message another number. */
@@ -60,7 +60,7 @@ class ShrinkerTest {
                 assertEquals(soFar.after().plan().calls().size(), run.operations());
                 found.add(soFar);
             }
-        }, CostModel.IN_JVM).shrink().orElseThrow();
+        }, CostModel.IN_JVM, () -> false).shrink().orElseThrow();
         assertEquals(result.after(), found.getLast().after());
         assertTrue(found.getFirst().runs() < result.runs());
         for (ShrinkResult each : found) {
@@ -74,7 +74,7 @@ class ShrinkerTest {
         Player player = Specimen.compiled().player("broadcast_sent_once");
         List<Long> shown = new ArrayList<>();
         ShrinkResult result = CounterexampleSearch.withWork(RecordedRun.of(oneOfTwentyIsLost(), player), player,
-                (operations, _) -> shown.add(operations), CostModel.IN_JVM).shrink().orElseThrow();
+                (operations, _) -> shown.add(operations), CostModel.IN_JVM, () -> false).shrink().orElseThrow();
         assertEquals(result.operationsBefore(), shown.getFirst());
         assertEquals(result.operationsAfter(), shown.getLast());
         assertEquals(shown.stream().sorted(Comparator.reverseOrder()).toList(), shown);
@@ -91,7 +91,7 @@ class ShrinkerTest {
                 (current.get() == usual.runs() ? correct : buggy).nodes().create(context)), buggy.patience());
         RecordedRun large = RecordedRun.of(oneOfTwentyIsLost(), buggy);
         ShrinkResult earlier = CounterexampleSearch.withWork(large, flaky, (_, run) -> current.set(run),
-                CostModel.IN_JVM).shrink().orElseThrow();
+                CostModel.IN_JVM, () -> false).shrink().orElseThrow();
         assertNotEquals(usual.after(), earlier.after());
         assertTrue(earlier.operationsAfter() < earlier.operationsBefore());
         assertTrue(large.result().failsLike(buggy.play(earlier.after(), Journal.NOBODY)));
@@ -112,12 +112,12 @@ class ShrinkerTest {
                 30 s  n1 read nil :final?
                 """)), buggy);
         AtomicInteger left = new AtomicInteger();
-        assertTrue(CounterexampleSearch.withWork(large, buggy, (_, _) -> left.incrementAndGet(), CostModel.IN_JVM)
-                .shrink().isPresent());
+        assertTrue(CounterexampleSearch.withWork(large, buggy, (_, _) -> left.incrementAndGet(), CostModel.IN_JVM,
+                () -> false).shrink().isPresent());
         Player flaky = new Player(buggy.nodes().madeBy(context ->
                 (left.get() > 0 ? buggy : correct).nodes().create(context)), buggy.patience());
-        assertTrue(CounterexampleSearch.withWork(large, flaky, (_, _) -> left.decrementAndGet(), CostModel.IN_JVM)
-                .shrink().isEmpty());
+        assertTrue(CounterexampleSearch.withWork(large, flaky, (_, _) -> left.decrementAndGet(), CostModel.IN_JVM,
+                () -> false).shrink().isEmpty());
     }
 
     /** Otherwise the small scenario names a node that its test does not have, and cannot be repeated. */

@@ -250,7 +250,7 @@ void main() {
         BudgetSlice slice =
                 new BudgetSlice(
                         BudgetSlice.Position.MAIN, BudgetSlice.Split.IN_ORDER, 1, Collections.nCopies(10, counted));
-        SwarmSearch search = new SwarmSearch(official, List.of(slice), CostModel.IN_JVM);
+        SwarmSearch search = new SwarmSearch(official, List.of(slice), CostModel.IN_JVM, Optional.empty(), () -> false);
         try (SimulationPool pool = new SimulationPool(1, () -> scripts.player("wrong"))) {
             result.complete(search.runInBackground(OptionalInt.empty(), pool));
             assertTrue(result.join().showsBug());

@@ -39,7 +39,17 @@ public record Trace(
         Optional<Trail> trail,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RaftTable> raft,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) OptionalInt crashStep) {
-    public static final Trace NONE = new Trace(List.of(), 0, Extent.SELECTION, List.of(), Map.of(), Coverage.SENDS);
+    public static final Trace NONE =
+            new Trace(
+                    List.of(),
+                    0,
+                    Extent.SELECTION,
+                    List.of(),
+                    Map.of(),
+                    Coverage.SENDS,
+                    Optional.empty(),
+                    List.of(),
+                    OptionalInt.empty());
 
     /** The most steps of a {@link Extent#WHOLE} trace. Enough for a few operations of a quorum protocol. */
     public static final int MAX_WHOLE_STEPS = 80;
@@ -52,17 +62,6 @@ public record Trace(
         trail = Objects.requireNonNullElse(trail, Optional.empty());
         raft = Objects.requireNonNullElse(raft, List.of());
         crashStep = Objects.requireNonNullElse(crashStep, OptionalInt.empty());
-    }
-
-    /** Creates a trace without a trail, Raft tables or a crash. */
-    public Trace(
-            List<Step> steps,
-            long messageCount,
-            Extent extent,
-            List<Code> listing,
-            Map<Integer, String> clients,
-            Coverage coverage) {
-        this(steps, messageCount, extent, listing, clients, coverage, Optional.empty(), List.of(), OptionalInt.empty());
     }
 
     /** Whether the trail has sentences that name the steps in which a missed write was stored. */

@@ -117,7 +117,7 @@ class TraceOracleTest {
     private static List<String> falseSteps(String rows) {
         return new TraceOracle(journal -> replay(new ReplyLinker(journal)))
                 .falseSteps(
-                        new Trace(
+                        Explainer.trace(
                                 rows.lines().map(TraceOracleTest::step).toList(),
                                 14,
                                 Trace.Extent.WHOLE,

@@ -48,7 +48,7 @@ class TraceTableTest {
                 IntStream.rangeClosed(1, 200)
                         .mapToObj(line -> new Trace.Code("a.py", line, "  v" + line + " = f(v1)"))
                         .toList();
-        Trace trace = new Trace(steps, 9, Trace.Extent.WHOLE, code, Map.of(), coverage);
+        Trace trace = Explainer.trace(steps, 9, Trace.Extent.WHOLE, code, Map.of(), coverage);
         return Explainer.madeUp(Finding.of(Code.FAILED_TEST), "It fails.", List.of(ofFinding), trace);
     }
 
