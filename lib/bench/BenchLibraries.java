@@ -112,6 +112,7 @@ record BenchLibraries(Path lib, Path repository) {
         ProcessBuilder builder = new ProcessBuilder("mvn", "--batch-mode", "--quiet", "--update-snapshots");
         builder.command().addAll(List.of("--file", pom.toString()));
         builder.command().addAll(List.of("-Dmaven.repo.local=" + repository, "-Daether.connector.basic.threads=1"));
+        builder.command().add("-Daether.remoteRepositoryFilter.prefixes=false");
         // Maven also gets the JVM options that are meant for JBang's downloads, such as the settings of a proxy.
         String downloadOptions = System.getenv().getOrDefault("JBANG_JAVA_OPTIONS", "");
         builder.environment().merge("JAVA_TOOL_OPTIONS", downloadOptions, (given, added) -> given + " " + added);
@@ -120,8 +121,9 @@ record BenchLibraries(Path lib, Path repository) {
         List<String> log = maven.inputReader().readAllLines();
         int status = maven.waitFor();
         if (status != 0) {
-            Optional<String> firstError = log.stream().filter(line -> line.contains("ERROR")).findFirst();
-            System.err.println("maelstrom: Maven failed: " + firstError.orElse("status " + status));
+            List<String> whatAndWhy = log.stream().filter(line -> line.contains("ERROR")).limit(2).toList();
+            String reason = whatAndWhy.isEmpty() ? "status " + status : String.join("\n", whatAndWhy);
+            System.err.println("maelstrom: Maven failed: " + reason);
         }
         Files.delete(pom);
     }

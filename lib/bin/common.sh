@@ -66,6 +66,7 @@ find_proxy() {
   )
   proxy="-Dhttps.proxyHost=${address%:*} -Dhttps.proxyPort=${address##*:} -Dhttp.nonProxyHosts=localhost|127.*$direct"
   proxy="$proxy -Daether.connector.http.useSystemProperties=true" # for the library with which JBang downloads
+  proxy="$proxy -Daether.transport.apache.useSystemProperties=true" # for its next version, which Maven 3.10 has
 }
 
 # For a subshell that runs Maven or JBang. Sets `repository`, the local Maven repository. JBANG_JAVA_OPTIONS then has
