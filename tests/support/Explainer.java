@@ -24,7 +24,13 @@ import bench.run.result.RunResult;
 record Explainer(Run run) {
 
     Explainer(History history, Consumer<Journal> events) {
-        this(new Run(history, Histories.accesses(history), journal -> events.accept(new ReplyLinker(journal)), false));
+        this(
+                new Run(
+                        history,
+                        Histories.accesses(history),
+                        journal -> events.accept(new ReplyLinker(journal)),
+                        false,
+                        false));
     }
 
     /** Each violation, without a trace. */

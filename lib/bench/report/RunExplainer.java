@@ -165,10 +165,7 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
         Consumer<Journal> journal =
                 RunReport.hasJournal(run) ? run.store().orElseThrow().recording()::replay : NO_JOURNAL;
         KeyAccess.Reader accesses = options.newWorkload()::accesses;
-        Run recorded =
-                run.limitStop().isPresent()
-                        ? Run.stoppedAtLimit(run.history(), accesses, journal)
-                        : new Run(run.history(), accesses, journal, options.hasPlan());
+        Run recorded = new Run(run.history(), accesses, journal, options.hasPlan(), run.limitStop().isPresent());
 
         // The journal of upstream Maelstrom lacks the nodes' logs, so they are read from their files.
         if (run.upstream().isPresent() && run.store().isPresent()) {
@@ -272,7 +269,13 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
 
     /** Explains the violations of a run from its history alone. Without the journal, they have no trace. */
     public static Explanations explainViolations(RunResult run) {
-        Run recorded = new Run(run.history(), run.test().newWorkload()::accesses, NO_JOURNAL, /* isScenario= */ false);
+        Run recorded =
+                new Run(
+                        run.history(),
+                        run.test().newWorkload()::accesses,
+                        NO_JOURNAL,
+                        /* isScenario= */ false,
+                        /* isStopped= */ false);
         List<Finding> violations = new ViolationFindings(recorded, run.cause().shownBy(run.verdicts())).create();
         return Wording.withoutSources(recorded).explainAll(violations, Evidence.NONE, List.of());
     }

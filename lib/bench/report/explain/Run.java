@@ -33,7 +33,7 @@ public final class Run {
     /** Whether a user or the shrinker has chosen each of its faults. */
     public final boolean isScenario;
     public final LoggedNodeErrors log = new LoggedNodeErrors();
-    private final Supplier<LostReplies> replies = new Lazy<>(this::readReplies);
+    private final Supplier<LostReplies> replies;
     private final Supplier<ValuePropagation> propagation;
     private final Supplier<Profiler> profiler;
     private final Supplier<Optional<Violation>> leftOver;
@@ -42,25 +42,20 @@ public final class Run {
 
     /** For a run whose operations belong to no workload, as in a user's JUnit test. */
     public Run(History history, Consumer<Journal> events) {
-        this(history, KeyAccess.Reader.NONE, events, false);
+        this(history, KeyAccess.Reader.NONE, events, /* isScenario= */ false, /* isStopped= */ false);
     }
 
-    /** @param events replays all events of the run to a journal, any number of times */
-    public Run(History history, KeyAccess.Reader accesses, Consumer<Journal> events, boolean isScenario) {
-        this(history, accesses, events, isScenario, /* isStopped= */ false);
-    }
-
-    /** For a run that was stopped at its limit on messages. All its messages count, and values are still in flight. */
-    public static Run stoppedAtLimit(History history, KeyAccess.Reader accesses, Consumer<Journal> events) {
-        return new Run(history, accesses, events, /* isScenario= */ false, /* isStopped= */ true);
-    }
-
-    private Run(History history, KeyAccess.Reader accesses, Consumer<Journal> events, boolean isScenario,
-                boolean isStopped) {
+    /**
+     * @param events    replays all events of the run to a journal, any number of times
+     * @param isStopped whether it was stopped at its limit on messages. Then all count, and values are in flight
+     */
+    public Run(History history, KeyAccess.Reader accesses, Consumer<Journal> events, boolean isScenario,
+               boolean isStopped) {
         this.isScenario = isScenario;
         this.history = history;
         this.leftOver = new Lazy<>(() -> DurabilityChecker.leftOver(history, accesses));
         this.index = new RunIndex(events, log);
+        this.replies = new Lazy<>(() -> index.replay(new LostReplies()));
         this.countedEnd = isStopped ? Long.MAX_VALUE : positionOfLastOperationOrCrash();
         this.propagation = new Lazy<>(() -> new ValuePropagation(index, isStopped));
         this.profiler = new Lazy<>(() -> new Profiler(index, countedEnd, propagation()));
@@ -74,10 +69,6 @@ public final class Run {
     /** Values that were there before anybody had written them. */
     Optional<Violation> leftOver() {
         return leftOver.get();
-    }
-
-    private LostReplies readReplies() {
-        return index.replay(new LostReplies());
     }
 
     public LostReplies replies() {

@@ -125,8 +125,7 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
             whole = Optional.of(compressed.toByteArray());
         }
         History history = new History(List.of());
-        Run run = limitStop().isPresent() ? Run.stoppedAtLimit(history, KeyAccess.Reader.NONE, events)
-                : new Run(history, events);
+        Run run = new Run(history, KeyAccess.Reader.NONE, events, /* isScenario= */ false, limitStop().isPresent());
         return write(build, folder, run, whole, maxBytes);
     }
 
