@@ -23,6 +23,7 @@ import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.scenario.CommandReader;
 import bench.scenario.Scenario;
+import bench.scenario.ScenarioFile;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -248,7 +249,8 @@ final class Scripts {
     }
 
     static Scenario scenario(String text) {
-        return Scenario.read("x", text, null);
+        ScenarioFile file = ScenarioFile.parse("x", text);
+        return new Scenario(file.title(), file.command(), file.uncheckedPlan(), file.expected());
     }
 
     /** The test of a scenario, with its plan. */

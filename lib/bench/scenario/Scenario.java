@@ -48,16 +48,13 @@ public record Scenario(String title, List<String> command, Plan plan, String exp
     }
 
     /**
-     * Reads a scenario for a certain test, or for any. A name or a value that the test does not have is a mistake.
+     * Reads a scenario for a test whose options are known. A name or a value that the test does not have is a mistake.
      *
      * @param file what the text is called in complaints
-     * @param test null if it is not known yet
      * @throws bench.base.io.LenientText.Unreadable if a line cannot be understood
      */
     public static Scenario read(Object file, String text, TestOptions test) {
-        List<String> lines = text.lines().toList(); // some editors end lines with other characters only
-        return new ScenarioReader(file, test == null ? null : new ScenarioValidator(test))
-                .read(lines.size() > 1 ? lines : List.of(text.split("\\R")));
+        return ScenarioFile.parse(file, text).validate(test);
     }
 
     public String write() {

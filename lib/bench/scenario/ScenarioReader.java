@@ -3,11 +3,9 @@ package bench.scenario;
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.shell.Arguments;
-import bench.base.shell.Passwords;
-import bench.base.text.Printable;
-import bench.run.Plan;
-import bench.run.probe.ProbeConditions;
 import bench.run.result.Reason;
+import bench.scenario.ScenarioFile.Line;
+import bench.scenario.ScenarioFile.Step;
 
 /**
  * Reads the text of a {@link Scenario}: a title and a command, a line of dashes, the steps, another line of dashes, and
@@ -43,32 +41,21 @@ final class ScenarioReader {
         }
     }
 
-    private record Line(int number, String text) {}
-
     private final Object file;
-    private final ScenarioValidator validator;
-    private final StepReader steps;
     private final List<String> titleLines = new ArrayList<>();
     private final List<String> command = new ArrayList<>();
+    private final SequencedMap<Line, Step> steps = new LinkedHashMap<>();
     private final List<String> verdictLines = new ArrayList<>();
-
-    /** The line of each probe. A probe can be checked only when all faults are known. */
-    private final Map<Plan.Call, Line> probeLines = new HashMap<>();
 
     private Section section = Section.COMMAND;
 
-    /**
-     * @param file      what error messages call the text
-     * @param validator checks the steps against the scenario's test; null if the test is not known yet
-     */
-    ScenarioReader(Object file, ScenarioValidator validator) {
+    /** @param file what error messages call the text */
+    ScenarioReader(Object file) {
         this.file = file;
-        this.validator = validator;
-        this.steps = new StepReader(validator);
     }
 
     /** @throws LenientText.Unreadable if a line cannot be understood, or a section is missing */
-    Scenario read(List<String> lines) {
+    ScenarioFile read(List<String> lines) {
         for (int i = 0; i < lines.size(); i++) {
             readLine(i + 1, lines.get(i));
         }
@@ -81,24 +68,8 @@ final class ScenarioReader {
             throw new LenientText.Unreadable(file, 1, reason);
         }
 
-        Plan plan = steps.toPlan();
-        if (validator != null) {
-            checkProbes(plan);
-        }
-
         List<String> arguments = Stream.concat(Stream.of("test"), Arguments.options(command).stream()).toList();
-        return new Scenario(String.join("\n", titleLines), arguments, plan, String.join("\n", verdictLines));
-    }
-
-    /** Rejects a probe that even a correct cluster may never serve. */
-    private void checkProbes(Plan plan) {
-        for (Plan.Call probe : plan.probes()) {
-            Optional<String> obstacle = ProbeConditions.describeObstacle(probe, plan, validator.nodes());
-            if (obstacle.isPresent()) {
-                Line line = probeLines.get(probe);
-                throw unreadable(line.number, line.text, obstacle.get());
-            }
-        }
+        return new ScenarioFile(file, String.join("\n", titleLines), arguments, steps, String.join("\n", verdictLines));
     }
 
     private void readLine(int lineNumber, String rawLine) {
@@ -116,12 +87,13 @@ final class ScenarioReader {
         if (content.isEmpty() || content.startsWith(CODE_FENCE)) {
             return;
         }
+        Line place = new Line(lineNumber, line);
         try {
-            readContent(content, new Line(lineNumber, line));
+            readContent(content, place);
         } catch (NumberFormatException e) {
-            throw unreadable(lineNumber, line, "a number has only digits");
+            throw place.mistake(file, "a number has only digits");
         } catch (IllegalArgumentException e) {
-            throw unreadable(lineNumber, line, e.getMessage());
+            throw place.mistake(file, e.getMessage());
         }
     }
 
@@ -137,17 +109,9 @@ final class ScenarioReader {
     private void readContent(String content, Line line) {
         switch (section) {
             case COMMAND -> command.addAll(Arguments.pasted(content));
-            case STEPS ->
-                    steps.read(content).stream()
-                            .filter(Plan.Call::isProbe)
-                            .forEach(probe -> probeLines.put(probe, line));
+            case STEPS -> steps.put(line, StepReader.read(content));
             case VERDICT -> verdictLines.add(Reason.parse(content).toString());
             case AFTER_VERDICT -> throw new IllegalArgumentException("nothing may follow the verdict");
         }
-    }
-
-    private LenientText.Unreadable unreadable(int lineNumber, String line, String reason) {
-        String shownLine = Printable.brief(Passwords.maskRestOfLine(line));
-        return new LenientText.Unreadable(file, lineNumber, reason + ": " + shownLine);
     }
 }

@@ -9,6 +9,7 @@ import bench.net.Service;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
 import bench.run.TestOptions;
+import bench.scenario.ScenarioFile.Step;
 import bench.workload.OperationType;
 import bench.workload.Settings;
 import bench.workload.Workload;
@@ -42,11 +43,15 @@ public final class ScenarioValidator {
         }
     }
 
-    List<String> nodes() {
-        return settings.nodes();
+    void check(Step step) {
+        switch (step) {
+            case Step.Operation(Plan.Call call) -> checkCall(call);
+            case Step.Fault(Plan.FaultChange change) -> checkFault(change);
+            case Step.MessageFault(Mishap mishap) -> checkMessageFault(mishap);
+        }
     }
 
-    void check(Plan.Call call) {
+    private void checkCall(Plan.Call call) {
         requireOneOf("node", call.node(), settings.nodes());
         checkClientExists(call);
 
@@ -79,11 +84,11 @@ public final class ScenarioValidator {
         }
     }
 
-    void check(Plan.FaultChange change) {
+    private void checkFault(Plan.FaultChange change) {
         change.target().nodes().forEach(node -> requireOneOf("node", node, settings.nodes()));
     }
 
-    void check(Mishap messageFault) {
+    private void checkMessageFault(Mishap messageFault) {
         List<String> servers = Stream.concat(settings.nodes().stream(), Service.NAMES.stream()).toList();
         requireOneOf("node", messageFault.src(), servers);
         requireOneOf("node", messageFault.dest(), servers);

@@ -5,9 +5,10 @@ import bench.history.FaultTarget;
 import bench.history.FaultType;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
+import bench.scenario.ScenarioFile.Step;
 
 /**
- * Parses the steps of a scenario, line by line, and collects them into a {@link Plan}. There are three kinds of step:
+ * Parses a step of a scenario. There are three kinds of step:
  *
  * <pre>{@code
  * 1.5 s  n0 broadcast 7     an operation of a client
@@ -38,51 +39,19 @@ final class StepReader {
     private static final Pattern MESSAGE_FAULT =
             Pattern.compile("(?i:(?<verb>lose|double|delay))\\s+" + LINK + "\\s+" + POSITION + OPTIONAL_UNTIL);
 
-    /** Stands for a client of each node. */
-    private static final String ALL_NODES = "all";
+    private StepReader() {}
 
-    /** Checks each step against the scenario's test. Null if that test is not known yet. */
-    private final ScenarioValidator validator;
-
-    private final List<Plan.Call> calls = new ArrayList<>();
-    private final List<Plan.FaultChange> faultChanges = new ArrayList<>();
-    private final List<Mishap> messageFaults = new ArrayList<>();
-
-    StepReader(ScenarioValidator validator) {
-        this.validator = validator;
-    }
-
-    /** Returns the plan of all steps that were read, sorted by time. */
-    Plan toPlan() {
-        calls.sort(Comparator.comparingLong(Plan.Call::nanos));
-        faultChanges.sort(Comparator.comparingLong(Plan.FaultChange::nanos));
-        Plan.Fork noFork = null;
-        return new Plan(calls, faultChanges, messageFaults, noFork);
-    }
-
-    /**
-     * Reads one step, and returns the calls that it has added to the plan.
-     *
-     * @throws IllegalArgumentException if the step is malformed or does not fit the test, with a message for the user
-     */
-    List<Plan.Call> read(String line) {
-        int callsBefore = calls.size();
-        readStep(line);
-        return List.copyOf(calls.subList(callsBefore, calls.size()));
-    }
-
-    private void readStep(String line) {
+    /** @throws IllegalArgumentException if the step is malformed, with a message for the user */
+    static Step read(String line) {
         Matcher messageFault = MESSAGE_FAULT.matcher(line);
         if (messageFault.matches()) {
-            addMessageFault(parseMessageFault(messageFault));
-            return;
+            return new Step.MessageFault(parseMessageFault(messageFault));
         }
 
         Matcher timed = TIMED_STEP.matcher(line);
         if (timed.matches()) {
             String rest = timed.group("rest") == null ? "" : timed.group("rest").strip();
-            readTimedStep(parseNanos(timed), timed.group("subject"), rest);
-            return;
+            return readTimedStep(parseNanos(timed), timed.group("subject"), rest);
         }
 
         Matcher comma = DECIMAL_COMMA.matcher(line);
@@ -122,24 +91,21 @@ final class StepReader {
      * Reads a fault or an operation. Any fault can be written as in "begin slow" and "end slow". Some also have words
      * of their own, such as "kill n1" and "restart".
      */
-    private void readTimedStep(long nanos, String subject, String rest) {
+    private static Step readTimedStep(long nanos, String subject, String rest) {
         String word = subject.toLowerCase(Locale.ROOT);
         Optional<FaultType> fault = faultWithWord(word);
         if (word.equals("begin")) {
             String[] nameAndTarget = rest.split("\\s+", 2);
             String target = nameAndTarget.length > 1 ? nameAndTarget[1].strip() : "";
-            beginFault(nanos, faultNamed(nameAndTarget[0]), target);
+            return beginFault(nanos, faultNamed(nameAndTarget[0]), target);
         } else if (word.equals("end")) {
-            endFault(nanos, faultNamed(rest));
+            return endFault(nanos, faultNamed(rest));
         } else if (fault.isPresent() && word.equals(fault.get().endWords)) {
-            endFault(nanos, fault.get());
+            return endFault(nanos, fault.get());
         } else if (fault.isPresent()) {
-            beginFault(nanos, fault.get(), rest);
-        } else {
-            for (String client : clientsNamedBy(subject)) {
-                addCall(CallParser.parse(nanos, client, rest));
-            }
+            return beginFault(nanos, fault.get(), rest);
         }
+        return new Step.Operation(CallParser.parse(nanos, subject, rest));
     }
 
     /** Returns the fault that this word names, begins or ends. */
@@ -155,39 +121,11 @@ final class StepReader {
                 .orElseThrow(() -> new IllegalArgumentException("there is no fault \"" + name + "\""));
     }
 
-    private void beginFault(long nanos, FaultType fault, String target) {
-        addFaultChange(new Plan.FaultChange(nanos, fault, /* begins= */ true, fault.parseTarget(target)));
+    private static Step beginFault(long nanos, FaultType fault, String target) {
+        return new Step.Fault(new Plan.FaultChange(nanos, fault, /* begins= */ true, fault.parseTarget(target)));
     }
 
-    private void endFault(long nanos, FaultType fault) {
-        addFaultChange(new Plan.FaultChange(nanos, fault, /* begins= */ false, FaultTarget.ALL));
-    }
-
-    /** Expands "all" to every node. It stays an ordinary name if a node has it, or if the nodes are not known yet. */
-    private List<String> clientsNamedBy(String subject) {
-        boolean meansAllNodes =
-                validator != null && subject.equalsIgnoreCase(ALL_NODES) && !validator.nodes().contains(subject);
-        return meansAllNodes ? validator.nodes() : List.of(subject);
-    }
-
-    private void addCall(Plan.Call call) {
-        if (validator != null) {
-            validator.check(call);
-        }
-        calls.add(call);
-    }
-
-    private void addFaultChange(Plan.FaultChange change) {
-        if (validator != null) {
-            validator.check(change);
-        }
-        faultChanges.add(change);
-    }
-
-    private void addMessageFault(Mishap messageFault) {
-        if (validator != null) {
-            validator.check(messageFault);
-        }
-        messageFaults.add(messageFault);
+    private static Step endFault(long nanos, FaultType fault) {
+        return new Step.Fault(new Plan.FaultChange(nanos, fault, /* begins= */ false, FaultTarget.ALL));
     }
 }

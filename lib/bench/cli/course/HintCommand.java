@@ -14,7 +14,7 @@ import bench.course.ProgressFiles;
 import bench.report.StoredRun;
 import bench.report.explain.Explanation;
 import bench.run.storage.Store.StoredCommand;
-import bench.scenario.Scenario;
+import bench.scenario.ScenarioFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -64,7 +64,7 @@ public final class HintCommand extends Subcommand {
     /** The options of a shrunk run are in its scenario. */
     private static List<String> commandOf(StoredRun run) throws IOException {
         Path scenario = run.folder().resolve("test.scenario");
-        return Files.exists(scenario) ? Scenario.read(scenario, LenientText.read(scenario), null).command()
+        return Files.exists(scenario) ? ScenarioFile.parse(scenario, LenientText.read(scenario)).command()
                 : StoredCommand.read(run.folder()).map(StoredCommand::command).orElse(List.of());
     }
 

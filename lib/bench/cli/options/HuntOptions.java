@@ -7,8 +7,7 @@ import static bench.cli.options.TestArguments.OURS;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.LenientText;
-import bench.run.TestOptions;
-import bench.scenario.Scenario;
+import bench.scenario.ScenarioFile;
 import bench.search.seeds.Seeds;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
@@ -197,12 +196,12 @@ public final class HuntOptions {
         return Optional.of(shard == null ? all : parsed("--shard", shard, all::shard));
     }
 
-    /** What the file of --scenario says. The test may not be known yet: null. */
-    public Optional<Scenario> scenario(TestOptions test) throws IOException {
+    /** Reads the file of {@code --scenario}, if that option is given. */
+    public Optional<ScenarioFile> readScenario() throws IOException {
         if (scenario == null) {
             return Optional.empty();
         }
         require(Files.isReadable(scenario), "there is no scenario " + scenario);
-        return Optional.of(Scenario.read(scenario, LenientText.read(scenario), test));
+        return Optional.of(ScenarioFile.parse(scenario, LenientText.read(scenario)));
     }
 }

@@ -21,7 +21,7 @@ import bench.engine.EngineKind;
 import bench.program.BinParser;
 import bench.program.Program;
 import bench.run.TestOption;
-import bench.scenario.Scenario;
+import bench.scenario.ScenarioFile;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
@@ -171,7 +171,7 @@ final class TestDispatcher {
      */
     private ResultPage.Invocation invocation() throws IOException {
         Optional<String> expectedVerdict =
-                input.readUncheckedScenario().map(Scenario::expected).filter(verdict -> !verdict.isEmpty());
+                input.readUncheckedScenario().map(ScenarioFile::expected).filter(verdict -> !verdict.isEmpty());
         return new ResultPage.Invocation(LocalDateTime.now(), command.whyCommand().all(), expectedVerdict);
     }
 
