@@ -149,15 +149,14 @@ public final class Catalogue {
     /** All scripts of devbox.json, by their names, as they are without further words. */
     public static Map<String, String> commands(Path home) {
         Path file = home.resolve(FILE);
-        String text = "";
         try {
-            text = Files.exists(file) ? LenientText.read(file) : "";
+            String text = Files.exists(file) ? LenientText.read(file) : "";
             Map<String, String> commands = new LinkedHashMap<>();
             JSON.readTree(text).at("/shell/scripts").properties().forEach(script ->
                     commands.put(script.getKey(), command(script.getValue())));
             return commands;
         } catch (JacksonException e) {
-            throw new LenientText.Unreadable(file, text, e);
+            throw new LenientText.Unreadable(file, e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

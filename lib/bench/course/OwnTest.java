@@ -2,8 +2,10 @@ package bench.course;
 
 import module java.base;
 import bench.base.io.LenientText;
+import bench.base.io.PastedLines;
 import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
+import bench.program.BuildException;
 import bench.program.ShellWords;
 import bench.workload.Workloads;
 
@@ -14,6 +16,7 @@ public record OwnTest(String source, List<String> options) {
     private static final Pattern TEST_LINE = Pattern.compile(
             "(?:(?://|#)\\s*test:\\s+|\\s*(?://+|#+|/?\\*+|--|;+)\\s*(?i:test)\\s*:\\s*(?=--?\\w))(.+?)(?:\\s*\\*/)?");
     private static final Pattern COMMENT = Pattern.compile("\\s*(?://|#)\\s*(.*?)\\s*");
+    private static final Pattern COMMENT_SIGN = Pattern.compile("^\\s*[/#;]+");
     private static final int HEAD_BYTES = 10_000;
 
     /** Words of fly.io's titles that are not in the name of the workload. */
@@ -64,29 +67,56 @@ public record OwnTest(String source, List<String> options) {
         return linesInHead(file, pattern).stream().flatMap(line -> line.words().stream()).toList();
     }
 
-    /** The comments that match. A backslash at the end of a line joins it with the comment in the next one. */
+    /**
+     * Returns the comments that match. A backslash at the end of a line joins it with the comment in the next one.
+     *
+     * @throws BuildException if such a comment has a typographic character, or would match without one
+     */
     static List<Line> linesInHead(Path file, Pattern pattern) throws IOException {
-        ListIterator<String> lines = LenientText.head(file, HEAD_BYTES).lines().map(LenientText::plain).toList()
-                .listIterator();
+        List<String> lines;
+        try (InputStream in = Files.newInputStream(file)) {
+            lines = LenientText.decode(file, in.readNBytes(HEAD_BYTES)).lines().toList();
+        }
+
         List<Line> found = new ArrayList<>();
-        while (lines.hasNext()) {
-            Matcher matcher = pattern.matcher(lines.next());
-            if (matcher.matches()) {
-                String place = file.getFileName() + ", line " + lines.nextIndex();
-                String line = matcher.group(1).stripTrailing();
-                while (line.endsWith("\\")) {
-                    line = line.substring(0, line.length() - 1).stripTrailing();
-                    Matcher next = COMMENT.matcher(lines.hasNext() ? lines.next() : "");
-                    if (next.matches()) {
-                        line += " " + next.group(1);
-                    } else if (lines.hasNext()) {
-                        lines.previous();
-                    }
-                }
-                found.add(new Line(place, LenientText.withoutComment(line)));
+        for (int i = 0; i < lines.size(); i++) {
+            Optional<String> arguments = argumentsInLine(file, lines, i, pattern);
+            if (arguments.isEmpty()) {
+                continue;
             }
+            String place = place(file, i);
+            String text = arguments.get();
+            while (text.endsWith("\\")) {
+                text = text.substring(0, text.length() - 1).stripTrailing();
+                Optional<String> more =
+                        i + 1 < lines.size() ? argumentsInLine(file, lines, i + 1, COMMENT) : Optional.empty();
+                if (more.isPresent()) {
+                    text += " " + more.get();
+                    i++;
+                }
+            }
+            found.add(new Line(place, PastedLines.withoutComment(text)));
         }
         return found;
+    }
+
+    /** Returns the first group of the pattern, if the line at this index matches it. */
+    private static Optional<String> argumentsInLine(Path file, List<String> lines, int index, Pattern pattern) {
+        String line = lines.get(index);
+        if (!pattern.matcher(PastedLines.appearance(line)).matches()) {
+            return Optional.empty();
+        }
+        String afterSign = COMMENT_SIGN.matcher(line).replaceFirst("");
+        Optional<String> typographic = PastedLines.findTypographic(PastedLines.withoutComment(afterSign));
+        if (typographic.isPresent()) {
+            throw new BuildException(place(file, index) + ": " + typographic.get());
+        }
+        Matcher matcher = pattern.matcher(line);
+        return matcher.matches() ? Optional.of(matcher.group(1).stripTrailing()) : Optional.empty();
+    }
+
+    private static String place(Path file, int lineIndex) {
+        return file.getFileName() + ", line " + (lineIndex + 1);
     }
 
     /** The workload that a script is for: its test line says so, or its name. */

@@ -101,7 +101,7 @@ public final class ProgressFiles {
     private void mergeCopy(Path copy) throws IOException {
         Path file = folder.resolve(copy);
         if (Files.exists(file)) {
-            known = known.merge(parse(copy, LenientText.read(file)));
+            known = known.merge(parse(copy, LenientText.readUtf8(file)));
         }
     }
 
@@ -113,7 +113,7 @@ public final class ProgressFiles {
             Version.check(copy, progress.version());
             return progress;
         } catch (JacksonException e) {
-            throw new LenientText.Unreadable(copy, json, e);
+            throw new LenientText.Unreadable(copy, e);
         }
     }
 

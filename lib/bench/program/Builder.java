@@ -214,14 +214,14 @@ public final class Builder {
     /** Whether the compiler misses a method that the current helper has, and its copy does not. */
     private static boolean lacksMethodOf(Path current, Path copy, String messages) throws IOException {
         Matcher missed = UNKNOWN_METHOD.matcher(messages);
-        return missed.find() && LenientText.read(current).contains(missed.group(1))
-                && !LenientText.read(copy).contains(missed.group(1));
+        return missed.find() && LenientText.readUtf8(current).contains(missed.group(1))
+                && !LenientText.readUtf8(copy).contains(missed.group(1));
     }
 
     /** What the compiler says. If a directive is missing, names it; without Jackson, the rest are 60 lines of noise. */
     private String explained(String messages, Sources sources, JBang.Info info) throws IOException {
         Path script = sources.script;
-        List<String> lines = LenientText.read(script).lines().toList();
+        List<String> lines = LenientText.readUtf8(script).lines().toList();
         for (int i = 0; i < lines.size() && NOT_FOUND.matcher(messages).find(); i++) {
             Matcher spoiled = FORMATTED_DIRECTIVE.matcher(lines.get(i));
             if (spoiled.matches() && (spoiled.group(1).equals("SOURCES") || !UNKNOWN_HELPER.matcher(messages).find())) {

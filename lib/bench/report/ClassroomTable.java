@@ -246,7 +246,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
             return null;
         }
         try {
-            return Json.read(JsonMapper.shared().readTree(LenientText.read(file)));
+            return Json.read(JsonMapper.shared().readTree(LenientText.readUtf8(file)));
         } catch (JacksonException | LenientText.Unreadable e) {
             return null;
         }

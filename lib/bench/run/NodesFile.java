@@ -3,6 +3,7 @@ package bench.run;
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.io.LenientText.Unreadable;
+import bench.base.io.PastedLines;
 import bench.base.text.Printable;
 
 /** Reads the file of {@code --nodes-file}, which has the name of one node on each line. */
@@ -23,7 +24,11 @@ public final class NodesFile {
         Set<String> nodes = new LinkedHashSet<>();
         for (int i = 0; i < lines.size(); i++) {
             int lineNumber = i + 1;
-            String name = LenientText.plain(lines.get(i)).strip();
+            Optional<String> typographic = PastedLines.findTypographic(lines.get(i));
+            if (typographic.isPresent()) {
+                throw new Unreadable(file, lineNumber, typographic.get());
+            }
+            String name = lines.get(i).strip();
             if (name.isEmpty()) {
                 continue;
             }

@@ -2,6 +2,7 @@ package bench.scenario;
 
 import module java.base;
 import bench.base.io.LenientText;
+import bench.base.io.PastedLines;
 import bench.base.shell.Arguments;
 import bench.run.result.Reason;
 import bench.scenario.ScenarioFile.Line;
@@ -24,6 +25,9 @@ final class ScenarioReader {
 
     /** Matches the "#" that begins a line of the title, with any quote prefix in front of it. */
     private static final Pattern TITLE_PREFIX = Pattern.compile("^[^\\w#]*#");
+
+    /** Matches a line of dashes, or another horizontal rule. */
+    private static final Pattern RULE = Pattern.compile("[-=_*]{3,}");
 
     /** The parts of a scenario, which lines of dashes separate. */
     private enum Section {
@@ -73,21 +77,25 @@ final class ScenarioReader {
     }
 
     private void readLine(int lineNumber, String rawLine) {
-        String line = QUOTE_PREFIX.matcher(LenientText.plain(rawLine)).replaceFirst("").strip();
-        if (line.startsWith("#") || isProseBeforeCommand(line)) {
+        String line = withoutQuotePrefix(rawLine);
+        if (line.startsWith("#") || isProseBeforeCommand(withoutQuotePrefix(PastedLines.appearance(rawLine)))) {
             titleLines.add(TITLE_PREFIX.matcher(rawLine).replaceFirst("").strip());
             return;
         }
-        if (LenientText.isHorizontalRule(line)) { // a line of dashes
+        Line place = new Line(lineNumber, line);
+        Optional<String> typographic = PastedLines.findTypographic(PastedLines.withoutComment(rawLine));
+        if (typographic.isPresent()) {
+            throw place.mistake(file, typographic.get());
+        }
+        if (RULE.matcher(line).matches()) {
             section = section.next();
             return;
         }
 
-        String content = LenientText.withoutComment(line);
+        String content = PastedLines.withoutComment(line);
         if (content.isEmpty() || content.startsWith(CODE_FENCE)) {
             return;
         }
-        Line place = new Line(lineNumber, line);
         try {
             readContent(content, place);
         } catch (NumberFormatException e) {
@@ -97,13 +105,17 @@ final class ScenarioReader {
         }
     }
 
+    private static String withoutQuotePrefix(String line) {
+        return QUOTE_PREFIX.matcher(line).replaceFirst("").strip();
+    }
+
     /** Whether a line is ordinary text above the command. It counts as part of the title even without a "#". */
     private boolean isProseBeforeCommand(String line) {
         boolean isBeforeCommand = section == Section.COMMAND && command.isEmpty();
         if (!isBeforeCommand || Arguments.isCommand(line)) {
             return false;
         }
-        return !line.isEmpty() && !line.startsWith(CODE_FENCE) && !LenientText.isHorizontalRule(line);
+        return !line.isEmpty() && !line.startsWith(CODE_FENCE) && !RULE.matcher(line).matches();
     }
 
     private void readContent(String content, Line line) {

@@ -77,6 +77,14 @@ class LevelHeaderTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {"// test 7c: –power-loss", "// test 7c —power-loss", "// test 7c: – a", "#\u00a0test 7c: -- a"})
+    void aHeaderWithATypographicCharacterIsNoComment(String header) {
+        String message = assertThrows(BuildException.class, () -> read(";" + header)).getMessage();
+        assertTrue(message.startsWith("node.py, line 2: U+"), message);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"7", "7x", "12"})
     void aHeaderForALevelThatDoesNotExistIsRefused(String level) {
         BuildException refusal = assertThrows(BuildException.class, () -> read("# test " + level + ": --power-loss"));

@@ -325,8 +325,8 @@ class ProgramTest {
             delimiter = '|',
             textBlock =
                     """
-                    windows-1252 | Größe       | ', line 2: it is not in UTF-8, but in an older encoding'
-                    UTF-16LE     | \uFEFFsize  | : it is saved as UTF-16LE
+                    windows-1252 | Größe       | : it is not in UTF-8
+                    UTF-16LE     | \uFEFFsize  | : it is not in UTF-8
                     UTF-8        | \uFEFFsize  | : it is saved with a byte-order mark
                     """)
     void aScriptInAnotherEncodingIsNamedEachTime(String charset, String word, String reason) throws IOException {

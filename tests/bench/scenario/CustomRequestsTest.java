@@ -39,8 +39,8 @@ class CustomRequestsTest {
 {"type":"lock"}                                       | {"type":"lock"}
 { "type" : "lock", "a":[1, 2.5, null] }   # a comment | {"type":"lock","a":[1,2.5,null]}
 {"type":"read"}->{"type":"ok","v":"a -> b"}           | {"type":"read"} -> {"type":"ok","v":"a -> b"}
-{"type":"read"} → {"type":"a"} OR {"type":"b"}        | {"type":"read"} -> {"type":"a"} or {"type":"b"}
-{“type”:“read”} => {"type":"a","v":[]} in any order   | {"type":"read"} -> {"type":"a","v":[]} in any order
+{"type":"read"} -> {"type":"a"} OR {"type":"b"}       | {"type":"read"} -> {"type":"a"} or {"type":"b"}
+{"type":"read"} => {"type":"a","v":[]} in any order   | {"type":"read"} -> {"type":"a","v":[]} in any order
 {"type":"read"} -> the same answer everywhere         | {"type":"read"} -> same
 {"type":"read"} ->SAME  in any order final?           | {"type":"read"} -> same in any order :final?
 {"type":"read"} -> {"body":"hello"}                   | {"type":"read"} -> {"body":"hello"}

@@ -103,8 +103,6 @@ class ScenarioFileTest {
             1.100 s  n0 broadcast 2   > - 1.100 s  n0 broadcast 2
             1.100 s  n0 broadcast 2   > • 1.100 s  n0 broadcast 2
             1.100 s  n0 broadcast 2   > +1.100 s  n0 broadcast 2
-            1.100 s  n0 broadcast 2   > 1.100\u00a0s\u2003n0 broadcast\u202f2
-            1.100 s  n0 broadcast 2   > 1.100 s  n0 broad\u00adcast 2\u200b
             1.100 s  n0 broadcast 2   > 1.100 s  n0 broadcast 2  # the second
             1.100 s  n0 broadcast 2   > 1.100 s  n0 broadcast 2  // the "second"
             2.000 s  heal             > 2.000 s  Heal   ; now it is over
@@ -126,19 +124,41 @@ class ScenarioFileTest {
             invalid: lost             > **Invalid: lost**\\n```
             read nil :final?          > read :final?
             read nil :final?          > read final?
-            test -w                   > lib/bin/maelstrom test –w
             test -w                   > -w
-            --latency 100             > —latency 100
             --latency 100             > \\\\\\n  --latency 100 \\\\\\n
             --latency 100             > --bin 'jbang my.java' --latency 100
             --latency 100             > --latency 100 --bin=my.java
-            ----                      > —————
             ----                      > -------
             ----                      > ====
             """)
     void anotherWayToWriteItMeansTheSame(String plain, String typed) {
         String text = LOST.replace(plain, typed.translateEscapes());
         assertEquals(readForItsTest(LOST), readForItsTest(text), text);
+    }
+
+    /** A command with such a character must not be taken for a part of the title. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '>', textBlock = """
+            1.100 s       > 1.100\u00a0s               > line 6: U+00A0
+            1.100 s       > \u00a01.100 s              > line 6: U+00A0
+            broadcast 2   > broad\u00adcast 2          > line 6: U+00AD
+            test -w       > lib/bin/maelstrom test –w > line 2: U+2013
+            test -w       > test\u00a0-w               > line 2: U+00A0
+            test -w       > –w                        > line 2: U+2013
+            --latency 100 > —latency 100              > line 2: U+2014
+            --latency 100 > --latency “100”           > line 2: U+201C
+            ----          > —————                     > line 3: U+2014
+            """)
+    void aTypographicCharacterIsRefusedWithItsLine(String plain, String typed, String reason) {
+        assertRefused(LOST.replace(plain, typed), reason);
+    }
+
+    @Test
+    void titlesCommentsAndStringsMayHaveTypographicCharacters() {
+        String text = "Zoë’s – test\n# “a”\ntest -w echo --nodes n0\n----\n1 s  n0 echo \"a\u00a0– “b”\"  # –\n";
+        Scenario scenario = readForItsTest(text);
+        assertEquals("Zoë’s – test\n“a”", scenario.title());
+        assertTrue(scenario.write().contains("\"a\u00a0– “b”\""), scenario::write);
     }
 
     @Test

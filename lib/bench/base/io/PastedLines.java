@@ -3,31 +3,28 @@ package bench.base.io;
 import module java.base;
 
 /**
- * Cleans up commands and lines of data that a user has pasted from a web page or a mail. Such sources replace ASCII
- * characters with typographic ones that look alike. For example, {@code --rate} becomes an en dash and {@code rate}.
- * Other packages use this class through {@link LenientText}.
+ * Finds comments and typographic characters in the commands and lines of data that users write or paste. Web pages and
+ * mail programs replace ASCII characters with others that look alike, so {@code --rate} becomes an en dash and
+ * {@code rate}. The bench refuses such a character, and does not guess what was meant.
  */
-final class PastedLines {
+public final class PastedLines {
 
-    /** Typographic hyphens, dashes and minus signs. */
-    static final String DASHES = "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\uFE58\uFE63\uFF0D";
+    /**
+     * Typographic dashes and the minus sign. The dashes of Windows-1252 become the control characters 0x96 and 0x97 if
+     * a short file is taken for ISO 8859.
+     */
+    private static final String DASH = "[\\p{Pd}\\u2212\\x96\\x97&&[^-]]";
 
-    // Typographic quotation marks: curly, low, angled and full-width.
-    private static final String SINGLE_QUOTES = "\u2018\u2019\u201A\u201B\u2039\u203A\uFF07";
-    private static final String DOUBLE_QUOTES = "\u201C\u201D\u201E\u201F\u00AB\u00BB\uFF02";
-    static final String QUOTES = SINGLE_QUOTES + DOUBLE_QUOTES;
+    /** Curly, angled, low and full-width quotation marks, and the control characters that they become likewise. */
+    private static final String QUOTE = "[\\p{Pi}\\p{Pf}\\u201A\\u201E\\uFF02\\uFF07\\x91-\\x94]";
 
-    private static final String RIGHT_ARROW = "\u2192";
-    private static final int MAX_ASCII = 0x7F;
+    /**
+     * Unusual spaces and invisible characters. A no-break space of Windows-1252 becomes the replacement character if
+     * the rest of its file is ASCII.
+     */
+    private static final String SPACE = "[\\p{Z}\\p{Cf}\\uFFFD&&[^ ]]";
 
-    /** Matches a run of dashes of which at least one is typographic. */
-    private static final String DASH_RUN = "[-%1$s]*[%1$s][-%1$s]*".formatted(DASHES);
-
-    /** Matches such a run at the start of a word. The group "next" looks ahead at the two characters that follow. */
-    private static final Pattern LEADING_DASHES = Pattern.compile("(?<!\\S)" + DASH_RUN + "(?=(?<next>\\S{0,2}))");
-
-    /** Matches a horizontal rule: at least three of the characters {@code -=_*}, or typographic dashes. */
-    private static final Pattern RULE = Pattern.compile("\\s*([-=_*]{3,}|" + DASH_RUN + ")\\s*");
+    private static final String ARROW = "\u2192";
 
     private static final String IN_SINGLE_QUOTES = "'[^']*'?";
 
@@ -35,98 +32,83 @@ final class PastedLines {
     private static final String IN_DOUBLE_QUOTES = "\"[^\"\\\\]*(?:\\\\.[^\"\\\\]*)*+\"?";
 
     /** Matches text in ASCII quotes, up to the end of the line if they are not closed. */
-    private static final String IN_ASCII_QUOTES = IN_SINGLE_QUOTES + "|" + IN_DOUBLE_QUOTES;
-
-    private static final String IN_TYPOGRAPHIC_QUOTES = "[%1$s][^%1$s]*[%1$s]?".formatted(QUOTES);
-    private static final String UNQUOTED = "[^'\"" + QUOTES + "]+";
-
-    /** Splits a line into quoted and unquoted segments. */
-    private static final Pattern SEGMENT =
-            Pattern.compile(IN_ASCII_QUOTES + "|" + IN_TYPOGRAPHIC_QUOTES + "|" + UNQUOTED);
+    private static final String QUOTED = IN_SINGLE_QUOTES + "|" + IN_DOUBLE_QUOTES;
 
     /**
      * Matches {@code #}, {@code ;} or {@code //} at the start of a word. A {@code #} does not count if it begins a
      * number, as in {@code #2}, or EDN syntax, such as a set.
      */
-    private static final String COMMENT_START = "(?<!\\S)(?:#(?![0-9{#_])|;|//)";
+    private static final Pattern COMMENT_START = outsideQuotes("(?<!\\S)(?:#(?![0-9{#_])|;|//)");
 
-    /** Also matches quoted text, so that a search skips any comment sign inside it. */
-    private static final Pattern QUOTED_OR_COMMENT_START = Pattern.compile(IN_ASCII_QUOTES + "|" + COMMENT_START);
+    private static final Pattern TYPOGRAPHIC = outsideQuotes(String.join("|", DASH, QUOTE, SPACE, ARROW));
+
+    /** Matches a character that a shell has misread. Within a word, a dash or a quote may belong to a file's name. */
+    private static final Pattern MISREAD_BY_SHELL =
+            Pattern.compile("(?<=^|^-)%1$s|^%2$s|%2$s$|%3$s".formatted(DASH, QUOTE, SPACE));
+
+    private static final Pattern DASHES = Pattern.compile("-?" + DASH + "+-?");
+    private static final Pattern ANY_SPACE = Pattern.compile(SPACE);
 
     private PastedLines() {}
 
-    static boolean isHorizontalRule(String line) {
-        return RULE.matcher(line).matches();
+    /** Returns the line without its comment, which begins with an unquoted {@code #}, {@code ;} or {@code //}. */
+    public static String withoutComment(String line) {
+        return find(COMMENT_START, line).map(start -> line.substring(0, start.start()).stripTrailing()).orElse(line);
     }
 
-    static String withoutComment(String line) {
-        Matcher matcher = QUOTED_OR_COMMENT_START.matcher(line);
-        while (matcher.find()) {
-            if (!isInAsciiQuotes(matcher.group())) {
-                return line.substring(0, matcher.start()).stripTrailing();
-            }
-        }
-        return line;
-    }
-
-    private static boolean isInAsciiQuotes(String segment) {
-        return segment.startsWith("'") || segment.startsWith("\"");
-    }
-
-    /** Returns the line with ASCII spaces, dashes and quotation marks. Text inside quotes is left unchanged. */
-    static String toPlain(String line) {
-        if (line.chars().allMatch(c -> c <= MAX_ASCII)) {
-            return line;
-        }
-        if (isHorizontalRule(line)) {
-            return "----";
-        }
-        return SEGMENT.matcher(line).replaceAll(segment -> Matcher.quoteReplacement(plainSegment(segment.group())));
-    }
-
-    /** Converts a match of {@link #SEGMENT}. If it is in typographic quotes, only those quotes change. */
-    private static String plainSegment(String segment) {
-        if (isInAsciiQuotes(segment)) {
-            return segment;
-        }
-        String withAsciiQuotes =
-                segment.replaceAll("[" + SINGLE_QUOTES + "]", "'").replaceAll("[" + DOUBLE_QUOTES + "]", "\"");
-        boolean isUnquoted = withAsciiQuotes.equals(segment);
-        return isUnquoted ? plainDashes(plainSpaces(segment)) : withAsciiQuotes;
-    }
-
-    /** Removes invisible characters, and turns each kind of white space into an ASCII space. */
-    private static String plainSpaces(String text) {
-        StringBuilder plain = new StringBuilder();
-        for (char c : text.toCharArray()) {
-            if (!isInvisible(c)) {
-                plain.append(Character.isSpaceChar(c) || Character.isWhitespace(c) ? ' ' : c);
-            }
-        }
-        return plain.toString();
-    }
-
-    /** Whether a character only affects formatting, like a zero-width space or a soft hyphen. */
-    static boolean isInvisible(char c) {
-        return Character.getType(c) == Character.FORMAT;
-    }
-
-    /** Replaces typographic dashes with hyphens, and an arrow with {@code ->}. */
-    private static String plainDashes(String text) {
-        String plain = text.replace(RIGHT_ARROW, "->");
-        plain = LEADING_DASHES.matcher(plain).replaceAll(dashes -> originalDashes(dashes.group("next")));
-        return plain.replaceAll("[" + DASHES + "]", "-");
+    /** Describes the first typographic character outside ASCII quotes, in a line whose comment has been removed. */
+    public static Optional<String> findTypographic(String line) {
+        return find(TYPOGRAPHIC, line).map(character -> describe(character.group()));
     }
 
     /**
-     * Guesses which hyphens a typographic dash has replaced at the start of a word. There were two if the dash stands
-     * alone or begins a long option ({@code --rate}), and one before a short option or a number ({@code -w},
-     * {@code -5}).
-     *
-     * @param next the first two characters after the dash, or fewer if the word ends
+     * Returns how a line may look to its author: with two hyphens for a dash, and a plain space for any other space.
+     * Use this only to tell a command from prose, so that the command is refused instead of skipped.
      */
-    private static String originalDashes(String next) {
-        boolean isLongOption = next.matches("\\p{L}[\\p{L}-].*");
-        return next.isEmpty() || isLongOption ? "--" : "-";
+    public static String appearance(String line) {
+        String withHyphens = DASHES.matcher(line).replaceAll("--");
+        return ANY_SPACE.matcher(withHyphens).replaceAll(" ");
+    }
+
+    /** Describes the first argument that a shell has misread because of a typographic or invisible character. */
+    public static Optional<String> findMisreadArgument(List<String> arguments) {
+        for (String argument : arguments) {
+            String shown = "'" + argument.strip() + "'";
+            Matcher misread = MISREAD_BY_SHELL.matcher(argument);
+            if (misread.find()) {
+                return Optional.of(shown + ": " + describe(misread.group()));
+            }
+            if (argument.endsWith("\r")) {
+                return Optional.of(shown + " ends with a carriage return: save its file with Unix line endings");
+            }
+            if (!argument.isEmpty() && argument.isBlank()) {
+                return Optional.of("One argument is only a space: is there a space after a backslash? Delete it");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String describe(String character) {
+        int codePoint = character.codePointAt(0);
+        String name = "U+%04X (%s)".formatted(codePoint, Character.getName(codePoint).toLowerCase(Locale.ROOT));
+        if (character.matches(DASH)) {
+            return name + " is a typographic dash: type - or --";
+        }
+        if (character.matches(QUOTE)) {
+            return name + " is a typographic quotation mark: type \" or '";
+        }
+        if (character.equals(ARROW)) {
+            return name + " is a typographic arrow: type ->";
+        }
+        return name + " is a typographic space or an invisible character: type a plain space, or delete it";
+    }
+
+    /** Returns a pattern for {@link #find}. It also matches quoted text, so that a search skips what is inside. */
+    private static Pattern outsideQuotes(String wanted) {
+        return Pattern.compile(QUOTED + "|(?<wanted>" + wanted + ")");
+    }
+
+    private static Optional<MatchResult> find(Pattern outsideQuotes, String line) {
+        return outsideQuotes.matcher(line).results().filter(match -> match.group("wanted") != null).findFirst();
     }
 }

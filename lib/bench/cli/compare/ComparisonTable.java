@@ -69,7 +69,7 @@ public final class ComparisonTable {
 
     private static Comparison parse(String line, Path path, int lineNumber) {
         try {
-            JsonNode json = JSON.readTree(LenientText.plain(line));
+            JsonNode json = JSON.readTree(line);
             Version.check(path, json.path(Version.FIELD).asLong(0));
             if (json.has("node") && json.has("judge")) { // any other object would be bound to nulls
                 return JSON.treeToValue(json, Comparison.class);

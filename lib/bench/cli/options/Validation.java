@@ -2,7 +2,7 @@ package bench.cli.options;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.LenientText;
+import bench.base.io.PastedLines;
 import bench.base.os.UserShell;
 import bench.base.shell.Arguments;
 import bench.history.FaultType;
@@ -29,7 +29,7 @@ public record Validation(CommandSpec spec, Context context) {
             return Optional.empty();
         }
         String first = stray.getFirst();
-        return LenientText.mistyped(Stream.concat(Stream.of(bin), stray.stream()).toList())
+        return PastedLines.findMisreadArgument(Stream.concat(Stream.of(bin), stray.stream()).toList())
                 .or(() -> optionWithoutDashes(stray))
                 .or(() -> scenarioWithoutOption(first))
                 .or(() -> unquotedPartOfProgram(bin, first))

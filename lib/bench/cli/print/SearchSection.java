@@ -197,7 +197,7 @@ record SearchSection(Context context, TestSpec spec, SearchResult search) {
      */
     private Optional<String> readSourceLine(DataRace.Access access) {
         try {
-            String source = LenientText.read(context.resolve(access.file()));
+            String source = LenientText.readUtf8(context.resolve(access.file()));
             int linesBefore = Math.max(0, access.line() - 1);
             return source.lines().skip(linesBefore).findFirst().map(line -> Printable.brief(line.strip()));
         } catch (IOException e) {

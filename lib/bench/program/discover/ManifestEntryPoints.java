@@ -41,7 +41,7 @@ final class ManifestEntryPoints {
     }
 
     private static List<FoundProgram> ofPackageJson(Path manifest) throws IOException {
-        JsonNode project = JsonMapper.shared().readTree(LenientText.read(manifest));
+        JsonNode project = JsonMapper.shared().readTree(LenientText.readUtf8(manifest));
         Path folder = manifest.getParent();
         List<FoundProgram> programs = new ArrayList<>();
 
@@ -71,7 +71,7 @@ final class ManifestEntryPoints {
     private static List<FoundProgram> ofPyproject(Path manifest) throws IOException {
         List<FoundProgram> programs = new ArrayList<>();
         String table = "";
-        for (String line : LenientText.read(manifest).lines().toList()) {
+        for (String line : LenientText.readUtf8(manifest).lines().toList()) {
             Matcher heading = TOML_HEADING.matcher(line);
             Matcher entryPoint = PYTHON_ENTRY_POINT.matcher(line);
             if (heading.matches()) {

@@ -52,7 +52,10 @@ public record JavaCommand(
         if (build.jdk().equals(Build.Jdk.current())) {
             return true;
         }
-        return JAVA_DIRECTIVE.matcher(LenientText.read(build.script())).results().allMatch(JavaCommand::allowsOurJdk);
+        return JAVA_DIRECTIVE
+                .matcher(LenientText.readUtf8(build.script()))
+                .results()
+                .allMatch(JavaCommand::allowsOurJdk);
     }
 
     private static boolean allowsOurJdk(MatchResult directive) {

@@ -2,7 +2,6 @@ package bench.program.java;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.LenientText;
 import bench.base.os.Platform;
 import bench.program.BuildException;
 import bench.program.Cache;
@@ -100,9 +99,14 @@ public final class Sources {
             trouble = Objects.requireNonNullElse(trouble, new BuildException(complaint));
             return;
         }
-        LenientText.foreign(context.shown(file), contents.get(file)).ifPresent(foreign ->
-                trouble = Objects.requireNonNullElse(trouble, new BuildException(foreign)));
-        List<String> lines = new String(contents.get(file), StandardCharsets.UTF_8).lines().toList();
+        String text = new String(contents.get(file), StandardCharsets.UTF_8);
+        boolean isUtf8 = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), contents.get(file));
+        if (!isUtf8 || text.startsWith("\uFEFF")) { // JBang and javac accept neither
+            String problem = isUtf8 ? "it is saved with a byte-order mark" : "it is not in UTF-8";
+            String message = context.shown(file) + ": " + problem + ": save it as UTF-8 without BOM";
+            trouble = Objects.requireNonNullElse(trouble, new BuildException(message));
+        }
+        List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             Matcher directive = DIRECTIVE.matcher(lines.get(i));
             if (directive.matches()) {

@@ -1,7 +1,6 @@
 package bench.run.result;
 
 import module java.base;
-import bench.base.io.LenientText;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
@@ -44,7 +43,7 @@ public record Reason(Status ending, List<String> anomalies) {
     /** Parses the format of {@link #toString}. Throws an {@link IllegalArgumentException} if it is none. */
     public static Reason parse(String text) {
         // without a sign, Markdown, or the zeros of a fixed width around it
-        String plain = LenientText.plain(text).replaceAll("^\\W+|[\\s\\p{Cntrl}*`.]+$", "");
+        String plain = text.replaceAll("^\\W+|[\\s\\p{Cntrl}*`.]+$", "");
         String[] parts = plain.split("\\s*:\\s*", 2);
         Status ending = Status.named(parts[0].toLowerCase(Locale.ROOT)).filter(each -> each != Status.REFUSED)
                 .orElseThrow(() -> new IllegalArgumentException("a verdict is valid, invalid, unknown or broken, and "

@@ -209,7 +209,7 @@ public final class Store {
 
     /** What a file such as {@code results.edn} says, unless it was not written whole, or changed. */
     public static EdnMap read(Path file) throws IOException {
-        String text = LenientText.read(file);
+        String text = LenientText.readUtf8(file);
         try {
             if (Edn.read(text) instanceof Map<?, ?> map) {
                 return new EdnMap(map);

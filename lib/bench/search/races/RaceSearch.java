@@ -1,7 +1,6 @@
 package bench.search.races;
 
 import module java.base;
-import bench.base.io.LenientText;
 import bench.base.io.TemporaryFolder;
 import bench.history.Event;
 import bench.history.Journal;
@@ -173,7 +172,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration no
         List<DataRace> races = new ArrayList<>();
         try (Stream<Path> files = Files.list(logFolder)) {
             for (Path file : files.sorted().toList()) {
-                races.addAll(parser.parseRaces(LenientText.read(file)));
+                races.addAll(parser.parseRaces(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
             }
         }
         return races;

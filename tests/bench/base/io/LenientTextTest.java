@@ -4,62 +4,93 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.io.LenientText;
+import bench.base.io.PastedLines;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Texts from any editor are read, or their encoding is named. */
+/** Texts from any editor are read, and typographic characters are named. */
 @Tag("quick")
 class LenientTextTest {
 
-    private static final String TEXT = "Größe 5\nsecond line\n";
+    private static final String TEXT = "# Größe\ntest -w broadcast --nodes n0,n1\n----\n1 s  n0 broadcast 1\n";
+
+    @TempDir Path folder;
+
+    private String read(String text, String charset) throws IOException {
+        return LenientText.read(Files.write(folder.resolve("x"), text.getBytes(charset)));
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void aByteOrderMarkNamesTheEncoding(String charset) {
-        assertEquals(TEXT, LenientText.decode("x", ("\uFEFF" + TEXT).getBytes(Charset.forName(charset))));
+    void aByteOrderMarkNamesTheEncoding(String charset) throws IOException {
+        assertEquals(TEXT, read("\uFEFF" + TEXT, charset));
+    }
+
+    /** In a text as short as {@link #TEXT}, the library takes the letters of Windows-1252 for Greek ones. */
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "windows-1252"})
+    void anEncodingWithoutAMarkIsDetected(String charset) throws IOException {
+        String text = "# Zoë’s test – a value gets lost in the café.\n" + TEXT;
+        assertEquals(text, read(text, charset));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void withoutAMarkTheZerosNameIt(String charset) {
-        assertEquals(TEXT, LenientText.decode("x", TEXT.getBytes(Charset.forName(charset))));
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void utf16WithoutAMarkIsNamed(String charset) {
+        String message = assertThrows(LenientText.Unreadable.class, () -> read(TEXT, charset)).getMessage();
+        assertTrue(message.endsWith("UTF-16 without a byte-order mark: save it as UTF-8"), message);
     }
 
     @Test
-    void anOlderEncodingIsNamedWithFileAndLine() {
-        var unreadable =
-                assertThrows(
-                        LenientText.Unreadable.class,
-                        () ->
-                                LenientText.decode(
-                                        "my.scenario", ("test\n" + TEXT).getBytes(Charset.forName("windows-1252"))));
-        String message = unreadable.getMessage();
-        assertTrue(message.matches("my.scenario, line 2: .*Windows-1252.*UTF-8.*"), message);
+    void anEncodingThatJavaLacksIsNamed() {
+        byte[] bytes = {(byte) 0xFE, (byte) 0xFF, 0, 0, 1};
+        String message = assertThrows(LenientText.Unreadable.class, () -> LenientText.decode("x", bytes)).getMessage();
+        assertTrue(message.matches("x: .*UCS-4.*save it as UTF-8"), message);
     }
 
-    /** The dashes of options, blanks and quotation marks as web pages, mail and phones make them. */
+    @Test
+    void aFileOfTheBenchIsNotLeftToAGuess() throws IOException {
+        String text = "\u001B[32m\"öc\"";
+        assertEquals(text, LenientText.readUtf8(Files.writeString(folder.resolve("results.edn"), text)));
+    }
+
+    @Test
+    void theHeadOfABinaryFileHasReplacementCharacters() throws IOException {
+        Path file = Files.write(folder.resolve("x"), new byte[] {(byte) 0xFE, (byte) 0xFF, 0, 0, 'a', 'b'});
+        assertEquals("\uFFFD\uFFFD\0\0a", LenientText.head(file, 5));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '`',
             textBlock =
                     """
-                    –w echo —rate 5 –-nodes n1 | -w echo --rate 5 --nodes n1
-                    --node‑count −1 – 5        | --node-count -1 -- 5
-                    --bin “jbang a – b.java”   | --bin "jbang a – b.java"
-                    ‘it is’ „so“ «and» so      | 'it is' "so" "and" so
-                    "a – “b”\u00a0c" –d        | "a – “b”\u00a0c" -d
-                    a\u00a0b\u2009c\u200b\ufeffd | a b cd
-                    n0 → n1 –> n2              | n0 -> n1 -> n2
-                    ———                        | ----
+                    –w echo                 | U+2013 (en dash) is a typographic dash
+                    --node‑count 1          | U+2011
+                    --rate −1               | U+2212
+                    --bin “jbang a.java”    | U+201C (left double quotation mark) is a typographic quotation mark
+                    „so“                    | U+201E
+                    "a – “b”\u00a0c" —d     | U+2014
+                    a\u00a0b                | U+00A0 (no-break space) is a typographic space
+                    a\u200bb                | U+200B
+                    n0 → n1                 | U+2192 (rightwards arrow) is a typographic arrow: type ->
                     """)
-    void whatATypographicCharacterStandsForIsRead(String typed, String meant) {
-        assertEquals(meant, LenientText.plain(typed));
+    void aTypographicCharacterIsNamed(String line, String description) {
+        String found = PastedLines.findTypographic(line).orElseThrow();
+        assertTrue(found.startsWith(description), found);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-w echo", "Größe", "'a – b'", "\"a \\\" “b”\u00a0\""})
+    void lettersAndQuotedTextAreNotTypographic(String line) {
+        assertEquals(Optional.empty(), PastedLines.findTypographic(line));
     }
 
     @ParameterizedTest
@@ -78,32 +109,14 @@ class LenientTextTest {
                     a http://b        | a http://b
                     """)
     void aCommentStandsBehindABlankAndOutsideOfQuotes(String line, String rest) {
-        assertEquals(rest, LenientText.withoutComment(line));
+        assertEquals(rest, PastedLines.withoutComment(line));
     }
 
-    /** A parser's own words are for those who wrote it. */
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '>',
-            quoteCharacter = '`',
-            textBlock =
-                    """
-                    {\\n  shell: 1}        > line 2: found shell: 1} where a name in double quotes is expected
-                    {"a": 1\\n "b": 2}      > line 2: found "b": 2} where a comma or a closing bracket is expected
-                    {"a" 1}                > line 1: found 1} where a colon is expected
-                    {"a": [1, yes]}        > line 1: found yes]} where a value, such as a quoted string, is expected
-                    {"a": "x\\n}             > line 1: the line ends where a closing " is expected
-                    {"a": "x               > line 1: the text ends where a closing " is expected
-                    {"a                    > line 1: the text ends where a closing " is expected
-                    {"a": "C:\\\\Users"}     > line 1: found Users"} where a second backslash is expected
-                    {"a": {\\n              > line 2: the text ends where a closing } is expected
-                    {"a": [\\n1\\n           > line 3: the text ends where a closing ] is expected
-                    {"a": 1}}              > line 1: found } where nothing more is expected
-                    """)
-    void aMistakeInJsonIsToldInPlainWords(String json, String reason) {
-        String text = json.translateEscapes();
-        var mistake = assertThrows(JacksonException.class, () -> JsonMapper.shared().readTree(text));
-        assertEquals("x.json, " + reason, new LenientText.Unreadable("x.json", text, mistake).getMessage());
+    @Test
+    void aMistakeInJsonHasItsLine() {
+        var mistake = assertThrows(JacksonException.class, () -> JsonMapper.shared().readTree("{\n shell: 1}"));
+        String message = new LenientText.Unreadable("x.json", mistake).getMessage();
+        assertEquals("x.json, line 2: " + mistake.getOriginalMessage(), message);
     }
 
     /** A shell splits words at plain blanks only, and Java tells only plain dashes. */
@@ -113,24 +126,24 @@ class LenientTextTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    –w                | '–w' begins with a typographic dash, as on web pages: type -w
-                    -–bin             | '-–bin' begins with a typographic dash, as on web pages: type --bin
-                    —bin              | '—bin' begins with a typographic dash, as on web pages: type --bin
-                    −1                | '−1' begins with a typographic dash, as on web pages: type -1
-                    --rate\u00a05    | '--rate 5' has a no-break space in it, which a shell treats as a letter: type
-                    ec\u200bho       | 'echo' has a zero width space in it, which a shell treats as a letter: delete it
-                    `5\r`            | '5' ends with a carriage return, because its file has Windows line endings
-                    ` `               | One argument is only a space
-                    `\u00a0`         | One argument is only a space
+                    –w             | '–w': U+2013 (en dash)
+                    -–bin          | '-–bin': U+2013
+                    —bin           | '—bin': U+2014
+                    −1             | '−1': U+2212
+                    a.java”        | 'a.java”': U+201D
+                    --rate\u00a05  | '--rate\u00a05': U+00A0
+                    ec\u200bho     | 'ec\u200bho': U+200B
+                    `5\r`          | '5' ends with a carriage return
+                    ` `            | One argument is only a space
                     """)
     void aWordThatAShellMisunderstandsIsExplained(String word, String reason) {
-        String said = LenientText.mistyped(List.of("test", word)).orElseThrow();
+        String said = PastedLines.findMisreadArgument(List.of("test", word)).orElseThrow();
         assertTrue(said.startsWith(reason), said);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-w", "--bin=a b", "Größe", "a – b", "-"})
     void anOrdinaryWordNeedsNoExplanation(String word) {
-        assertEquals(Optional.empty(), LenientText.mistyped(List.of("test", word)));
+        assertEquals(Optional.empty(), PastedLines.findMisreadArgument(List.of("test", word)));
     }
 }

@@ -126,8 +126,7 @@ class CatalogueTest {
     @Test
     void whatIsWrongIsNamedWithItsLine() {
         var mistake = assertThrows(IllegalArgumentException.class, () -> tests("{\n  \"shell\": {\n  oops\n}}"));
-        assertTrue(
-                mistake.getMessage().matches(".*devbox.json, line 3: .*oops.*double quotes.*"), mistake.getMessage());
+        assertTrue(mistake.getMessage().matches(".*devbox.json, line 3: .*'o'.*double-quote.*"), mistake.getMessage());
     }
 
     // ---- the test line of a script ----
@@ -142,8 +141,7 @@ class CatalogueTest {
     @ValueSource(
             strings = {
                 "# test: -w echo --rate 5",
-                "# test: \u2013w echo \u2014rate 5",
-                "# test: -w\u00a0echo --rate\u00a05\u200b",
+                "# test: -w echo --rate 5 # \u2013 \u201cslowly\u201d",
                 "# test: -w echo \\\n#   --rate 5",
                 "# test: -w echo --rate 5 \\",
                 "# test: -w echo --rate 5   # slowly (at first)",
@@ -153,7 +151,7 @@ class CatalogueTest {
                 "/* test: -w echo --rate 5 */",
                 "/**\n * test: -w echo --rate 5\n */",
                 "-- test : -w echo --rate 5",
-                "// test: -w 'echo' --rate \u201c5\u201d"
+                "// test: -w 'echo' --rate \"5\""
             })
     void eachOfTheseLinesSaysTheSame(String line) throws IOException {
         assertEquals(List.of("-w", "echo", "--rate", "5"), options(line));
@@ -170,5 +168,22 @@ class CatalogueTest {
     void aLineThatCannotBeReadIsNamed(String line, String reason) {
         var mistake = assertThrows(BuildException.class, () -> options(line));
         assertTrue(mistake.getMessage().startsWith(reason), mistake.getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "windows-1252"})
+    void aHeaderWithATypographicCharacterIsRefusedAndNotSkipped(String charset) throws IOException {
+        List<String> headers =
+                List.of(
+                        "\n# test: –w echo",
+                        "\n/* Test: —rate 5 */",
+                        "\n#\u00a0test:\u00a0-w echo",
+                        "\n# test: -w “echo”",
+                        "# test: -w echo \\\n#\u00a0--rate 5");
+        for (String header : headers) {
+            Path script = Files.write(home.resolve("my.py"), (header + "\nimport sys\n").getBytes(charset));
+            var mistake = assertThrows(BuildException.class, () -> OwnTest.of(home, List.of(script)), header);
+            assertTrue(mistake.getMessage().matches("my.py, line 2: U.+ is a typographic .*"), mistake::getMessage);
+        }
     }
 }

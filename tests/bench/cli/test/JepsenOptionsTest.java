@@ -33,9 +33,9 @@ class JepsenOptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
     void aNodesFileMayComeFromAnyEditor(String charset) throws IOException {
-        for (String text : List.of("a\nb", "\uFEFFa\r\nb\r\n", "\n a\t\n\n\nb \n\n")) {
+        for (String text : List.of("a\nb", "a\r\nb\r\n", "a\rb", "\n a\t\n\n\nb \n\n")) {
             assertEquals(List.of("a", "b"), nodes(text.getBytes(charset), ""));
         }
     }
@@ -63,6 +63,7 @@ class JepsenOptionsTest {
                     nodes   | a;a     | line 2
                     nodes   | lin-kv  | line 1
                     nodes   | a;bé;   | line 2
+                    nodes   | a;b\u00a0; | line 2: U+
                     nodes   | n0      | twice
                     missing | a       | missing
                     .       | a       | folder

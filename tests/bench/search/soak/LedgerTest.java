@@ -76,7 +76,6 @@ class LedgerTest {
             \uFEFF%s\\n%s\\n                      | 1 2 | 1 2
             \\n  %s\\n\\n%s  \\n\\n                | 1 2 | 1 2
             \\t%s,\\n%s]                           | 1 2 | 1 2
-            \u00a0%s\\n%s\u00a0\\n               | 1 2 | 1 2
             2026-01-02T10:00Z %s\\n10:01 %s\\n     | 1 2 | 1 2
             12:00 %s\\nother output\\r\\n\\n%s     | 1 2 | line 2: it is not a line that a soak
             [%s,%s]\\n                             | 1 2 | line 1: it is not a line
@@ -136,18 +135,18 @@ class LedgerTest {
         assertReads("1", pieces -> LedgerFile.read("soak.txt", text, pieces::add, _ -> { }));
         Path file = Files.write(folder.resolve("soak.jsonl"), text);
         var mistake = assertThrows(IllegalArgumentException.class, () -> LedgerFile.open(file, _ -> { }, _ -> { }));
-        assertTrue(Stream.of(file.toString(), charset, "UTF-8").allMatch(mistake.getMessage()::contains),
+        assertTrue(Stream.of(file.toString(), "UTF-8").allMatch(mistake.getMessage()::contains),
                 mistake::getMessage);
         assertArrayEquals(text, Files.readAllBytes(file));
     }
 
-    /** With its fields in another order, a typographic blank, and a comma too many. */
+    /** With its fields in another order, and a comma too many. */
     @Test
     void aLineThatSomebodyWroteIsReadAndAWrongVerdictNamed() throws IOException {
         String line = "{\"ran\":1,\"seeds\":\"1..1\",\"shard\":\"1/1\",\"failures\":[{\"seed\":1,\"reason\":\"%s\","
                 + "\"test\":\"maelstrom test\",}],\"operations\":100,\"messages\":200,\"faults\":3,"
                 + "\"command\":[\"soak\",\"echo\"]}\nother output";
-        assertReads("1", pieces -> LedgerFile.read("soak.txt", line.formatted("Invalid:\u00a0lost, stale").getBytes(),
+        assertReads("1", pieces -> LedgerFile.read("soak.txt", line.formatted("Invalid: lost, stale").getBytes(),
                 pieces::add, _ -> { }));
         assertReads("line 1: it is not a line that a soak or --shard printed (a verdict is valid, invalid, unknown or "
                 + "broken", pieces -> LedgerFile.read("soak.txt", line.formatted("wrong").getBytes(), pieces::add,
