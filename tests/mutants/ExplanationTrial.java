@@ -5,6 +5,7 @@ import bench.check.Status;
 import bench.cli.print.ResultPage;
 import bench.course.Catalogue;
 import bench.course.Solution;
+import bench.engine.BuiltProgram;
 import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
 import bench.engine.sim.Player;
@@ -54,7 +55,7 @@ final class ExplanationTrial {
     private record Original(TestPlan plan, Player player) {
 
         Set<Integer> numbersOf(Stream<Frame> lines) {
-            return lines.filter(line -> Path.of(line.file()).endsWith(plan.request().file().getFileName()))
+            return lines.filter(line -> Path.of(line.file()).endsWith(plan.request().program().name()))
                     .map(Frame::line)
                     .collect(Collectors.toSet());
         }
@@ -158,7 +159,8 @@ final class ExplanationTrial {
     /** The same test with a copy of its jar, in which these class files replace the script's own. */
     private TestPlan withClasses(TestPlan plan, List<Path> classes) throws IOException {
         Request request = plan.request();
-        Build build = request.build().orElseThrow();
+        BuiltProgram original = request.program();
+        Build build = original.build().orElseThrow();
         Path jar =
                 Files.copy(
                         build.jar(),
@@ -178,16 +180,15 @@ final class ExplanationTrial {
                         build.options(),
                         build.jdk(),
                         build.usesHelper());
-        return plan.with(
-                new Request(
-                        request.program(),
-                        request.executable(),
-                        request.isCommand(),
+        BuiltProgram program =
+                new BuiltProgram(
+                        original.builder(),
+                        original.source(),
                         Optional.of(mutant),
-                        request.args(),
-                        request.options(),
-                        request.flags(),
-                        request.difference()));
+                        original.args(),
+                        original.isCommand());
+        Request ofMutant = service.engines().request(program, request.options());
+        return plan.with(ofMutant.with(request.flags()).withDifference(request.difference()));
     }
 
     private static Set<Integer> numbers(Pattern pattern, String screen) {

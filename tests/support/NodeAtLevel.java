@@ -4,6 +4,7 @@ import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.LevelHeader;
 import bench.course.Solution;
+import bench.engine.BuiltProgram;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.Engines;
@@ -129,8 +130,8 @@ record NodeAtLevel(Path file, Optional<Challenge> challenge) {
         if (file.toString().endsWith(".java") && file.toAbsolutePath().startsWith(Shell.home().resolve("tests"))) {
             return BuiltNode.of(file, compile()); // JBang would take longer than most searches of a buggy node
         }
-        Request request = Request.of(file.toString(), ENGINES.builder(), args(), test());
-        return new BuiltNode(ENGINES.sim().player(request), CostModel.of(ENGINES.sim(), request));
+        Request request = ENGINES.request(BuiltProgram.of(file.toString(), args(), ENGINES.builder()), test());
+        return new BuiltNode(ENGINES.sim().player(request), CostModel.of(request.host()));
     }
 
     /** Compiles a script on the helper in this JVM. Returns a new folder with its classes. */

@@ -1,7 +1,6 @@
 package bench.engine;
 
 import module java.base;
-import bench.engine.Engine.Request;
 import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.ProcessFallback;
 import bench.net.Network;
@@ -105,17 +104,17 @@ public enum CostModel {
     }
 
     /**
-     * Returns the costs of the request's program. If a start script launches the node, the process that answers the
+     * Returns the costs of a host's nodes. If a start script launches the node, the process that answers the
      * messages decides, and not the script.
      */
-    public static CostModel of(SimEngine engine, Request request) {
-        return switch (engine.chooseRuntime(request)) {
+    public static CostModel of(Host host) {
+        return switch (host.runtime()) {
             case NodeRuntime.SharedJvm _ -> IN_JVM;
             case NodeRuntime.ThreadedJvm jvm ->
                     jvm.classesPerNode() < MIN_CLASSES_WITH_LIBRARIES ? THREADED_JVM : THREADED_JVM_WITH_LIBRARIES;
             case NodeRuntime.PatchedGo _ -> PATCHED_GO;
             case NodeRuntime.Preloaded process ->
-                    request.build().isPresent() ? MANAGED : ofExecutable(process.answeringProcess().program());
+                    host.program().build().isPresent() ? MANAGED : ofExecutable(process.answeringProcess().program());
             case NodeRuntime.Unsupported(String reason) -> throw new NotSimulatableException(reason);
         };
     }

@@ -17,6 +17,7 @@ import bench.program.BuildMemo;
 import bench.program.Builder;
 import bench.program.Cache;
 import bench.run.TestOption;
+import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.Testbed;
 import bench.run.monitor.InvariantChecker;
@@ -52,6 +53,12 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
         return new Engines(builder, checking, live, jepsen, maelstrom, beforeRealTime);
     }
 
+    /** Returns the first request of a test. It tries no host yet. */
+    public Request request(BuiltProgram program, TestOptions options) {
+        HostChooser hosts = new HostChooser(program, options, sim.jvms(), sim.programs());
+        return new Request(program, hosts, options, Set.of(), Optional.empty());
+    }
+
     public Context context() {
         return builder.context();
     }
@@ -74,7 +81,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
     /** The simulator, unless the program does not fit into it, or does not answer there. */
     public Engine quickest(Request request) {
-        return sim.whyNotSimulated(request).map(why -> liveBecause(Finding.of(Code.REAL_TIME).with("reason", why)))
+        return request.host().whyRealTime().map(why -> liveBecause(Finding.of(Code.REAL_TIME).with("reason", why)))
                 .orElse(sim);
     }
 
@@ -128,7 +135,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
         @Override
         public RunResult run(Request request, Path folder, Observer observer) throws IOException {
-            LaunchSpec launch = request.launch(builder);
+            LaunchSpec launch = request.program().launch();
             return new EmbeddedRun(builder.context(), this, request).run(folder, observer, (disks, journal) -> {
                 Testbed bed = Testbed.live(request.options(), launch, disks, journal, isDebugged);
                 return new TestRun(bed, observer)

@@ -13,6 +13,7 @@ import bench.cli.test.TestCommand;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.OwnTest;
+import bench.engine.BuiltProgram;
 import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
 import bench.engine.jepsen.JepsenHistory;
@@ -145,8 +146,9 @@ public final class CompareCommand extends Subcommand {
         List<String> unused = TestCommand.optionsThatChooseRuns(subject.test().all());
         require(unused.isEmpty(), "%s: compare cannot use %s from the test line. Its number of runs is set by --runs"
                 .formatted(subject.name(), String.join(", ", unused)));
-        Request request = Request.of(ShellWords.join(List.of(subject.file().toString())), cli.engines.builder(),
-                subject.test().args(), options);
+        String bin = ShellWords.join(List.of(subject.file().toString()));
+        Request request = cli.engines.request(BuiltProgram.of(bin, subject.test().args(), cli.engines.builder()),
+                options);
         Optional<String> refusal = cli.engines.sim().refusal(request);
         String quickest = refusal.isEmpty() ? "sim" : "live";
         String chosen = engine != null ? engine : quickest;

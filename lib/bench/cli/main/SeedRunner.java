@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.CpuAffinity;
 import bench.engine.EngineKind;
-import bench.engine.SimEngine;
 import bench.engine.sim.Player;
 import bench.report.RunReport;
 import bench.run.TestOptions;
@@ -67,12 +66,11 @@ final class SeedRunner {
                         .withDifference(job.program().difference())
                         .withEngine(EngineKind.SIM);
         TestPlan plan = service.prepare(spec);
-        SimEngine sim = service.engines().sim();
-        Player player = sim.player(plan.request());
+        Player player = service.engines().sim().player(plan.request());
 
         // Nodes that are separate processes take turns with this worker, which is fastest on a single processor.
         String workerNumber = context.environment().get(SeedPool.WORKER_NUMBER);
-        if (workerNumber != null && !sim.runsInProcess(plan.request())) {
+        if (workerNumber != null && !plan.request().host().isInProcess()) {
             CpuAffinity.pinToOneProcessor(Integer.parseInt(workerNumber));
         }
         return new LoadedProgram(service, plan, player);

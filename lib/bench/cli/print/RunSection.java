@@ -40,10 +40,10 @@ public record RunSection(Context context, RunReport report) {
             page.line("Quiet run: no faults, and one request at a time");
         }
         switch (engine) {
-            case SimEngine sim -> {
-                String place = sim.runsInProcess(request) ? "in this JVM, " : "";
+            case SimEngine _ -> {
+                String place = request.host().isInProcess() ? "in this JVM, " : "";
                 String seed = SeedText.of(request.options().seed());
-                String repeats = sim.isDeterministic(request) ? "repeats" : "may not repeat";
+                String repeats = request.host().isDeterministic() ? "repeats" : "may not repeat";
                 page.line("Engine: sim (%svirtual time; --seed %s %s this run)".formatted(place, seed, repeats));
             }
             case JepsenEngine jepsen -> {

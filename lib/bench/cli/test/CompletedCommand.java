@@ -52,9 +52,9 @@ final class CompletedCommand {
     /** Starts the command again, in a JVM that waits for a debugger. Returns that JVM's exit status. */
     int restartForDebugger(String command, TestPlan plan) throws IOException, InterruptedException {
         require(plan.engine().isRepeatable(), "--engine", plan.engine().name(), "--debug needs --engine sim");
-        UsageException.throwIfPresent(cli.engines.sim().whyNotInProcess(plan.request()));
+        UsageException.throwIfPresent(plan.request().host().inProcessRefusal());
         Arguments arguments = input.flags.test.withNodesListed(input.typedArguments);
-        return new DebugLauncher(context).run(arguments.startingWith(command), plan.request().file());
+        return new DebugLauncher(context).run(arguments.startingWith(command), plan.request().program().file());
     }
 
     /**

@@ -92,7 +92,7 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Argum
 
         DeterminismPrinter printer = new DeterminismPrinter(cli.context, options);
         printer.printComparison(check);
-        printer.printEngine(cli.engines.sim().runsInProcess(plan.request()));
+        printer.printEngine(plan.request().host().isInProcess());
         printer.printVerdict(check, service().series(plan).findQuietRunFailure());
         return check.status();
     }

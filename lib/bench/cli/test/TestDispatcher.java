@@ -61,7 +61,7 @@ final class TestDispatcher {
 
         if (spec.policy() == Policy.DEBUG) {
             TestPlan plan = service.prepare(spec);
-            boolean needsOwnDebugger = !plan.request().usesHelper() && !plan.engine().isRepeatable();
+            boolean needsOwnDebugger = !plan.request().program().usesHelper() && !plan.engine().isRepeatable();
             if (needsOwnDebugger) { // the nodes run live, and the user attaches to their processes
                 String advice = input.flags.search.aboutDebuggers(spec.options().settings().nodes().size());
                 return runSingleTest(spec, command.notes + advice);

@@ -97,7 +97,7 @@ public final class WhyCommand extends Subcommand {
         boolean hasSeeds = search.seeds().isPresent();
         TestPlan plan = hasSeeds ? series : service.planOfRun(series, test.options());
         if (command.needsRestartForDebugger(plan)) {
-            require(cli.engines.sim().isDebuggable(plan.request()), "why --debug needs in-process nodes: "
+            require(plan.request().hosts().isDebuggable(), "why --debug needs in-process nodes: "
                     + "other programs are debugged in real time, with maelstrom test --debug");
             return command.restartForDebugger("why", plan);
         }

@@ -3,12 +3,11 @@ package bench.course.discover;
 import module java.base;
 import bench.course.Catalogue;
 import bench.course.LevelHeader;
-import bench.engine.Engine.Request;
+import bench.engine.BuiltProgram;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.discover.FoundProgram;
-import bench.run.TestOptions;
 import bench.run.log.SourceLocation;
 
 /**
@@ -155,10 +154,8 @@ final class StartChecker {
     private WorkloadProbe buildProbe(FoundProgram program) {
         restoreExecutableBit(program);
 
-        List<String> noArguments = List.of();
-        TestOptions noTest = null; // the request is only asked how to launch the program
-        Request request = Request.of(Submission.bin(program.commandLine()), builder, noArguments, noTest);
-        return new WorkloadProbe(builder.context(), request.launch(builder));
+        BuiltProgram built = BuiltProgram.of(Submission.bin(program.commandLine()), List.of(), builder);
+        return new WorkloadProbe(builder.context(), built.launch());
     }
 
     /** Makes a native binary executable again. Many kinds of download lose that permission. */

@@ -2,7 +2,7 @@ package bench.engine.parity;
 
 import module java.base;
 import bench.base.io.AtomicFile;
-import bench.engine.Engine.Request;
+import bench.engine.BuiltProgram;
 import bench.engine.ProcessDifference;
 import bench.program.Builder;
 import bench.program.Cache;
@@ -33,7 +33,8 @@ final class ParityCache {
     record Result(Optional<ProcessDifference> difference) {}
 
     /** @param launchDetails anything else that affects how the process starts, such as the JDK of a start script */
-    ParityCache(Builder builder, Request request, JavaCommand command, List<?> launchDetails) throws IOException {
+    ParityCache(BuiltProgram program, JavaCommand command, List<?> launchDetails) throws IOException {
+        Builder builder = program.builder();
         List<Object> parts = new ArrayList<>();
         parts.add(builder.context().installation().build());
         parts.add(command.classpath());
@@ -45,8 +46,8 @@ final class ParityCache {
         parts.add(variablesAddedBy(command, builder.context().environment()));
 
         // The jar of a JBang script gets a new name with each change. For other programs, the content must be hashed.
-        if (request.build().isEmpty()) {
-            parts.add(request.file());
+        if (program.build().isEmpty()) {
+            parts.add(program.file());
             for (Path file : command.files()) {
                 parts.add(Cache.sha256Of(file));
             }

@@ -5,6 +5,7 @@ import bench.base.Context;
 import bench.base.Lazy;
 import bench.base.io.TemporaryFolder;
 import bench.base.text.Printable;
+import bench.engine.BuiltProgram;
 import bench.engine.Engine.Request;
 import bench.engine.ProcessDifference;
 import bench.engine.SimEngine;
@@ -52,14 +53,15 @@ public final class ParityCheck implements AutoCloseable {
         this.sim = sim;
         this.request = request;
         this.context = sim.context();
-        JavaCommand command = request.javaCommand(context).orElseThrow();
+        BuiltProgram program = request.program();
+        JavaCommand command = program.javaCommand().orElseThrow();
 
-        Optional<StartScript> startScript = request.startScript(context);
+        Optional<StartScript> startScript = program.startScript();
         if (startScript.isPresent() && startScript.get() instanceof OnlyJava script && script.whyNoStart().isEmpty()) {
-            oneNode.add(new Comparison(1, ProcessLauncher.viaScript(sim, request, command, script)));
+            oneNode.add(new Comparison(1, ProcessLauncher.viaScript(program, command, script)));
         }
         if (oneNode.isEmpty() || oneNode.getFirst().launcher.hidesLog()) {
-            oneNode.add(new Comparison(1, ProcessLauncher.direct(sim, request, command)));
+            oneNode.add(new Comparison(1, ProcessLauncher.direct(program, command)));
         }
         this.twoNodes = new Comparison(2, oneNode.getLast().launcher);
 
@@ -264,7 +266,7 @@ public final class ParityCheck implements AutoCloseable {
          * this starts a process in a folder with copies of those files, and sees whether that process has it too.
          */
         private boolean isCausedByLeftoverFiles(Problem problem) {
-            if (!(sim.chooseRuntime(request) instanceof SharedJvm)) {
+            if (!(request.host().runtime() instanceof SharedJvm)) {
                 // Other Java programs may use relative file names in-process only if their process has the same folder.
                 return false;
             }
@@ -297,7 +299,7 @@ public final class ParityCheck implements AutoCloseable {
          * one more trial, with such processes.
          */
         private boolean needsRealTime(Problem problem, boolean isOfProcess) {
-            if (!(sim.programs().findRuntime(request) instanceof Preloaded processes)) {
+            if (!(request.hosts().processes().runtime() instanceof Preloaded processes)) {
                 return false;
             }
             Player player = new Player(sim.programs().nodesOf(processes), context.stuckTimeout());

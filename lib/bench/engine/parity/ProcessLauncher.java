@@ -2,11 +2,9 @@ package bench.engine.parity;
 
 import module java.base;
 import bench.base.Lazy;
-import bench.engine.Engine.Request;
-import bench.engine.SimEngine;
+import bench.engine.BuiltProgram;
 import bench.engine.sim.StartScript.OnlyJava;
 import bench.node.LaunchSpec;
-import bench.program.Builder;
 import bench.program.java.JavaCommand;
 
 /**
@@ -19,25 +17,23 @@ import bench.program.java.JavaCommand;
 record ProcessLauncher(Supplier<LaunchSpec> launch, boolean isScript, boolean hidesLog, ParityCache cache) {
 
     /** Returns a launcher that runs the user's start script. */
-    static ProcessLauncher viaScript(SimEngine sim, Request request, JavaCommand command, OnlyJava script)
-            throws IOException {
+    static ProcessLauncher viaScript(BuiltProgram program, JavaCommand command, OnlyJava script) throws IOException {
         List<?> launchDetails = List.of(script.java().orElseThrow().toRealPath(), script.redirectsLog());
-        ParityCache cache = new ParityCache(sim.programs().builder(), request, command, launchDetails);
+        ParityCache cache = new ParityCache(program, command, launchDetails);
         return new ProcessLauncher(script::launch, /* isScript= */ true, script.redirectsLog(), cache);
     }
 
     /** Returns a launcher that starts Java itself. */
-    static ProcessLauncher direct(SimEngine sim, Request request, JavaCommand command) throws IOException {
-        Supplier<LaunchSpec> launch = new Lazy<>(() -> directLaunch(sim, request, command));
-        ParityCache cache = new ParityCache(sim.programs().builder(), request, command, List.of());
+    static ProcessLauncher direct(BuiltProgram program, JavaCommand command) throws IOException {
+        Supplier<LaunchSpec> launch = new Lazy<>(() -> directLaunch(program, command));
+        ParityCache cache = new ParityCache(program, command, List.of());
         return new ProcessLauncher(launch, /* isScript= */ false, /* hidesLog= */ false, cache);
     }
 
-    private static LaunchSpec directLaunch(SimEngine sim, Request request, JavaCommand command) {
-        Builder builder = sim.programs().builder();
-        List<String> java = request.build().map(builder::command).orElseGet(command::commandLineForBenchJdk);
+    private static LaunchSpec directLaunch(BuiltProgram program, JavaCommand command) {
+        List<String> java = program.build().map(program.builder()::command).orElseGet(command::commandLineForBenchJdk);
         List<String> commandLine = Stream.concat(java.stream(), command.args().stream()).toList();
-        Path folder = command.folder().orElse(request.workingFolder(sim.context()));
+        Path folder = command.folder().orElse(program.workingFolder());
         return new LaunchSpec(commandLine, folder, command.environment());
     }
 }

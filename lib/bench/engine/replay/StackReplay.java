@@ -10,6 +10,7 @@ import bench.net.nemesis.PlannedKills;
 import bench.node.NodeDisks;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
+import bench.node.SimulatedNode;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
@@ -52,8 +53,14 @@ public final class StackReplay {
      */
     public static boolean replayAndCompare(
             ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks, Optional<String> loopingTurn) {
-        RecordingNodes recordingNodes = new RecordingNodes(player.nodes(), stacks);
-        NodeFactory factory = recordingNodes.factory();
+        Map<String, SimulatedNode> latestStarts = new HashMap<>();
+        NodeFactory instrumented = player.nodes().reportingLines();
+        NodeFactory factory =
+                instrumented.madeBy(nodeContext -> {
+                    SimulatedNode node = instrumented.create(nodeContext.with(stacks.listener(nodeContext.id())));
+                    latestStarts.put(nodeContext.id(), node);
+                    return node;
+                });
 
         try (NodeDisks disks = NodeDisks.temporary()) {
             Journal noJournal = Journal.NOBODY; // the messages are compared with the original run, and not stored
@@ -61,7 +68,7 @@ public final class StackReplay {
             SimulatedLauncher launcher =
                     new SimulatedLauncher(options, factory, disks::of, noJournal, player.patience(), noInvariants);
             StackReplay replay = new StackReplay(plan, launcher, disks, stacks);
-            plan.replayBudget().whenExhausted(() -> cancel(launcher, recordingNodes));
+            plan.replayBudget().whenExhausted(() -> cancel(launcher, latestStarts.values()));
 
             Optional<NodeFailure> failure = replay.runUnderWatchdog();
             boolean endsAlike = failure.flatMap(NodeFailure::loopingTurn).equals(loopingTurn);
@@ -70,9 +77,9 @@ public final class StackReplay {
         }
     }
 
-    private static void cancel(SimulatedLauncher launcher, RecordingNodes nodes) {
+    private static void cancel(SimulatedLauncher launcher, Collection<SimulatedNode> nodes) {
         launcher.loop.stop();
-        nodes.cancelAll(); // otherwise a node would finish its turn, however long that is
+        nodes.forEach(SimulatedNode::cancel); // otherwise a node would finish its turn, however long that is
     }
 
     /**

@@ -18,12 +18,18 @@ public sealed interface NodeRuntime {
         return Optional.empty();
     }
 
+    /** Whether the program can be simulated, and its node has answered in the trial run. */
+    default boolean answers() {
+        return !(this instanceof Unsupported) && silence().isEmpty();
+    }
+
     /**
      * A JBang script on the helper, lib/Maelstrom.java, whose nodes all run in-process.
      *
+     * @param obstacles      what the script does that the helper's scheduler cannot simulate; usually nothing
      * @param whyNoProcesses present if the script needs a process for each node, but its processes cannot be simulated
      */
-    record SharedJvm(Build build, Optional<String> whyNoProcesses) implements NodeRuntime {}
+    record SharedJvm(Build build, List<String> obstacles, Optional<String> whyNoProcesses) implements NodeRuntime {}
 
     /**
      * A Java program with its own threads, whose nodes all run in-process. The simulator can stall those threads.

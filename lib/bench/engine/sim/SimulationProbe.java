@@ -3,7 +3,7 @@ package bench.engine.sim;
 import module java.base;
 import bench.base.Lazy;
 import bench.base.io.FileTree;
-import bench.engine.Engine.Request;
+import bench.engine.BuiltProgram;
 import bench.engine.sim.NodeRuntime.PatchedGo;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.engine.sim.NodeRuntime.Unsupported;
@@ -18,7 +18,9 @@ import bench.node.go.PatchedGoBuild;
 import bench.node.go.StallDirector;
 import bench.node.go.StallingBuild;
 import bench.node.preload.ShimBuild;
+import bench.program.BuildException;
 import bench.program.Builder;
+import bench.program.ElfFile;
 import bench.program.NotSimulatableException;
 import bench.program.Program;
 import bench.program.go.GoBuildInfo;
@@ -54,7 +56,10 @@ public final class SimulationProbe {
                     + "Let it block or sleep: in Rust, for example, use recv_timeout instead of try_recv.";
 
     private final Builder builder;
+
+    /** What earlier tests have found out, so that the levels of one program share its trial runs. */
     private final Map<ProgramVersion, NodeRuntime> knownRuntimes = new HashMap<>();
+
     private final Map<GoVariant, LaunchSpec> goVariants = new HashMap<>();
 
     /** The build of the preloaded library that also reports each fsync, for nodes that can lose power. */
@@ -150,7 +155,7 @@ public final class SimulationProbe {
      *
      * @param stallAt the source lines at which goroutines stall; may be empty
      */
-    public synchronized LaunchSpec launchOf(PatchedGo go, List<String> stallAt, boolean reportsSyncs) {
+    private synchronized LaunchSpec launchOf(PatchedGo go, List<String> stallAt, boolean reportsSyncs) {
         if (stallAt.isEmpty() && !reportsSyncs) {
             return go.launch();
         }
@@ -171,76 +176,71 @@ public final class SimulationProbe {
         return reportsSyncs ? syncReportingLibrary.get() : process.library();
     }
 
+    /** Builds the variant of the Go program or of the preloaded library that reports syncs. Throws if that fails. */
+    public void buildSyncReporting(NodeRuntime runtime) {
+        if (runtime instanceof PatchedGo go) {
+            launchOf(go, List.of(), /* reportsSyncs= */ true);
+        } else if (runtime instanceof Preloaded) {
+            syncReportingLibrary.get();
+        }
+    }
+
     // ---- finding the runtime ----
 
-    /** Returns how the request's nodes run if each is a process. The first call for a program makes trial runs. */
-    public synchronized NodeRuntime findRuntime(Request request) {
-        if (request.program() instanceof Program.GoPackage source) {
-            return runtimeOfGoSource(request, source);
+    /** Returns how a program's nodes run if each is a process. The first call for a program makes trial runs. */
+    public synchronized NodeRuntime findRuntime(BuiltProgram program, TestOptions options) {
+        if (!(program.source() instanceof Program.GoPackage source)) {
+            LaunchSpec launch = program.launch();
+            return probeUnlessKnown(program, launch, () -> probe(new ChainLink(launch, 0), options));
         }
-        return probeUnlessKnown(request.launch(builder), launch -> probe(new ChainLink(launch, 0), request.options()));
-    }
-
-    /**
-     * Forgets a runtime whose node did not answer, so that the program is tried again after the user has fixed it. A
-     * Go package need not be forgotten, because a fix gives it a new build.
-     */
-    public synchronized void forgetIfSilent(Request request, NodeRuntime runtime) {
-        if (runtime.silence().isPresent() && !(request.program() instanceof Program.GoPackage)) {
-            knownRuntimes.values().remove(runtime);
-        }
-    }
-
-    /** Tries a Go package with the patched runtime, and if that fails, its ordinary build with the library. */
-    private NodeRuntime runtimeOfGoSource(Request request, Program.GoPackage source) {
-        TestOptions options = request.options();
-        NodeRuntime patched;
         try {
-            patched = probePatchedBuild(request.launchWithClock(builder.context()), source, options);
+            LaunchSpec patchedBuild = program.launchOf(buildPatched(source));
+            return probeUnlessKnown(
+                    program, patchedBuild, () -> probeGoPackage(program, patchedBuild, source, options));
         } catch (GoPatchException e) {
             // If the source has an error, the ordinary build fails too, and that ends the command here.
-            LaunchSpec ordinaryBuild = request.launch(builder);
+            LaunchSpec ordinaryBuild = program.launch();
             return probeUnlessKnown(
-                    ordinaryBuild, launch -> probeOrdinaryBuild(launch, options, PatchFailure.ofBuild(e)));
+                    program, ordinaryBuild, () -> probeOrdinaryBuild(ordinaryBuild, options, PatchFailure.ofBuild(e)));
         }
-        if (patched.silence().isEmpty()) {
-            return patched;
-        }
-
-        return probeUnlessKnown(request.launch(builder), launch -> retryWithLibrary(launch, options, patched));
     }
 
     /**
-     * Tries the ordinary build of a Go package whose patched build did not answer. If the node does not answer with the
-     * library either, this returns the patched runtime, so that the user sees the first failure.
+     * Returns the remembered runtime of a launch, or probes it. A failure is not remembered, because the user may fix
+     * the program, or install what was missing. Only a Go package's silence is, because a fix gives it a new build.
      */
-    private NodeRuntime retryWithLibrary(LaunchSpec ordinaryBuild, TestOptions options, NodeRuntime patched) {
-        PatchFailure patchFailure = PatchFailure.ofTrial(patched.silence().orElseThrow());
-        NodeRuntime preloaded = probeOrdinaryBuild(ordinaryBuild, options, patchFailure);
-        boolean answers = !(preloaded instanceof Unsupported) && preloaded.silence().isEmpty();
-        return answers ? preloaded : patched;
-    }
-
-    /**
-     * Returns the remembered runtime of a program, or probes the program and remembers the result. An unsupported
-     * program is probed each time, because the user may have installed what was missing.
-     */
-    private NodeRuntime probeUnlessKnown(LaunchSpec launch, Function<LaunchSpec, NodeRuntime> probe) {
-        ProgramVersion program = ProgramVersion.of(launch);
-        NodeRuntime runtime = knownRuntimes.containsKey(program) ? knownRuntimes.get(program) : probe.apply(launch);
-        if (!(runtime instanceof Unsupported)) {
-            knownRuntimes.put(program, runtime);
+    private NodeRuntime probeUnlessKnown(BuiltProgram program, LaunchSpec launch, Supplier<NodeRuntime> probe) {
+        ProgramVersion version = ProgramVersion.of(launch);
+        NodeRuntime runtime = knownRuntimes.containsKey(version) ? knownRuntimes.get(version) : probe.get();
+        boolean isSilentGoPackage = runtime.silence().isPresent() && program.source() instanceof Program.GoPackage;
+        if (runtime.answers() || isSilentGoPackage) {
+            knownRuntimes.put(version, runtime);
         }
         return runtime;
     }
 
-    private NodeRuntime probePatchedBuild(LaunchSpec patchedBuild, Program.GoPackage source, TestOptions options) {
-        LaunchSpec withSettings = GoRuntimeProcess.withFixedSettings(patchedBuild);
-        return probeUnlessKnown(withSettings, launch -> tryPatchedNode(launch, source, options));
+    /**
+     * Tries a Go package with the patched runtime, and then its ordinary build with the library. If the node answers
+     * with neither, this returns the patched runtime, so that the user sees the first failure.
+     */
+    private NodeRuntime probeGoPackage(
+            BuiltProgram program, LaunchSpec patchedBuild, Program.GoPackage source, TestOptions options) {
+        PatchedGo patched = probePatchedBuild(patchedBuild, source, options);
+        if (patched.answers()) {
+            return patched;
+        }
+        PatchFailure patchFailure = PatchFailure.ofTrial(patched.silence().orElseThrow());
+        NodeRuntime preloaded = probeOrdinaryBuild(program.launch(), options, patchFailure);
+        return preloaded.answers() ? preloaded : patched;
+    }
+
+    private Path buildPatched(Program.GoPackage source) {
+        return PatchedGoBuild.onPath(builder.context(), builder.cache()).build(source);
     }
 
     /** Starts a node of a patched build, and returns its runtime, which says whether the node has answered. */
-    private PatchedGo tryPatchedNode(LaunchSpec launch, Program.GoPackage source, TestOptions options) {
+    private PatchedGo probePatchedBuild(LaunchSpec patchedBuild, Program.GoPackage source, TestOptions options) {
+        LaunchSpec launch = GoRuntimeProcess.withFixedSettings(patchedBuild);
         StartupTrial trial = shortTrial(ExternalSimNode.patchedGo(launch), options, StartupTrial.WAITING_FOR_ANSWER);
         Optional<NodeFailure> failure = trial.runOneNode();
         return new PatchedGo(source, launch, failure.filter(trial::confirmWithWholeCluster));
@@ -262,11 +262,11 @@ public final class SimulationProbe {
 
         PatchFailure patchFailure;
         try {
-            NodeRuntime patched = rebuildAndProbe(link.launch(), options);
-            if (patched.silence().isEmpty()) {
+            PatchedGo patched = rebuildAndProbe(link.launch(), options);
+            if (patched.answers()) {
                 return patched;
             }
-            patchFailure = PatchFailure.ofTrial(patched.silence().get());
+            patchFailure = PatchFailure.ofTrial(patched.silence().orElseThrow());
         } catch (GoPatchException e) {
             patchFailure = PatchFailure.ofBuild(e);
         }
@@ -285,7 +285,7 @@ public final class SimulationProbe {
         LaunchSpec launch;
         try {
             library = new ShimBuild(builder.context(), builder.cache()).buildWorkingLibrary().file();
-            launch = DynamicLinking.ensureDynamicallyLinked(link.launch(), builder);
+            launch = ensureDynamicallyLinked(link.launch());
         } catch (NotSimulatableException e) {
             return unsupported(link.reasonPrefix(), whyUnpatched, e.getMessage());
         }
@@ -336,10 +336,8 @@ public final class SimulationProbe {
             return new Preloaded(command, library, answering, whyUnpatched, noSilence);
         }
 
-        boolean hasUserLauncher =
-                new OwnLaunchers(builder.context()).runBeforeNode(answering, command, trial.launchers());
         LaunchSpec launch = command;
-        if (!hasUserLauncher) {
+        if (!trial.hasRunUserLauncher(command)) {
             NodeFactory directNodes = ExternalSimNode.preloaded(answering, library);
             StartupTrial direct = new StartupTrial(builder.context(), directNodes, options);
             boolean answersWithoutCommand = direct.runOneNode().isEmpty();
@@ -368,7 +366,7 @@ public final class SimulationProbe {
         return new Unsupported(prefix + aboutRuntime.formatted(whyUnpatched.get()) + whyNoLibrary);
     }
 
-    // ---- rebuilding Go executables ----
+    // ---- rebuilding executables ----
 
     /** Whether the executable was built by Go, and without the race detector, which is meant for real time. */
     private static boolean isPatchable(LaunchSpec launch) {
@@ -389,12 +387,52 @@ public final class SimulationProbe {
      *
      * @throws GoPatchException if the source has changed since the executable was built, or does not build
      */
-    private NodeRuntime rebuildAndProbe(LaunchSpec launch, TestOptions options) {
+    private PatchedGo rebuildAndProbe(LaunchSpec launch, TestOptions options) {
         GoBuildInfo goBuild = goBuildOf(launch).orElseThrow();
         if (!goBuild.isCurrent()) {
             throw new GoPatchException(goBuild.whyNotCurrent(builder.context()));
         }
-        Path patched = PatchedGoBuild.onPath(builder.context(), builder.cache()).build(goBuild.toGoPackage());
+        Path patched = buildPatched(goBuild.toGoPackage());
         return probePatchedBuild(launch.of(patched), goBuild.toGoPackage(), options);
+    }
+
+    /**
+     * Returns a launch into which a library can be preloaded. That is the given one, unless its executable is linked
+     * statically. A static Go executable is rebuilt, if its source has not changed.
+     *
+     * @throws NotSimulatableException if no library can be loaded into the program
+     */
+    private LaunchSpec ensureDynamicallyLinked(LaunchSpec launch) {
+        try {
+            Optional<GoBuildInfo> goBuild = GoBuildInfo.of(launch.program());
+            if (goBuild.isPresent() && goBuild.get().hasRaceDetector()) {
+                throw new NotSimulatableException(
+                        "looks for data races, and virtual time has none: there, one thread runs at a time");
+            }
+            if (!ElfFile.isStatic(launch.program())) {
+                return launch;
+            }
+
+            String complaint = "is linked statically, and virtual time needs a program that loads shared libraries";
+            if (goBuild.isEmpty()) {
+                throw new NotSimulatableException(complaint + ": link it dynamically");
+            }
+            if (!goBuild.get().isCurrent()) {
+                throw new NotSimulatableException(complaint);
+            }
+
+            Path rebuilt = builder.dynamicallyLinked(goBuild.get().toGoPackage());
+            if (ElfFile.isStatic(rebuilt)) {
+                throw new NotSimulatableException(
+                        "is linked statically even with cgo, and virtual time needs a program that loads "
+                                + "shared libraries: check its -ldflags");
+            }
+            return launch.of(rebuilt);
+        } catch (BuildException e) {
+            String firstLine = e.getMessage().lines().findFirst().orElse("");
+            throw new NotSimulatableException("has to be built for virtual time, which fails: " + firstLine);
+        } catch (IOException e) {
+            return launch; // the file may be executable without being readable; the trial shows whether it works
+        }
     }
 }

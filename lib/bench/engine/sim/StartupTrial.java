@@ -2,6 +2,7 @@ package bench.engine.sim;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.FileTree;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.format.Json;
@@ -13,6 +14,7 @@ import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.external.ExternalSimNode;
+import bench.program.discover.WatchedFiles;
 import bench.run.Plan;
 import bench.run.Simulator;
 import bench.run.TestOptions;
@@ -39,6 +41,8 @@ final class StartupTrial {
     private final String activity;
 
     private Optional<LaunchSpec> answeringProcess = Optional.empty();
+
+    /** The programs that replaced themselves with exec on the way to the process that answered. */
     private List<LaunchSpec> launchers = List.of();
 
     /** Creates a trial with the usual timeout. */
@@ -81,9 +85,48 @@ final class StartupTrial {
         return answeringProcess;
     }
 
-    /** Returns the programs that replaced themselves with exec on the way to the process that answered. */
-    List<LaunchSpec> launchers() {
-        return launchers;
+    /**
+     * Whether code of the user's has run between the command and the process that answered, such as a shell script.
+     *
+     * <p>The simulator starts nodes thousands of times, so it skips a launcher if it can. An installed tool, such as
+     * {@code cargo run} or {@code poetry run}, can be skipped. The user's own launcher may prepare something for each
+     * node, so it must run each time.
+     */
+    boolean hasRunUserLauncher(LaunchSpec command) {
+        List<Path> userFiles = userFilesIn(command);
+        boolean isShellCommand = LaunchSpec.isShell(command.commandLine().getFirst()); // "sh start" needs no shebang
+        if (userFiles.stream().anyMatch(file -> isShellCommand || ShellScripts.hasShebang(file))) {
+            return true;
+        }
+        return launchers.stream().anyMatch(launcher -> mayRunUserCode(launcher, userFiles));
+    }
+
+    /** Returns the files that a command names, except for those of installed tools. */
+    private List<Path> userFilesIn(LaunchSpec command) {
+        return command.commandLine().stream()
+                .map(command.folder()::resolve)
+                .filter(Files::isRegularFile)
+                .filter(file -> !WatchedFiles.isInstalled(file, context))
+                .toList();
+    }
+
+    private boolean mayRunUserCode(LaunchSpec launcher, List<Path> userFiles) {
+        Optional<Path> script = scriptOf(launcher);
+        if (script.isEmpty() && launcher.program().equals(answeringProcess.orElseThrow().program())) {
+            return true; // as in "python3 -m start": the node's interpreter has run code, and we cannot tell whose
+        }
+        return isAmong(launcher.program(), userFiles) || (script.isPresent() && isAmong(script.get(), userFiles));
+    }
+
+    /** Returns the file that the first argument after the options names, as in {@code python3 -u start.py}. */
+    private static Optional<Path> scriptOf(LaunchSpec launcher) {
+        Optional<String> argument =
+                launcher.commandLine().stream().skip(1).filter(word -> !word.startsWith("-")).findFirst();
+        return argument.map(launcher.folder()::resolve).filter(Files::isRegularFile);
+    }
+
+    private static boolean isAmong(Path executed, List<Path> files) {
+        return files.stream().anyMatch(file -> FileTree.isSameFile(file, executed));
     }
 
     /**

@@ -63,7 +63,7 @@ public final class StallRemover {
     private StallRemover(SimEngine engine, Request request, BooleanSupplier isOutOfTime) {
         this.engine = engine;
         this.request = request;
-        this.costs = CostModel.of(engine, request);
+        this.costs = CostModel.of(request.host());
         this.isOutOfTime = isOutOfTime;
 
         List<ExactStall> recorded = new ArrayList<>();

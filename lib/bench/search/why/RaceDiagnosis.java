@@ -33,7 +33,7 @@ public final class RaceDiagnosis {
         if (!options.stress()) {
             return Optional.empty();
         }
-        NodeRuntime runtime = engine.chooseRuntime(failing);
+        NodeRuntime runtime = failing.host().runtime();
         boolean isGo = runtime instanceof NodeRuntime.PatchedGo;
         boolean hasJavaThreads = runtime instanceof NodeRuntime.ThreadedJvm;
         if (!isGo && !hasJavaThreads) {

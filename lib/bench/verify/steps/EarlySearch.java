@@ -1,8 +1,8 @@
 package bench.verify.steps;
 
 import module java.base;
-import bench.engine.Engine.Request;
-import bench.engine.SimEngine;
+import bench.base.Context;
+import bench.engine.Host;
 import bench.engine.sim.NodeRuntime;
 import bench.node.jvm.ClassFiles;
 import bench.search.pool.SimulationPool;
@@ -34,11 +34,11 @@ final class EarlySearch implements AutoCloseable {
      * script on the helper that uses neither files nor libraries of its own. Any other program may use a fixed file or
      * port, or may have to move to processes in the middle of a test.
      */
-    static boolean isSafeFor(SimEngine engine, Request request) {
-        if (!(engine.chooseRuntime(request) instanceof NodeRuntime.SharedJvm script)) {
+    static boolean isSafeFor(Host host, Context context) {
+        if (!(host.runtime() instanceof NodeRuntime.SharedJvm script)) {
             return false;
         }
-        if (!engine.isDeterministic(request) || engine.context().isDebugged()) {
+        if (!host.isDeterministic() || context.isDebugged()) {
             return false;
         }
         Predicate<String> anyClass = _ -> true;

@@ -62,7 +62,7 @@ final class FailureSearch {
         this.request = runs.plan.request();
         this.cores = cores;
         TestOptions options = request.options();
-        this.swarm = new Lazy<>(() -> SwarmSearch.of(options, runs.player(options), runs.costs(options)));
+        this.swarm = new Lazy<>(() -> SwarmSearch.of(options, runs.player(options), runs.costs()));
         this.raceCheck = new Lazy<>(() -> new RaceCheck(runs, cores));
     }
 
@@ -136,7 +136,7 @@ final class FailureSearch {
      * official run's nodes have started, because a starting node needs {@code System.out} to itself.
      */
     void beginEarlySearch() {
-        if (cores > 1 && EarlySearch.isSafeFor(engine, request)) {
+        if (cores > 1 && EarlySearch.isSafeFor(request.host(), engine.context())) {
             SwarmSearch search = swarm.get();
             EarlySearch early = new EarlySearch(newPool());
             earlySearch = Optional.of(early);

@@ -223,7 +223,7 @@ public final class Investigation {
         }
 
         TestOptions scenario = race.get().test();
-        CostModel costs = runs.costs(shrunk.after());
+        CostModel costs = runs.costs();
         CounterexampleSearch.Listener noProgress = (_, _) -> {};
         CounterexampleSearch search =
                 CounterexampleSearch.withWork(race.get(), runs.player(scenario), noProgress, costs, isOutOfTime);
@@ -241,8 +241,7 @@ public final class Investigation {
             Duration time = spec.shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
             return CounterexampleSearch.withDeadline(failed, player, progressOf(failed), Deadline.in(time));
         }
-        return CounterexampleSearch.withWork(
-                failed, player, progressOf(failed), runs.costs(failed.test()), isOutOfTime);
+        return CounterexampleSearch.withWork(failed, player, progressOf(failed), runs.costs(), isOutOfTime);
     }
 
     /** Returns a listener that passes the progress of shrinking on to the test's listener. */
@@ -288,7 +287,7 @@ public final class Investigation {
         runs.player(scenario).play(scenario, steps);
 
         // A run of a script on the helper's scheduler is so short that a second core does not pay off.
-        boolean isHelperScript = CostModel.of(runs.engines.sim(), runs.plan.request()) == CostModel.IN_JVM;
+        boolean isHelperScript = runs.costs() == CostModel.IN_JVM;
         int threads = isHelperScript ? 1 : runs.context.processors();
         // A probe fails only after two simulated minutes, so each continuation of such a failure is a long run.
         boolean areRunsCheap = isHelperScript && !original.hasFailedProbe();

@@ -62,7 +62,7 @@ public final class ParityGate implements AutoCloseable {
         if (!usesSimulator || isKnownToDiffer || isExempt(sim, plan)) {
             return false;
         }
-        return sim.runsInProcess(plan.request());
+        return plan.request().host().isInProcess();
     }
 
     /**
@@ -85,7 +85,7 @@ public final class ParityGate implements AutoCloseable {
      * does not hold for an overload, about which a single process says nothing.
      */
     RunResult adjustVerdict(RunResult run) {
-        Optional<ProcessDifference> unsimulated = sim.differenceNeedingRealTime(plan.request());
+        Optional<ProcessDifference> unsimulated = plan.request().host().differenceNeedingRealTime();
         if (unsimulated.isPresent()) {
             return run.abortedBy(unsimulated.get().asFailure());
         }
@@ -97,7 +97,7 @@ public final class ParityGate implements AutoCloseable {
         if (failure.kind() == NodeFailure.Kind.OVERLOAD) {
             return run;
         }
-        boolean isHelperScript = sim.chooseRuntime(plan.request()) instanceof NodeRuntime.SharedJvm;
+        boolean isHelperScript = plan.request().host().runtime() instanceof NodeRuntime.SharedJvm;
         return isHelperScript ? run.abortedBy(failure.confirmed()) : run;
     }
 

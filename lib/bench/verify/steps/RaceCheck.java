@@ -49,7 +49,7 @@ final class RaceCheck {
         this.context = builder.context();
         this.options = runs.plan.request().options();
         this.cores = cores;
-        this.program = (PatchedGo) runs.engines.sim().chooseRuntime(runs.plan.request());
+        this.program = (PatchedGo) runs.plan.request().host().runtime();
 
         // A quick test does not wait until Go's standard library has been compiled for the race detector.
         boolean waitsForLibrary = runs.plan.spec().policy() != Policy.QUICK;
@@ -129,7 +129,7 @@ final class RaceCheck {
 
         try (var _ = context.activities().begin("stalling goroutines at the lines of a data race");
                 SimulationPool pool = runs.newPool(cores, stalling)) {
-            SwarmSearch search = SwarmSearch.of(stalling, runs.player(stalling), runs.costs(stalling));
+            SwarmSearch search = SwarmSearch.of(stalling, runs.player(stalling), runs.costs());
             int count = runs.plan.spec().randomizedRuns().orElse(search.plan().size());
             SwarmResult result = search.runStressedOnly(count, isWorthRunning, pool);
             return result.failure().map(SwarmResult.Failure::run);

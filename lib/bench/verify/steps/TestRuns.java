@@ -86,9 +86,9 @@ public final class TestRuns {
         return new SimulationPool(threads, () -> player(options));
     }
 
-    /** Returns what the runs of the program cost with these options. */
-    CostModel costs(TestOptions options) {
-        return CostModel.of(engines.sim(), requestWith(options));
+    /** Returns what the runs of the program cost. */
+    CostModel costs() {
+        return CostModel.of(plan.request().host());
     }
 
     /** Simulates and checks a run in a new folder of the store, but does not explain it. */

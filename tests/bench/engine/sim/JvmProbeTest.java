@@ -1,9 +1,13 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.engine.Engine.Request;
 import bench.engine.EngineKind;
+import bench.engine.Host;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.program.BinParser;
@@ -131,12 +135,27 @@ class JvmProbeTest {
     }
 
     @Test
+    void aTestKeepsItsHostAndTheNextTestOfTheSameBuildReusesTheTrial() throws IOException {
+        build("");
+        TestService service = new TestService(Contexts.in(folder));
+        TestSpec spec = TestSpec.of("thin.jar", TestOptions.minimal("echo", 1).validated());
+        Request request = service.prepare(spec).request();
+        Host host = request.host();
+        assertTrue(host.isInProcess());
+        assertSame(host.runtime(), service.prepare(spec).request().host().runtime());
+
+        build("if (count > 3) System.exit(1);");
+        assertNotSame(host.runtime(), service.prepare(spec).request().host().runtime());
+        assertSame(host, request.withSeed(2).host());
+    }
+
+    @Test
     void theTrialFitsEveryWorkload() throws IOException {
         build("");
         TestService service = new TestService(Contexts.in(folder));
         for (String workload : Workloads.names()) {
             TestOptions test = TestOptions.minimal(workload, 1).validated();
-            assertTrue(service.engines().sim().runsInProcess(service.prepare(TestSpec.of("thin.jar", test)).request()));
+            assertTrue(service.prepare(TestSpec.of("thin.jar", test)).request().host().isInProcess());
         }
     }
 

@@ -109,7 +109,7 @@ public record Facts(
         TestOptions options = test.options();
         facts.add("level", level);
         facts.add("workload", Optional.of(options.workload()));
-        facts.addIf(test.usesHelper(), "helper");
+        facts.addIf(test.program().usesHelper(), "helper");
         facts.addIf(result.upstream().isPresent(), "upstream");
         facts.addIf(killsNodes(options), "kills");
 
@@ -240,7 +240,7 @@ public record Facts(
     /** Adds the peer for which a request was waiting when it timed out, and the type of that request. */
     private void addWaitForPeer(Sheet facts, OverdueRequest overdue) {
         facts.addIf(overdue.request().type().equals("broadcast"), "overdue-broadcast");
-        if (test.usesHelper()) {
+        if (test.program().usesHelper()) {
             facts.add("awaited-peer", overdue.awaitedPeer(evidence.turns()));
         } else {
             facts.add("unconfirmed-peer", overdue.unconfirmedPeer());

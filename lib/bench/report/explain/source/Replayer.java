@@ -44,12 +44,12 @@ record Replayer(SimEngine engine, Request request) {
     record Recording(RecordedStacks stacks, boolean matchesRun) {}
 
     CostModel costModel() {
-        return CostModel.of(engine, request);
+        return CostModel.of(request.host());
     }
 
     /** Returns the source files of the program. */
     SourceFiles findSourceFiles() {
-        if (engine.chooseRuntime(request) instanceof PatchedGo go) {
+        if (request.host().runtime() instanceof PatchedGo go) {
             GoParser parser = new GoParser(engine.context(), cache(), go.source().folder());
             return SourceFiles.of(go.source(), engine.context()).useGoOutlines(parser);
         }
@@ -58,11 +58,11 @@ record Replayer(SimEngine engine, Request request) {
 
     /** Returns why the program's stacks cannot be recorded, as the end of a sentence, or empty if they can. */
     Optional<String> whyNoStacks() {
-        if (engine.chooseRuntime(request) instanceof ThreadedJvm jvm && jvm.fallback().hasRepeated(request.options())) {
+        if (request.host().runtime() instanceof ThreadedJvm jvm && jvm.fallback().hasRepeated(request.options())) {
             return Optional.of("the nodes of this run are Java processes");
         }
         boolean lacksHook =
-                engine.chooseRuntime(request) instanceof Preloaded process && !StackHook.existsFor(process.launch());
+                request.host().runtime() instanceof Preloaded process && !StackHook.existsFor(process.launch());
         if (!lacksHook) {
             return Optional.empty();
         }
@@ -95,7 +95,7 @@ record Replayer(SimEngine engine, Request request) {
      * long run. It also lacks the code that stalls on the plain lines of {@code --stall-at}.
      */
     private Optional<NodeFactory> buildGoWithCoverage() throws IOException {
-        if (!(engine.chooseRuntime(request) instanceof PatchedGo go)) {
+        if (!(request.host().runtime() instanceof PatchedGo go)) {
             return Optional.empty();
         }
         TestOptions options = request.options();
@@ -111,7 +111,7 @@ record Replayer(SimEngine engine, Request request) {
 
     /** Replays the build that made the run. A process with the preloaded library gets a hook that reports stacks. */
     Recording replayOriginalBuild(ReplayPlan plan, Optional<String> loopingTurn) throws IOException {
-        if (!(engine.chooseRuntime(request) instanceof Preloaded process)) {
+        if (!(request.host().runtime() instanceof Preloaded process)) {
             return replay(engine.player(request).nodes(), plan, loopingTurn);
         }
         try (StackHook hook = StackHook.open(process.launch(), engine.context(), cache())) {
@@ -132,10 +132,10 @@ record Replayer(SimEngine engine, Request request) {
 
     private Duration turnTimeout() {
         Duration usual = engine.context().stuckTimeout();
-        return engine.runsInProcess(request) ? usual.multipliedBy(IN_PROCESS_TIMEOUT_FACTOR) : usual;
+        return request.host().isInProcess() ? usual.multipliedBy(IN_PROCESS_TIMEOUT_FACTOR) : usual;
     }
 
     private Cache cache() {
-        return engine.programs().builder().cache();
+        return request.program().builder().cache();
     }
 }

@@ -74,9 +74,9 @@ public final class SourceFiles {
 
     /** Returns the source files of a test's program, which may be a shell script that starts Java. */
     public static SourceFiles of(Request request, Context context) {
-        boolean isJBangScript = request.build().isPresent();
-        Optional<JavaCommand> javaCommand = isJBangScript ? Optional.empty() : request.javaCommand(context);
-        return of(request.program(), javaCommand, context);
+        boolean isJBangScript = request.program().build().isPresent();
+        Optional<JavaCommand> javaCommand = isJBangScript ? Optional.empty() : request.program().javaCommand();
+        return of(request.program().source(), javaCommand, context);
     }
 
     private static SourceFiles of(Program program, Optional<JavaCommand> javaCommand, Context context) {

@@ -120,7 +120,7 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
         if (SourceAnnotator.isFlood(failure)) {
             return true;
         }
-        NodeRuntime runtime = engine.chooseRuntime(request);
+        NodeRuntime runtime = request.host().runtime();
         if (failure.loopingTurn().isPresent()) {
             return runtime instanceof Preloaded;
         }
@@ -165,7 +165,7 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
 
         Optional<String> whyIncomplete = whyIncomplete(recording, coversTrace);
         boolean hasExcerpts = !target.quoted.isEmpty() || !excerpts.isEmpty() || endlessWait.isPresent();
-        boolean isPrebuiltJava = engine.runsInProcess(request) && request.build().isEmpty();
+        boolean isPrebuiltJava = request.host().isInProcess() && request.program().build().isEmpty();
         Optional<Finding> note = Optional.empty();
         if (isPrebuiltJava && !files.hasFoundUserFile()) {
             note =
