@@ -5,7 +5,6 @@ import bench.base.Context;
 import bench.base.os.CommandLauncher;
 import bench.cli.print.progress.ActivityPrinter;
 import bench.engine.Engines;
-import bench.search.pool.NodeProgram;
 import bench.search.pool.SeedPool;
 import bench.search.pool.WorkerMessage;
 import bench.search.seeds.Series;
@@ -30,8 +29,8 @@ public abstract class RootCommand {
     }
 
     /** Returns a pool of workers that run a program many times. Their stderr is shown, and their stdout is dropped. */
-    public SeedPool seedPool(NodeProgram program, Series runs) {
-        return new SeedPool(context, launcher, this::forwardStderr, program, runs);
+    public SeedPool seedPool(Series series) {
+        return new SeedPool(context, launcher, this::forwardStderr, series);
     }
 
     private void forwardStderr(WorkerMessage.Output output) {

@@ -136,7 +136,7 @@ class InterruptTest {
             assertTrue(row.find(), screen);
             assertTrue(screen.contains("✗ 3c broadcast-fault-tolerant"), screen);
             assertEquals(2, screen.split("Interrupted", -1).length, screen);
-            assertTrue(screen.contains("Interrupted after " + row.group(1) + " of 100000 runs."), screen);
+            assertTrue(screen.contains("Interrupted after " + row.group(1) + " of 100,000 runs."), screen);
             assertFalse(screen.contains(": broken"), screen);
         }
     }
@@ -163,7 +163,7 @@ class InterruptTest {
     @Test
     void aSoakCountsEachRunThatHasEnded() {
         try (Terminal terminal = Terminal.open(folder)) {
-            terminal.type("./maelstrom soak 3d --runs 9");
+            terminal.type("MAELSTROM_JAVA_OPTIONS=-XX:ActiveProcessorCount=1 ./maelstrom soak 3d --runs 9");
             terminal.await(" of 9 runs");
             terminal.press("C-c");
             terminal.type("echo ended with $?");

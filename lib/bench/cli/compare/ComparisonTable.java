@@ -4,10 +4,10 @@ import module java.base;
 import bench.base.Version;
 import bench.base.io.LenientText;
 import bench.base.text.Nouns;
-import bench.base.text.Table;
 import bench.base.text.Table.Column;
+import bench.base.text.Table;
 import bench.run.result.Figures;
-import bench.search.seeds.Tally;
+import bench.search.seeds.TallyLine;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -77,7 +77,7 @@ public final class ComparisonTable {
         } catch (JacksonException e) {
             // Reported below, in the same words as valid JSON of another kind.
         }
-        throw new LenientText.Unreadable(path, lineNumber, "it is not a comparison: " + Tally.shown(line));
+        throw new LenientText.Unreadable(path, lineNumber, "it is not a comparison: " + TallyLine.shown(line));
     }
 
     public List<Comparison> all() {

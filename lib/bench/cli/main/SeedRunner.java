@@ -8,9 +8,10 @@ import bench.engine.sim.Player;
 import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.run.log.LogHead;
-import bench.search.pool.SeedPool;
 import bench.search.pool.SeedPool.SeedJob;
-import bench.search.seeds.Tally;
+import bench.search.pool.SeedPool;
+import bench.search.seeds.RunClassifier;
+import bench.search.seeds.TallyLine;
 import bench.verify.TestListener;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
@@ -53,7 +54,7 @@ final class SeedRunner {
         boolean isHostedLikeSeries = plan.spec().program().equals(job.program());
         Player player = isHostedLikeSeries ? program.player : service.engines().sim().player(plan.request());
         LogHead log = new LogHead();
-        return Tally.of(job.run(), player.play(options, log), log, job.origin()).toLine();
+        return TallyLine.write(RunClassifier.classify(job.run(), player.play(options, log), log, job.origin()));
     }
 
     /** Builds the program of a series for the simulator. */

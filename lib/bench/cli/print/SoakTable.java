@@ -7,10 +7,10 @@ import bench.base.text.Table;
 import bench.course.LevelSoak;
 import bench.report.explain.FindingText;
 import bench.run.SimVersion;
-import bench.run.result.Reason;
+import bench.run.result.StricterCheck;
 import bench.scenario.SeedText;
+import bench.search.seeds.Series;
 import bench.search.seeds.Tally;
-import bench.search.soak.SoakTask;
 
 /** What a soak has found: a table in Markdown that is also readable as it stands, and each violation below it. */
 public final class SoakTable {
@@ -27,14 +27,14 @@ public final class SoakTable {
 
     /** By title, which begins with the level. */
     private final Map<String, Tally> totals = new TreeMap<>();
-    private final Function<List<String>, Optional<SoakTask>> tasks;
+    private final Function<List<String>, Optional<Series>> seriesByCommand;
 
     /** @param isAlwaysShown if not, the column is left out where all its counts are 0 */
     private record Column(String name, ToLongFunction<Tally> count, boolean isAlwaysShown) {
     }
 
-    public SoakTable(Function<List<String>, Optional<SoakTask>> tasks, List<Tally> totals) {
-        this.tasks = tasks;
+    public SoakTable(Function<List<String>, Optional<Series>> seriesByCommand, List<Tally> totals) {
+        this.seriesByCommand = seriesByCommand;
         for (Tally total : totals) {
             this.totals.put(LevelSoak.parse(total.command()).map(LevelSoak::title)
                     .filter(title -> !this.totals.containsKey(title))
@@ -53,7 +53,7 @@ public final class SoakTable {
         out.println(new Table(headings, rows).alignedMarkdown());
         totals.forEach((title, total) -> {
             printFailures(out, "✗ " + title, total, failures(total, false));
-            total.stricterChecks().forEach(note ->
+            StricterCheck.notes(total.failures().stream().map(Tally.Failure::reason).toList()).forEach(note ->
                     out.println("\n  Note: " + String.join(" ", FindingText.of(note).text())));
             printFailures(out, "? " + title, total, failures(total, true));
             printWarnings(out, title, total);
@@ -72,14 +72,21 @@ public final class SoakTable {
     /** Each of these runs, with the command that repeats it. */
     private void printFailures(TerminalStream out, String heading, Tally total, List<Tally.Failure> failures) {
         for (Tally.Failure failure : failures.stream().limit(MOST_NAMED).toList()) {
-            out.println("\n" + heading + ", run " + failure.seed() + ": " + failure.describe());
-            Optional.ofNullable(failure.test()) // earlier versions have not written it down
+            out.println("\n" + heading + ", run " + failure.seed() + ": " + describe(failure));
+            failure.repeatCommand() // earlier versions have not written it down
                     .or(() -> repeat(total, failure.seed()))
                     .ifPresent(command -> out.println("  " + labelled(command, total)));
         }
         if (failures.size() > MOST_NAMED) {
             out.println("\n  and " + (failures.size() - MOST_NAMED) + " more");
         }
+    }
+
+    /** Returns a text such as {@code broken: n0 did not answer init within 10 s}. */
+    private static String describe(Tally.Failure failure) {
+        String verdict = failure.hasNoVerdict() ? "no verdict" : failure.reason().toString();
+        String cause = failure.mayBeChance() ? "a single duplicate can be chance" : failure.cause();
+        return cause.isEmpty() ? verdict : verdict + ": " + cause;
     }
 
     /** Each warning, with the command that repeats the first run that has it. */
@@ -98,20 +105,15 @@ public final class SoakTable {
     }
 
     private Optional<String> repeat(Tally total, long run) {
-        return tasks.apply(total.command()).map(task -> task.repeat(run));
+        return seriesByCommand.apply(total.command()).map(series -> series.repeatCommand(run));
     }
 
-    /** Says how many runs are missing up to the end of the last piece, and returns that. */
-    public long printMissing(TerminalStream out) {
+    /** Says how many runs of each level are missing, up to the end of the last piece. */
+    public void printMissing(TerminalStream out) {
         totals.forEach((title, total) -> {
             if (total.unseen() > 0) {
                 Page.builder().gap().fact("Missing", Nouns.count(total.unseen(), "run") + " of " + title).print(out);
             }
         });
-        return totals.values().stream().mapToLong(Tally::unseen).sum();
-    }
-
-    public Reason worst() {
-        return Reason.worst(totals.values().stream().map(Tally::worst));
     }
 }

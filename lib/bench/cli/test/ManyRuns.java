@@ -98,7 +98,7 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Argum
     }
 
     private SeedPool poolForOneRun(TestOptions options) {
-        return cli.seedPool(plan.spec().program(), Series.of(Variants.only(options)));
+        return cli.seedPool(Series.of(plan.spec().program(), Variants.only(options)));
     }
 
     private TestService service() {

@@ -1,7 +1,6 @@
 package bench.cli.test;
 
 import module java.base;
-import bench.base.os.ShutdownHook;
 import bench.base.shell.Arguments;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.base.term.TerminalStream;
@@ -10,11 +9,10 @@ import bench.cli.PrintedInvestigation;
 import bench.cli.RootCommand;
 import bench.cli.options.HuntOptions;
 import bench.cli.print.Page;
-import bench.cli.print.series.SweepPrinter;
+import bench.cli.print.series.SeriesPrinter;
 import bench.run.TestOptions;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.Seeds;
-import bench.search.seeds.Series;
 import bench.search.seeds.SeriesRunner;
 import bench.search.seeds.Tally;
 import bench.verify.TestService;
@@ -70,29 +68,22 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Argu
     SweepResult runSeeds() throws IOException, InterruptedException {
         Seeds seeds = searchOptions.seeds().orElseThrow();
         ProgressBar bar = new ProgressBar(cli.context.out(), seeds.count(), "seeds");
-        SweepPrinter printer = new SweepPrinter(cli.context, searchOptions.isShard());
-        SeriesRunner runner = new SeriesRunner(searchOptions.keepsGoing(), bar::update);
-        Runnable printResultSoFar =
-                () -> {
-                    Tally soFar = Tally.sum(command.all(), seeds, runner.interrupt().pieces());
+        SeriesPrinter printer = new SeriesPrinter(cli.context, searchOptions.isShard());
+        Consumer<SeriesRunner.Result> printSoFar =
+                soFar -> {
                     bar.clear();
-                    printer.printInterrupted(soFar);
+                    printer.printInterruptedSweep(Tally.sum(command.all(), seeds, soFar.pieces()));
                 };
 
-        Series series = service().series(plan).planSeeds(seeds.first());
-        try (SeedPool pool = cli.seedPool(plan.spec().program(), series)) {
-            try (ShutdownHook _ = ShutdownHook.onSignal(printResultSoFar)) {
-                Stream<Seeds> oneSeedPerJob = seeds.stream().mapToObj(Seeds::only);
-                UnaryOperator<Tally> withoutLabel = UnaryOperator.identity();
-                SeedPool.Listener noListener = _ -> {};
-                runner.run(pool, oneSeedPerJob, withoutLabel, noListener);
-            }
-            SeriesRunner.Result result = runner.end();
+        try (SeedPool pool = cli.seedPool(service().series(plan).planSeeds(seeds.first()));
+                SeriesRunner runner = new SeriesRunner(bar::update, printSoFar)) {
+            runner.run(pool, new SeriesRunner.Task(command.all(), List.of(seeds), searchOptions.keepsGoing(), _ -> {}));
+            SeriesRunner.Result result = runner.result();
             bar.clear();
 
             Tally tally = Tally.sum(command.all(), seeds, result.pieces());
             SequencedMap<Long, Path> stored = pool.storeFirstFailures(tally.failures());
-            printer.print(tally, result, stored);
+            runner.finish(() -> printer.printSweep(tally, result, stored));
             return new SweepResult(tally, stored, planOfFirstFailure(pool, tally, stored));
         }
     }
@@ -110,7 +101,7 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Argu
      * Prints the command of the first failure again, after its scenario and its trace have pushed it off the screen.
      */
     void reprintRepeatCommand(SweepResult result) {
-        Page.builder().gap().add(SweepPrinter.repeatLine(result.tally)).print(cli.context.out());
+        Page.builder().gap().add(SeriesPrinter.repeatLine(result.tally)).print(cli.context.out());
     }
 
     private boolean isScenario() {

@@ -4,17 +4,15 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
 import bench.run.result.Reason;
-import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
 import bench.search.seeds.Tally;
+import bench.search.seeds.TallyLine;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Makes the numbered runs of {@code --seeds} or of a soak in parallel, in {@link Worker} processes.
  *
- * <p>A simulation uses one core, so there is one worker for each core. The runs come in <i>pieces</i>, which are ranges
- * of run numbers, and each worker takes the next piece as soon as it is free. A {@link Tally} is the result of one run,
- * or the sum of several.
+ * <p>A simulation uses one core, so there is one worker for each core. Its process stays alive for the next run.
  */
 public final class SeedPool implements AutoCloseable {
 
@@ -24,20 +22,14 @@ public final class SeedPool implements AutoCloseable {
     /** At most this many failing runs are stored, because each must be repeated for that, and takes disk space. */
     private static final int MAX_STORED_FAILURES = 20;
 
-    private final NodeProgram program;
     private final Series series;
     private final List<Worker> workers;
 
-    /** The exception that a thread of this pool has thrown, or null if none has. No piece begins after it. */
-    private volatile Throwable error;
+    /** The workers that have no job. The one that was used last comes first, because its process is running. */
+    private final BlockingDeque<Worker> idleWorkers;
 
     /** The one-time check of the series that has failed, or null if none has. Its failure counts for the first run. */
     private volatile Series.Run failedCheck;
-
-    /** Receives results. The threads of all workers call it concurrently. */
-    public interface Listener {
-        void hear(Tally result) throws IOException;
-    }
 
     /**
      * Asks a worker process to make one run. The answer is a {@link Tally}, or a {@link Stored} if the run is to be
@@ -68,97 +60,58 @@ public final class SeedPool implements AutoCloseable {
      *
      * @param onOutput gets what the processes print
      */
-    public SeedPool(
-            Context context,
-            CommandLauncher launcher,
-            Consumer<WorkerMessage.Output> onOutput,
-            NodeProgram program,
-            Series series) {
-        this.program = program;
+    public SeedPool(Context context, CommandLauncher launcher, Consumer<WorkerMessage.Output> onOutput, Series series) {
         this.series = series;
         this.workers =
                 IntStream.range(0, context.processors())
                         .mapToObj(number -> context.with(WORKER_NUMBER, Integer.toString(number)))
                         .map(workerContext -> new Worker(workerContext, launcher, Worker.Purpose.SEEDS, onOutput))
                         .toList();
+        this.idleWorkers = new LinkedBlockingDeque<>(workers);
+    }
+
+    /** Returns how many runs the pool can make at once. */
+    public int size() {
+        return workers.size();
+    }
+
+    public Series series() {
+        return series;
     }
 
     /**
-     * Makes the runs of all pieces, and waits for them. One worker makes all runs of a piece, and its process then
-     * stays alive for the next piece.
+     * Makes the run with this number, as soon as a worker is free. Any thread may call this.
      *
-     * @param onRun gets the result of each run
-     * @param onPiece gets the sum of each piece, after its last run
+     * <p>After the first run of a series, this also makes the series' one-time checks, such as the official run of a
+     * level. The first run fails if one of the checks does. A failed check outranks a limit that the run itself has
+     * exceeded.
      */
-    public void run(Stream<Seeds> pieces, Listener onRun, Listener onPiece) throws IOException, InterruptedException {
-        Iterator<Seeds> remaining = pieces.iterator();
-        List<Thread> threads = new ArrayList<>();
-        for (Worker worker : workers) {
-            threads.add(Thread.ofPlatform().name("seeds").start(() -> runPieces(worker, remaining, onRun, onPiece)));
-        }
-        for (Thread thread : threads) {
-            thread.join();
-        }
-
-        if (error instanceof IOException e) {
-            throw e;
-        }
-        if (error != null) {
-            throw new IllegalStateException("a worker failed", error);
-        }
-    }
-
-    /** Lets one worker take pieces until none are left. */
-    private void runPieces(Worker worker, Iterator<Seeds> remaining, Listener onRun, Listener onPiece) {
-        try {
-            for (Seeds piece = takeNext(remaining); piece != null; piece = takeNext(remaining)) {
-                List<Tally> results = new ArrayList<>();
-                for (long number : piece.stream().toArray()) {
-                    Tally result = runWithChecks(worker, number);
-                    results.add(result);
-                    onRun.hear(result);
-                }
-                onPiece.hear(Tally.sum(piece, results));
-            }
-        } catch (Throwable e) { // otherwise this thread would end in silence, and its work be missing from the result
-            error = e;
-        }
-    }
-
-    /** Returns the next piece, or null if none is left or a thread has failed. */
-    private synchronized Seeds takeNext(Iterator<Seeds> remaining) {
-        return error == null && remaining.hasNext() ? remaining.next() : null;
-    }
-
-    /**
-     * Makes the run with this number. After the first run of a series, this also makes the series' one-time checks,
-     * such as the official run of a level. The first run fails if one of the checks does. A failed check outranks a
-     * limit that the run itself has exceeded.
-     */
-    private Tally runWithChecks(Worker worker, long number) throws IOException, InterruptedException {
-        Tally result = simulate(worker, number, series.runs().apply(number));
-        if (number != series.firstRunNumber()) {
-            return result;
-        }
+    public Tally run(long number) throws IOException, InterruptedException {
+        Tally result = simulate(number, series.runs().apply(number));
         boolean hasWrongAnswer = result.worst().ending().isFailure() && !result.worst().isOnlyLimits();
-        if (hasWrongAnswer) {
+        if (number != series.firstRunNumber() || hasWrongAnswer) {
             return result;
         }
 
         for (Series.Run check : series.oneTimeChecks()) {
-            Tally checkResult = simulate(worker, number, check);
+            Tally checkResult = simulate(number, check);
             if (checkResult.worst().ending().isFailure()) {
                 failedCheck = check;
-                return result.failedBy(checkResult.failures().getFirst().withTest(program.command(check.test())));
+                String command = series.program().command(check.test());
+                return Tally.ofFailure(checkResult.failures().getFirst().repeatedBy(command), result.counts());
             }
         }
-        return series.knownFailure().map(result::failedBy).orElse(result);
+        return series.knownFailure().map(failure -> Tally.ofFailure(failure, result.counts())).orElse(result);
     }
 
     /** Lets a worker make a run. A run that ends the worker's process counts as broken. */
-    private Tally simulate(Worker worker, long number, Series.Run run) throws IOException, InterruptedException {
-        Optional<String> answer = sendJob(worker, number, run, /* isToBeStored= */ false);
-        return answer.map(Tally::parse).orElse(Tally.ofEndedProcess(number));
+    private Tally simulate(long number, Series.Run run) throws IOException, InterruptedException {
+        Optional<String> answer = sendJob(number, run, /* isToBeStored= */ false);
+        if (answer.isEmpty()) {
+            Tally.Failure failure = new Tally.Failure(number, Reason.broken(), "a node ended the whole process");
+            return Tally.ofFailure(failure, Tally.Counts.NONE);
+        }
+        return TallyLine.parse(answer.get());
     }
 
     /** Returns the run to show for the result with this number. For the first number, that may be a failed check. */
@@ -179,10 +132,10 @@ public final class SeedPool implements AutoCloseable {
 
     /**
      * Repeats the run with this number, and stores all its files. Returns empty if the run has ended the worker's
-     * process. Must not be called while {@link #run} is in progress.
+     * process.
      */
     public Optional<Stored> store(long number) throws IOException, InterruptedException {
-        return sendJob(workers.getFirst(), number, runToShow(number), /* isToBeStored= */ true).map(Stored::parse);
+        return sendJob(number, runToShow(number), /* isToBeStored= */ true).map(Stored::parse);
     }
 
     /**
@@ -190,9 +143,10 @@ public final class SeedPool implements AutoCloseable {
      *
      * @throws IOException if the process has ended before it was ready, so that the run is not to blame
      */
-    private Optional<String> sendJob(Worker worker, long number, Series.Run run, boolean isToBeStored)
+    private Optional<String> sendJob(long number, Series.Run run, boolean isToBeStored)
             throws IOException, InterruptedException {
-        SeedJob job = new SeedJob(program, number, PortableOptions.of(run.test()), run.origin(), isToBeStored);
+        SeedJob job = new SeedJob(series.program(), number, PortableOptions.of(run.test()), run.origin(), isToBeStored);
+        Worker worker = idleWorkers.takeFirst();
         try {
             return Optional.of(worker.run(job, Worker.NO_TIMEOUT));
         } catch (Worker.ExitException e) {
@@ -201,6 +155,8 @@ public final class SeedPool implements AutoCloseable {
             }
             String lastOutput = e.lastLine.isEmpty() ? "" : ", and said: " + e.lastLine;
             throw new IOException("a process that should run seeds ended" + lastOutput);
+        } finally {
+            idleWorkers.addFirst(worker);
         }
     }
 

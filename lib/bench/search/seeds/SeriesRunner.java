@@ -7,132 +7,186 @@ import bench.search.SearchProgress;
 import bench.search.pool.SeedPool;
 
 /**
- * Makes the numbered runs of {@code --seeds} or of a soak on a pool of workers, reports the progress, and collects the
- * results. Workers take the runs in <i>pieces</i>, which are ranges of numbers.
+ * Drives a sweep or a soak: makes its runs on all workers of a pool, reports the progress, and has the result printed
+ * exactly once, either at the end or when a signal such as Ctrl-C comes first.
  *
- * <p>Runs end out of order. If the series stops at its first failure, the result must not depend on that. So only the
- * runs up to the failure with the lowest number count, even if a quicker worker has already made later ones.
+ * <p>Runs end out of order, but are counted in the order of their numbers. So the result does not depend on the speed
+ * of the workers, even if the series stops at its first failure.
  */
-public final class SeriesRunner {
-    private static final double NANOS_PER_SECOND = 1e9;
+public final class SeriesRunner implements AutoCloseable {
 
-    private final boolean keepsGoing;
-    private final SeriesProgress progress;
-    private final long startNanos = System.nanoTime();
-
-    /** The sum of each piece that has ended. */
-    private final List<Tally> finishedPieces = new ArrayList<>();
-
-    /** The results of runs whose pieces have not ended yet, by the numbers of the runs. An interrupt keeps them. */
-    private final Map<Long, Tally> runsOfOpenPieces = new HashMap<>();
+    /** How many runs may wait to be counted. With this many, one slow run does not leave the other workers idle. */
+    private static final int MAX_UNCOUNTED_RUNS = 1_000;
 
     /**
-     * The highest run number that counts. {@link Long#MAX_VALUE} means that all runs count. If the series stops at its
-     * first failure, this becomes the lowest number of a failed run.
+     * How long a broken run waits before it is counted. Ctrl-C also reaches the workers and their nodes, and breaks
+     * their runs. Within this time it reaches this JVM, too, which then counts no more runs.
      */
-    private volatile long lastCountedRun = Long.MAX_VALUE;
+    private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
 
-    /** Whether later results are ignored. After a signal the workers are dying, and their runs would look broken. */
+    private final SearchProgress progress;
+    private final ShutdownHook signalHandler;
+    private final long startNanos = System.nanoTime();
+
+    private final List<Tally> finishedPieces = new ArrayList<>();
+
+    /** The counted runs of the piece that has not ended yet. */
+    private final List<Tally> openRuns = new ArrayList<>();
+
+    /** The run that was counted last; null before the first. */
+    private Job lastCounted;
+
+    private long ran;
+    private int violations;
+
+    /** Whether a run was not valid, even if it only had no verdict. */
+    private boolean hasFailure;
+
     private boolean isOver;
 
     /**
-     * The results of a series.
+     * What a series has found.
      *
-     * @param pieces the sum of each piece that counts, in no particular order
+     * @param pieces the sum of each piece. After an interrupt, the last one may lack runs
      * @param seconds how long the series took, in real time
      */
-    public record Result(List<Tally> pieces, double seconds) {
-
-        /** Returns the number of runs in all pieces. */
-        public long ran() {
-            return pieces.stream().mapToLong(Tally::ran).sum();
-        }
-    }
-
-    /** @param keepsGoing whether the runs go on after a failure */
-    public SeriesRunner(boolean keepsGoing, SearchProgress progress) {
-        this.keepsGoing = keepsGoing;
-        this.progress = new SeriesProgress(progress);
-    }
+    public record Result(List<Tally> pieces, long ran, double seconds) {}
 
     /**
-     * Makes the runs of these pieces, and waits for them. A soak calls this once for each level.
+     * The runs to make of one series.
      *
-     * @param label adds to a result the command that it belongs to
-     * @param onPiece gets the sum of each piece when the piece has ended
+     * @param command identifies the series in its results
+     * @param keepsGoing whether the runs go on after a failure
+     * @param onPiece gets the sum of each piece as soon as that has ended
      */
-    public void run(SeedPool pool, Stream<Seeds> pieces, UnaryOperator<Tally> label, SeedPool.Listener onPiece)
-            throws IOException, InterruptedException {
+    public record Task(List<String> command, List<Seeds> pieces, boolean keepsGoing, Listener onPiece) {}
+
+    public interface Listener {
+        void accept(Tally piece) throws IOException;
+    }
+
+    /** A run that has been handed to the pool. */
+    private record Job(Task task, Seeds piece, Future<EndedRun> future) {}
+
+    private record EndedRun(Tally result, Instant end) {}
+
+    /** @param printOnSignal prints the result so far, if a signal comes before {@link #finish} */
+    public SeriesRunner(SearchProgress progress, Consumer<Result> printOnSignal) {
+        this.progress = progress;
+        this.signalHandler = ShutdownHook.onSignal(() -> printOnce(() -> printOnSignal.accept(result())));
+    }
+
+    /** Makes the runs of a task, and waits for them. A soak calls this once for each level. */
+    public void run(SeedPool pool, Task task) throws IOException, InterruptedException {
+        Queue<Job> uncounted = new ArrayDeque<>();
+        ExecutorService threads = Executors.newFixedThreadPool(pool.size());
         try {
-            Stream<Seeds> neededPieces = pieces.takeWhile(this::tryBegin); // lazy: evaluated when a worker is free
-            pool.run(neededPieces, run -> addRun(label.apply(run)), piece -> addPiece(label.apply(piece), onPiece));
-        } finally {
-            ShutdownHook.haltIfEnding(); // after a signal, the shutdown hook reports the result
-        }
-    }
-
-    /** Notes that a worker is about to take a piece. Returns false if the piece comes after the first failure. */
-    private boolean tryBegin(Seeds piece) {
-        if (!keepsGoing) {
-            progress.expectInOrder(piece);
-        }
-        return piece.first() <= lastCountedRun;
-    }
-
-    private synchronized void addRun(Tally run) {
-        if (isOver) {
-            return;
-        }
-        long number = run.seeds().first();
-        runsOfOpenPieces.put(number, run);
-
-        if (keepsGoing) {
-            progress.reportAtOnce(run);
-            return;
-        }
-
-        if (!run.failures().isEmpty()) {
-            lastCountedRun = Math.min(lastCountedRun, number);
-        }
-        progress.reportInOrder(number, lastCountedRun);
-    }
-
-    private synchronized void addPiece(Tally piece, SeedPool.Listener onPiece) throws IOException {
-        if (isOver) {
-            return;
-        }
-        piece.seeds().stream().forEach(runsOfOpenPieces::remove);
-        finishedPieces.add(piece);
-        onPiece.hear(piece);
-    }
-
-    /**
-     * Ends the series after a signal such as Ctrl-C, and returns the result so far. The signal reaches the workers,
-     * too, so the runs that it may have broken are left out.
-     */
-    public synchronized Result interrupt() {
-        finishedPieces.removeIf(SeriesRunner::mayBeBrokenBySignal);
-        for (Tally run : runsOfOpenPieces.values()) {
-            if (run.worst().ending() != Status.BROKEN) {
-                finishedPieces.add(run);
+            for (Seeds piece : task.pieces) {
+                for (PrimitiveIterator.OfLong numbers = piece.stream().iterator(); numbers.hasNext(); ) {
+                    long number = numbers.nextLong();
+                    Future<EndedRun> future = threads.submit(() -> makeRun(pool, task, number));
+                    uncounted.add(new Job(task, piece, future));
+                    countUntilAtMost(MAX_UNCOUNTED_RUNS, uncounted);
+                    if (hasStopped(task)) {
+                        return;
+                    }
+                }
             }
+            countUntilAtMost(0, uncounted);
+        } finally {
+            uncounted.forEach(job -> job.future.cancel(/* mayInterruptIfRunning= */ false));
+            threads.close();
+            ShutdownHook.haltIfEnding(); // after a signal, its handler prints the result
         }
-        return end();
     }
 
-    /**
-     * Whether a piece is a single run whose worker has ended. A larger piece always stays, because it has other runs,
-     * and has already been reported.
-     */
-    private static boolean mayBeBrokenBySignal(Tally piece) {
-        return piece.ran() == 1 && piece.failures().stream().anyMatch(Tally.Failure::mayBeInterrupted);
+    /** Makes a run. In a soak, a failure gets the command that repeats it, because its number is not its seed. */
+    private static EndedRun makeRun(SeedPool pool, Task task, long number) throws IOException, InterruptedException {
+        Tally result = pool.run(number);
+        if (!Tally.isSweep(task.command) && !result.failures().isEmpty()) {
+            Tally.Failure failure = result.failures().getFirst();
+            String command = failure.repeatCommand().orElseGet(() -> pool.series().repeatCommand(number));
+            result = Tally.ofFailure(failure.repeatedBy(command), result.counts());
+        }
+        return new EndedRun(result, Instant.now());
     }
 
-    /** Ends the series, and returns its result. */
-    public synchronized Result end() {
-        isOver = true;
-        runsOfOpenPieces.clear();
-        List<Tally> counted = finishedPieces.stream().filter(piece -> piece.seeds().first() <= lastCountedRun).toList();
-        return new Result(counted, (System.nanoTime() - startNanos) / NANOS_PER_SECOND);
+    /** Counts the oldest runs as they end, until no more than this many are left, or the series has stopped. */
+    private void countUntilAtMost(int left, Queue<Job> uncounted) throws IOException, InterruptedException {
+        while (uncounted.size() > left && !hasStopped(uncounted.element().task)) {
+            Job job = uncounted.remove();
+            EndedRun run = await(job);
+            if (run.result.worst().ending() == Status.BROKEN) {
+                Thread.sleep(Duration.between(Instant.now(), run.end.plus(SIGNAL_DELAY)));
+            }
+            ShutdownHook.haltIfEnding();
+            count(job, run.result);
+        }
+    }
+
+    private static EndedRun await(Job job) throws IOException, InterruptedException {
+        try {
+            return job.future.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException cause) {
+                throw cause;
+            }
+            throw new IllegalStateException("a worker failed", e.getCause());
+        }
+    }
+
+    private synchronized void count(Job job, Tally run) throws IOException {
+        if (isOver) {
+            return;
+        }
+        lastCounted = job;
+        openRuns.add(run);
+        ran++;
+        hasFailure |= !run.failures().isEmpty();
+        if (run.worst().ending().isFailure()) {
+            violations++;
+        }
+        progress.update(ran, violations);
+
+        if (openRuns.size() == job.piece.count()) {
+            finishedPieces.add(sumOfOpenRuns());
+            openRuns.clear();
+            job.task.onPiece.accept(finishedPieces.getLast());
+        }
+    }
+
+    private boolean hasStopped(Task task) {
+        return !task.keepsGoing && hasFailure;
+    }
+
+    private Tally sumOfOpenRuns() {
+        return Tally.sum(lastCounted.task.command, lastCounted.piece, openRuns);
+    }
+
+    /** Returns what the counted runs have found. */
+    public synchronized Result result() {
+        List<Tally> pieces = new ArrayList<>(finishedPieces);
+        if (!openRuns.isEmpty()) {
+            pieces.add(sumOfOpenRuns());
+        }
+        return new Result(pieces, ran, (System.nanoTime() - startNanos) / 1e9);
+    }
+
+    /** Ends the series by printing its result. A signal that comes meanwhile waits until all of it is printed. */
+    public void finish(Runnable print) {
+        ShutdownHook.haltIfEnding();
+        printOnce(print);
+    }
+
+    private synchronized void printOnce(Runnable print) {
+        if (!isOver) {
+            isOver = true;
+            print.run();
+        }
+    }
+
+    @Override
+    public void close() {
+        signalHandler.close();
     }
 }

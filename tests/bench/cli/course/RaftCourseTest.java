@@ -10,6 +10,7 @@ import bench.course.Progress;
 import bench.course.ProgressFiles;
 import bench.run.TestOptions;
 import bench.search.seeds.Tally;
+import bench.search.seeds.TallyLine;
 import bench.search.swarm.ChaosRuns;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,12 +94,12 @@ class RaftCourseTest {
     @Test
     void aSoakRepeatsItsFailuresWithTheCheck() throws IOException {
         Files.writeString(starter("lin_kv.java"), withoutMajorities());
-        Tally tally = Tally.parse(run(1, "soak 7c lin_kv.java --nemesis kill --runs 2 --shard 1/1").out());
+        Tally tally = TallyLine.parse(run(1, "soak 7c lin_kv.java --nemesis kill --runs 2 --shard 1/1").out());
         assertTrue(tally.command().contains("--invariants"), tally::toString);
         assertEquals(2, tally.failures().size());
         for (Tally.Failure failure : tally.failures()) {
             assertEquals("broken-invariant", failure.reason().anomalies().getFirst());
-            assertTrue(failure.test().contains("--invariants raft"), failure::toString);
+            assertTrue(failure.repeatCommand().orElseThrow().contains("--invariants raft"), failure::toString);
         }
     }
 

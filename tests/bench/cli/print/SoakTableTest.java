@@ -7,9 +7,11 @@ import bench.check.Status;
 import bench.cli.print.SoakTable;
 import bench.run.log.LogHead;
 import bench.run.result.Reason;
+import bench.search.seeds.RunClassifier;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
 import bench.search.seeds.Tally;
+import bench.search.seeds.TallyLine;
 import org.junit.jupiter.api.Test;
 
 /** A soak tells violations from runs without a verdict, and names the checks that upstream Maelstrom lacks. */
@@ -19,17 +21,17 @@ class SoakTableTest {
     void aRunWithoutAVerdictIsNoViolationAndSaysWhy() {
         String options = "-w kafka --node-count 1 --time-limit 1 --rate 100 --without poll,assign";
         Scripts.Run run = FakeNode.run(options, FakeNode.answering("{'type': 'send_ok', 'offset': 2000000000000}"));
-        String line = Tally.of(1, run.outcome(), new LogHead(), Series.Origin.VARIANT).toLine();
+        String line = TallyLine.write(RunClassifier.classify(1, run.outcome(), new LogHead(), Series.Origin.VARIANT));
         assertTrue(line.contains("\"reason\":\"unknown: unknown\""), "earlier releases read this: " + line);
 
-        SoakTable table = table(Tally.parse(line).failures());
+        SoakTable table = table(TallyLine.parse(line).failures());
         List<String> lines = lines(table);
         assertTrue(lines.getFirst().endsWith("| violations | no verdict |"), lines::toString);
         assertTrue(lines.get(2).endsWith("|          0 |          1 |"), lines::toString);
         assertTrue(
                 lines.get(3).matches("\\? soak x, run 1: no verdict: Key .* has offset 2000000000000.*"),
                 lines::toString);
-        assertEquals(Status.UNKNOWN, table.worst().ending());
+        assertEquals(Status.UNKNOWN, TallyLine.parse(line).worst().ending());
     }
 
     @Test
@@ -39,9 +41,9 @@ class SoakTableTest {
                         table(
                                 List.of(
                                         new Tally.Failure(
-                                                1, Reason.parse("invalid: G1c, fractured-read, stale-read"), null, ""),
-                                        new Tally.Failure(2, Reason.parse("invalid: forgotten-key"), null, ""),
-                                        new Tally.Failure(3, Reason.parse("invalid: lost"), null, ""))));
+                                                1, Reason.parse("invalid: G1c, fractured-read, stale-read"), ""),
+                                        new Tally.Failure(2, Reason.parse("invalid: forgotten-key"), ""),
+                                        new Tally.Failure(3, Reason.parse("invalid: lost"), ""))));
         assertTrue(lines.getFirst().endsWith("| violations |"), lines::toString);
         assertEquals(
                 List.of(

@@ -1,12 +1,10 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
 import bench.base.os.Children;
-import bench.run.result.Reason;
 import bench.run.result.Reason;
 import bench.search.pool.NodeProgram;
 import bench.search.pool.SeedPool;
@@ -15,6 +13,7 @@ import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
 import bench.search.seeds.SeriesRunner;
 import bench.search.seeds.Tally;
+import bench.search.seeds.TallyLine;
 import bench.search.seeds.Variants;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,13 +22,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** A pool ends the processes that it has started. */
 class SeedPoolTest {
 
-    private static final String ANSWER = new Tally(List.of(), Seeds.only(1), 1,
-            List.of(new Tally.Failure(1, Reason.broken(), null, "")), Tally.Counts.NONE, new TreeMap<>()).toLine();
+    private static final Tally VALID =
+            new Tally(List.of(), Seeds.only(1), 1, List.of(), Tally.Counts.NONE, new TreeMap<>());
+
+    private static final String ANSWER = TallyLine.write(VALID);
 
     private static final String READY = new WorkerMessage.Ready().toLine();
 
     @TempDir
     private Path folder;
+
+    private final List<Long> shownRuns = new ArrayList<>();
+    private final List<Tally> reportedPieces = new ArrayList<>();
 
     private static String done(String result) {
         return new WorkerMessage.Done(result).toLine();
@@ -39,8 +43,17 @@ class SeedPoolTest {
         String program = Shell.program(folder.resolve("worker"), worker).toString();
         return new SeedPool(Contexts.of(Shell.in(folder), System.out, System.err, 2, Context.NodeLimits.DEFAULT),
                 command -> Children.start(command.command(program)), _ -> { },
-                new NodeProgram("node", List.of(), Optional.empty()),
-                Series.of(Variants.only(Scripts.parse(List.of("-w", "echo"), 1))));
+                Series.of(new NodeProgram("node", List.of(), Optional.empty()),
+                        Variants.only(Scripts.parse(List.of("-w", "echo"), 1))));
+    }
+
+    /** Sweeps these pieces, and returns the result. */
+    private SeriesRunner.Result sweep(SeedPool pool, boolean keepsGoing, String... pieces) throws Exception {
+        List<Seeds> ranges = Stream.of(pieces).map(Seeds::parse).toList();
+        try (SeriesRunner runner = new SeriesRunner((runs, _) -> shownRuns.add(runs), _ -> { })) {
+            runner.run(pool, new SeriesRunner.Task(List.of("test"), ranges, keepsGoing, reportedPieces::add));
+            return runner.result();
+        }
     }
 
     /** Otherwise they still count as running, and the bench looks for them again when it ends. */
@@ -50,7 +63,7 @@ class SeedPoolTest {
         Path ended = folder.resolve("ended");
         SeedPool pool = pool("read -r order; printf %%s '%s'; cat; sleep 1; touch '%s'"
                 .formatted(done(ANSWER), ended));
-        pool.run(Stream.of(Seeds.only(1)), _ -> { }, run -> assertEquals(ANSWER, run.toLine()));
+        assertEquals(VALID, pool.run(1));
         pool.close();
         assertTrue(Files.exists(ended));
     }
@@ -68,65 +81,58 @@ class SeedPoolTest {
 
     @Test
     void aNodeThatEndsTheProcessInItsFirstRunBreaksOnlyThatRun() throws Exception {
-        List<String> runs = new ArrayList<>();
         try (SeedPool pool = pool("read -r order; printf %%s '%s'; mkdir '%s' && exit; printf %%s '%s'; cat"
                 .formatted(READY, folder.resolve("ended"), done(ANSWER)))) {
-            pool.run(Stream.of(Seeds.parse("1..2")), run -> runs.add(run.toLine()), _ -> { });
+            assertEquals(List.of(new Tally.Failure(1, Reason.broken(), "a node ended the whole process")),
+                    pool.run(1).failures());
+            assertEquals(VALID, pool.run(2));
         }
-        assertEquals(List.of(Tally.ofEndedProcess(1).toLine(), ANSWER), runs);
     }
 
     @Test
     void aWorkerThatCannotStartIsNotBlamedOnANode() throws Exception {
         try (SeedPool pool = pool("read -r order; echo 'no memory'")) {
-            String message = assertThrows(IOException.class,
-                    () -> pool.run(Stream.of(Seeds.only(1)), _ -> { }, _ -> { })).getMessage();
+            String message = assertThrows(IOException.class, () -> sweep(pool, true, "1..1")).getMessage();
             assertTrue(message.endsWith("no memory"), message);
         }
     }
 
     @Tag("slow")
     @Test
-    void aLongSweepKeepsItsWarmProcess() throws Exception {
+    void aLongSweepKeepsItsWarmProcesses() throws Exception {
         Path started = folder.resolve("started");
         try (SeedPool pool = pool("echo >>'%s'; while read -r order; do printf %%s '%s'; done"
                 .formatted(started, done(ANSWER)))) {
-            int[] runs = {0};
-            pool.run(Stream.of(Seeds.parse("1..1500")), _ -> runs[0]++, _ -> { });
-            assertEquals(1500, runs[0]);
+            assertEquals(1500, sweep(pool, true, "1..1500").ran());
+            assertEquals(pool.size(), Files.readAllLines(started).size());
         }
-        assertEquals(1, Files.readAllLines(started).size());
     }
 
     /** Otherwise a sweep would count only the seeds of the other workers, and call them valid. */
     @Test
     void aWorkerThatBreaksBreaksTheWholeWork() throws Exception {
-        Error bug = new AssertionError("a bug of the bench");
-        try (SeedPool pool = pool("while read -r order; do printf %%s '%s'; done".formatted(done(ANSWER)))) {
-            assertSame(bug, assertThrows(IllegalStateException.class, () ->
-                    pool.run(Stream.of(Seeds.only(1), Seeds.only(2)), _ -> { }, _ -> {
-                        throw bug;
-                    })).getCause());
+        try (SeedPool pool = pool("while read -r order; do printf %%s '%s'; done".formatted(done("no result")))) {
+            Throwable bug = assertThrows(IllegalStateException.class, () -> sweep(pool, true, "1..2")).getCause();
+            assertTrue(bug.getMessage().endsWith("no result"), bug::toString);
         }
     }
 
     @Test
-    void progressCountsNoRunThatTheFirstFailureDiscards() throws Exception {
-        List<Long> shown = new ArrayList<>();
-        SeriesRunner runner = new SeriesRunner(false, (runs, _) -> shown.add(runs));
+    void noRunAfterTheFirstFailureCounts() throws Exception {
         try (SeedPool pool = pool("read -r order; printf %%s '%s'".formatted(READY))) { // each run ends its worker
-            runner.run(pool, LongStream.rangeClosed(1, 9).mapToObj(Seeds::only), UnaryOperator.identity(), _ -> { });
+            Tally piece = sweep(pool, false, "1..999999999999999").pieces().getFirst();
+            assertEquals(1, piece.ran());
+            assertEquals(1, piece.failures().getFirst().seed());
         }
-        assertEquals(List.of(1L), shown);
-        assertEquals(1, runner.end().ran());
+        assertEquals(List.of(1L), shownRuns);
     }
 
     @Test
-    void anInterruptKeepsThePiecesThatWereReported() throws Exception {
-        SeriesRunner runner = new SeriesRunner(true, (_, _) -> { });
+    void piecesAreReportedInOrderWithTheirOwnRuns() throws Exception {
         try (SeedPool pool = pool("read -r order; printf %%s '%s'".formatted(READY))) {
-            runner.run(pool, Stream.of(Seeds.parse("1..3")), UnaryOperator.identity(), _ -> { });
+            assertEquals(reportedPieces, sweep(pool, true, "1..3", "7..8").pieces());
         }
-        assertEquals(3, runner.interrupt().ran());
+        assertEquals(List.of(List.of(1L, 2L, 3L), List.of(7L, 8L)), reportedPieces.stream()
+                .map(piece -> piece.failures().stream().map(Tally.Failure::seed).toList()).toList());
     }
 }

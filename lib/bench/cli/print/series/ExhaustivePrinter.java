@@ -48,7 +48,7 @@ public final class ExhaustivePrinter {
 
         String choices = result.messages() + " of " + Nouns.count(result.sent(), "message");
         page.fact("Choices", choices + " between nodes and services, in the run where all arrive on time");
-        page.add(SweepPrinter.speed(result.runs(), seconds)).print(out);
+        page.add(SeriesPrinter.speed(result.runs(), seconds)).print(out);
     }
 
     /** Prints the verdict, or why the scenario has left nothing to try. */

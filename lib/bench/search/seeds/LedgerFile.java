@@ -1,10 +1,9 @@
-package bench.search.soak;
+package bench.search.seeds;
 
 import module java.base;
 import bench.base.Version;
 import bench.base.io.LenientText;
 import bench.base.text.Printable;
-import bench.search.seeds.Tally;
 
 /**
  * The {@link Ledger} in a file, to which the pieces of a soak are appended, a line each. The process may be killed at
@@ -14,6 +13,8 @@ public final class LedgerFile implements AutoCloseable {
 
     /** Between two results in one line, as {@code jq -s} writes them. */
     private static final Pattern LISTED = Pattern.compile("},\\s*(?=\\{\\s*\"command\")");
+
+    private static final Pattern SOAK = Pattern.compile("\"command\"\\s*:\\s*\\[\\s*\"soak\"");
 
     private final FileChannel channel;
 
@@ -33,9 +34,9 @@ public final class LedgerFile implements AutoCloseable {
             int last = beginOfLastLine(bytes);
             List<String> lines = Stream.concat(LenientText.decodeUtf8(path, Arrays.copyOf(bytes, last)).lines(),
                     Stream.of(new String(bytes, last, bytes.length - last, StandardCharsets.UTF_8))).toList();
-            Optional<Tally.Damaged> damage = read(path, lines, known);
+            Optional<TallyLine.Damaged> damage = read(path, lines, piece -> known.accept(requireSoak(piece)));
             boolean hasOneLine = lines.stream().filter(line -> !line.isBlank()).count() == 1;
-            if (damage.isPresent() && (hasOneLine && !Tally.isOfSoak(lines.getLast())
+            if (damage.isPresent() && (hasOneLine && !isOfSoak(lines.getLast())
                     || lines.getLast().strip().startsWith("[{"))) { // somebody else's file, or a list, as jq writes it
                 throw new LenientText.Unreadable(path, lines.size(), damage.get().getMessage());
             }
@@ -62,8 +63,8 @@ public final class LedgerFile implements AutoCloseable {
     public static void read(Object source, byte[] text, Consumer<Tally> sink, Consumer<String> notes) {
         String plain = Printable.colourless(LenientText.decode(source, text));
         String printed = LISTED.matcher(plain).replaceAll("}\n");
-        List<String> lines = printed.stripTrailing().lines().map(Tally::json)
-                .map(line -> line.startsWith("{") || line.contains("\"seeds\"") || Tally.isOfSoak(line) ? line : "")
+        List<String> lines = printed.stripTrailing().lines().map(TallyLine::jsonIn)
+                .map(line -> line.startsWith("{") || line.contains("\"seeds\"") || isOfSoak(line) ? line : "")
                 .toList();
         if (read(source, lines, sink).isPresent()) {
             notes.accept("The last line of " + source + " is damaged, and does not count.");
@@ -71,22 +72,34 @@ public final class LedgerFile implements AutoCloseable {
     }
 
     /** Reads lines, and returns what is wrong with the last one. Any other damage is refused. */
-    private static Optional<Tally.Damaged> read(Object source, List<String> lines, Consumer<Tally> sink) {
+    private static Optional<TallyLine.Damaged> read(Object source, List<String> lines, Consumer<Tally> sink) {
         for (int i = 0; i < lines.size(); i++) {
             try {
                 if (!lines.get(i).isBlank()) {
-                    sink.accept(Tally.parse(lines.get(i)));
+                    sink.accept(TallyLine.parse(lines.get(i)));
                 }
             } catch (Version.Newer e) {
                 throw e; // it is not damaged
             } catch (IllegalArgumentException e) {
-                if (i + 1 == lines.size() && e instanceof Tally.Damaged damage) {
+                if (i + 1 == lines.size() && e instanceof TallyLine.Damaged damage) {
                     return Optional.of(damage);
                 }
                 throw new LenientText.Unreadable(source, i + 1, e.getMessage());
             }
         }
         return Optional.empty();
+    }
+
+    private static Tally requireSoak(Tally piece) {
+        if (piece.isOfSweep()) {
+            throw new IllegalArgumentException("it is a result of --seeds, and not of a soak");
+        }
+        return piece;
+    }
+
+    /** Whether a line is meant as one of a soak, even if it is damaged. */
+    private static boolean isOfSoak(String line) {
+        return SOAK.matcher(line).find();
     }
 
     /** Where the last line begins that is not blank. It may be cut off within a character. */
@@ -104,7 +117,7 @@ public final class LedgerFile implements AutoCloseable {
 
     /** Appends a piece, in one write. */
     public void append(Tally piece) throws IOException {
-        ByteBuffer line = ByteBuffer.wrap((piece.toLine() + "\n").getBytes(StandardCharsets.UTF_8));
+        ByteBuffer line = ByteBuffer.wrap((TallyLine.write(piece) + "\n").getBytes(StandardCharsets.UTF_8));
         while (line.hasRemaining()) {
             channel.write(line);
         }

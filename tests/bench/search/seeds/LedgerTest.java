@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.run.result.Reason;
+import bench.search.seeds.Ledger;
+import bench.search.seeds.LedgerFile;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally.Counts;
 import bench.search.seeds.Tally;
-import bench.search.soak.Ledger;
-import bench.search.soak.LedgerFile;
+import bench.search.seeds.TallyLine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,8 @@ class LedgerTest {
 
     private static Tally piece(Seeds runs) {
         Reason lost = Reason.parse("invalid: lost, stale");
-        return new Tally(ECHO, runs, runs.count(), List.of(new Tally.Failure(runs.first(), lost, "maelstrom test", "")),
+        Tally.Failure failure = new Tally.Failure(runs.first(), lost, "").repeatedBy("maelstrom test");
+        return new Tally(ECHO, runs, runs.count(), List.of(failure),
                 new Counts(100 * runs.count(), 200 * runs.count(), 3 * runs.count()), new TreeMap<>());
     }
 
@@ -62,7 +64,25 @@ class LedgerTest {
         assertEquals(missing, ledger.totals().getFirst().unseen());
     }
 
+    private static Tally shard(String part, long ran) {
+        Seeds seeds = Seeds.parse("1..9").shard(part);
+        return new Tally(List.of("test"), seeds, ran, List.of(), Counts.NONE, new TreeMap<>());
+    }
+
+    @Test
+    void aShardThatIsRunAgainReplacesItsInterruptedResult() {
+        Stream.of(shard("1/3", 1), shard("3/3", 3), shard("1/3", 3)).forEach(ledger::add);
+        assertEquals(List.of(6L), ledger.totals().stream().map(Tally::ran).toList());
+        assertEquals(List.of(2), ledger.missingShards());
+    }
+
     // ---- files ----
+
+    @Test
+    void aSoakDoesNotAppendToTheLinesOfASweep() throws IOException {
+        Path file = Files.writeString(folder.resolve("parts.jsonl"), TallyLine.write(shard("1/3", 3)));
+        assertReads("line 1: it is a result of --seeds", pieces -> append(file, pieces));
+    }
 
     /**
      * As editors, formatters, logs and failing machines leave the lines of run 1 and 2: which runs {@code maelstrom
@@ -90,8 +110,8 @@ class LedgerTest {
             {}\\n                                  | `` | line 1: it is not a line that
             """)
     void linesAreReadHoweverTheyWereSaved(String saved, String bySeeds, String bySoaks) throws IOException {
-        String text = saved.translateEscapes().formatted(piece(Seeds.only(1)).toLine(),
-                piece(Seeds.only(2)).toLine().replace(":", ": "));
+        String text = saved.translateEscapes().formatted(TallyLine.write(piece(Seeds.only(1))),
+                TallyLine.write(piece(Seeds.only(2))).replace(":", ": "));
         assertReads(bySeeds, pieces -> LedgerFile.read("soak.txt", text.getBytes(StandardCharsets.UTF_8), pieces::add,
                 _ -> { }));
         Path file = Files.writeString(folder.resolve("soak.jsonl"), text);
@@ -102,7 +122,7 @@ class LedgerTest {
             assertReads((bySoaks + " 3").strip(), pieces -> LedgerFile.open(file, pieces::add, _ -> { }).close());
             Path aside = folder.resolve("soak.jsonl.damaged");
             assertTrue((Files.readString(file) + (Files.exists(aside) ? Files.readString(aside) : ""))
-                    .replace(piece(Seeds.only(3)).toLine(), "").strip().length() >= text.strip().length());
+                    .replace(TallyLine.write(piece(Seeds.only(3))), "").strip().length() >= text.strip().length());
         }
     }
 
@@ -131,7 +151,7 @@ class LedgerTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
     void anotherEncodingIsReadButNothingIsAppendedToIt(String charset) throws IOException {
-        byte[] text = ("\uFEFF" + piece(Seeds.only(1)).toLine() + "\r\n").getBytes(Charset.forName(charset));
+        byte[] text = ("\uFEFF" + TallyLine.write(piece(Seeds.only(1))) + "\r\n").getBytes(Charset.forName(charset));
         assertReads("1", pieces -> LedgerFile.read("soak.txt", text, pieces::add, _ -> { }));
         Path file = Files.write(folder.resolve("soak.jsonl"), text);
         var mistake = assertThrows(IllegalArgumentException.class, () -> LedgerFile.open(file, _ -> { }, _ -> { }));
@@ -160,10 +180,10 @@ class LedgerTest {
                 "reason":"invalid: duplicate-id","cause":"a single duplicate can be chance"}],\
                 "operations":9,"messages":18,"faults":0}""";
         Ledger ids = new Ledger();
-        ids.add(Tally.parse(line.formatted(1)));
+        ids.add(TallyLine.parse(line.formatted(1)));
         assertEquals(List.of(), ids.totals().getFirst().failures());
         assertEquals(Set.of(1L), ids.totals().getFirst().warnings().keySet());
-        ids.add(Tally.parse(line.formatted(2)));
+        ids.add(TallyLine.parse(line.formatted(2)));
         assertEquals(2, ids.totals().getFirst().failures().size());
     }
 }
