@@ -374,7 +374,7 @@ class ReplicaTest {
         long[] sent = {0, 0};
         List<Op> ops = Scripts.compile("hundreds", HUNDREDS, classes).run("hundreds",
                 Scripts.parse(List.of("-w", "broadcast", "--nodes", "n0,n1", "--latency", "100"), 1)
-                        .withPlan(new Plan(calls, faults, List.of(), null)), (nanos, event) -> {
+                        .withPlan(new Plan(calls, faults, List.of())), (nanos, event) -> {
                     if (nanos > HEALED * 1_000_000 && event instanceof Event.Send send && send.src().startsWith("n")
                             && send.dest().startsWith("n")) {
                         sent[0]++;

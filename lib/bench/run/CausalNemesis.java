@@ -54,7 +54,7 @@ final class CausalNemesis implements Journal {
         this.minTransitNanos = DeliveryCost.NORMAL_NANOS + minLatencyNanos(options.latency());
 
         long longestNanos = minTransitNanos + TimerMatcher.MAX_LATENESS_NANOS;
-        for (MessageFault fault : options.plan().causalMishaps()) {
+        for (MessageFault fault : options.plan().causalFaults()) {
             longestNanos = Math.max(longestNanos, fault.transitNanos());
             messageFaults.put(fault.message(), fault);
             timers.awaitTimerOf(fault.message());

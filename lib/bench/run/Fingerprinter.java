@@ -27,7 +27,7 @@ public final class Fingerprinter {
     /** The occurrence number in the keys of {@link #occurrences}. No real message has it, as those count from 1. */
     private static final int ANY_OCCURRENCE = 0;
 
-    private final ToIntFunction<Op> callIndex;
+    private final CallIndexer callIndexer;
     private final Map<String, Cause> causesByClient = new HashMap<>();
     private final Map<Long, Cause> causesByMessageId = new HashMap<>();
     private final Map<Request, Cause> causesByRequest = new HashMap<>();
@@ -42,14 +42,14 @@ public final class Fingerprinter {
 
     /** Creates a fingerprinter for one run of these options, which must have a plan. */
     public Fingerprinter(TestOptions options) {
-        this.callIndex = options.plan().callIndexer(options.settings());
+        this.callIndexer = new CallIndexer(options.plan(), options.settings());
     }
 
     /** Takes the next event of the run. Returns a fingerprint if it sends a message between nodes or services. */
     public Optional<Fingerprint> noteEvent(long nanos, Event event) {
         switch (event) {
             case Event.Operation(Op op, _, String client) when op.isInvoke() ->
-                    causesByClient.put(client, new Fingerprint.Operation(callIndex.applyAsInt(op)));
+                    causesByClient.put(client, new Fingerprint.Operation(callIndexer.next(op)));
             case Event.Recv(long id, _, String dest) ->
                     lastArrivalsByReceiver.put(dest, new Arrival(nanos, causesByMessageId.get(id)));
             case Event.Send send -> {

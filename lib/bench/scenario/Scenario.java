@@ -68,7 +68,7 @@ public record Scenario(String title, List<String> command, Plan plan, String exp
                         plan.calls().stream().map(call -> Map.entry(call.nanos(), write(call))))
                 .sorted(Map.Entry.comparingByKey()).forEach(step ->
                         out.append(seconds(step.getKey())).append(" s  ").append(step.getValue()).append('\n'));
-        plan.mishaps().forEach(mishap -> out.append(write(mishap)).append('\n'));
+        plan.numberedFaults().forEach(mishap -> out.append(write(mishap)).append('\n'));
         return out.append(DASHES).append('\n').append(expected).append('\n').toString();
     }
 

@@ -122,7 +122,6 @@ public record ScenarioFile(
         }
         calls.sort(Comparator.comparingLong(Plan.Call::nanos));
         faultChanges.sort(Comparator.comparingLong(Plan.FaultChange::nanos));
-        Plan.Fork noFork = null;
-        return new Plan(calls, faultChanges, messageFaults, noFork);
+        return new Plan(calls, faultChanges, messageFaults);
     }
 }

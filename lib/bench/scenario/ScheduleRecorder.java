@@ -84,8 +84,7 @@ public final class ScheduleRecorder implements Journal {
         Settings settings = options.settings();
         Stream<Op> planned = history.invocations().filter(op -> !op.isRetry()); // a probe makes its retries again
         List<Plan.Call> calls = planned.map(invocation -> toCall(invocation, settings)).toList();
-        Plan.Fork noFork = null;
-        return new Plan(calls, faultChanges, messageFaults, noFork);
+        return new Plan(calls, faultChanges, messageFaults);
     }
 
     private static Plan.Call toCall(Op op, Settings settings) {

@@ -41,8 +41,7 @@ class FaultTypeTest {
                         List.of(
                                 new Plan.FaultChange(1_000_000, fault, true, target),
                                 new Plan.FaultChange(2_000_000, fault, false, FaultTarget.ALL)),
-                        List.of(),
-                        null);
+                        List.of());
         assertEquals(plan, Scripts.scenario(new Scenario("", List.of("test"), plan, "").write()).plan());
     }
 

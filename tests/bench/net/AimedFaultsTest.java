@@ -7,6 +7,7 @@ import module java.base;
 import bench.base.UsageException;
 import bench.engine.sim.Player;
 import bench.history.Event;
+import bench.history.KillPoint;
 import bench.net.Message;
 import bench.run.Plan;
 import bench.run.TestOptions;
@@ -92,7 +93,8 @@ class AimedFaultsTest {
             Plan happened = again.schedule().plan(again.test(), again.result().history());
             assertEquals(text, new Scenario("", again.test().withPlan(happened), List.of(), "").write());
             assertFalse(run.result().ending().isFailure());
-            hasKillPoints |= run.scenario().plan().killsInsideSteps();
+            hasKillPoints |=
+                    run.scenario().plan().faults().stream().anyMatch(change -> change.target() instanceof KillPoint);
         }
         assertTrue(hasKillPoints);
     }

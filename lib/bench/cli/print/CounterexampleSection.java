@@ -41,10 +41,10 @@ public final class CounterexampleSection {
         if (countFaults(before) > 0) {
             facts.add(change("faults", countFaults(before), countFaults(after)));
         }
-        int messageFaults = before.plan().mishaps().size();
+        int messageFaults = before.plan().numberedFaults().size();
         if (messageFaults > 0) {
             String name = kindsOfMessageFaults(before.plan()) + " messages";
-            facts.add(change(name, messageFaults, after.plan().mishaps().size()));
+            facts.add(change(name, messageFaults, after.plan().numberedFaults().size()));
         }
         facts.add("in " + Nouns.count(result.runs(), "run"));
 
@@ -63,7 +63,7 @@ public final class CounterexampleSection {
     /** Returns what a plan does to single messages, such as {@code late or lost}. */
     private static String kindsOfMessageFaults(Plan plan) {
         SortedSet<String> kinds = new TreeSet<>();
-        for (Mishap messageFault : plan.mishaps()) {
+        for (Mishap messageFault : plan.numberedFaults()) {
             kinds.add(adjectiveFor(messageFault));
         }
         return String.join(" or ", kinds);

@@ -29,7 +29,7 @@ import bench.run.result.RunResult;
 final class StartupTrial {
 
     /** A plan without requests or faults. The nodes get only init and the workload's setup, such as the topology. */
-    static final Plan NO_OPERATIONS = new Plan(List.of(), List.of(), List.of(), /* fork= */ null);
+    static final Plan NO_OPERATIONS = new Plan(List.of(), List.of(), List.of());
 
     /** What the user is told while an ordinary trial runs. */
     static final String WAITING_FOR_ANSWER = "waiting for a first answer of the node";

@@ -34,13 +34,13 @@ public record Stage(Plan steps, Optional<Plan.Call> probe) {
     private static Plan stepsAfter(Plan.Call probe, Plan plan) {
         List<Plan.Call> calls = plan.calls().subList(plan.calls().indexOf(probe) + 1, plan.calls().size());
         List<Plan.FaultChange> faults = plan.faults().stream().filter(fault -> fault.nanos() > probe.nanos()).toList();
-        return plan.withCalls(calls).withFaults(faults).withMishaps(List.of());
+        return plan.withCalls(calls).withFaults(faults).withNumberedFaults(List.of());
     }
 
     /** Returns this stage, delayed if it would begin before this time. The pauses between its steps stay the same. */
     public Stage notBefore(long nanos) {
         Plan stepsAndProbe = steps.withCalls(Stream.concat(steps.calls().stream(), probe.stream()).toList());
-        long delayNanos = Math.max(0, nanos - stepsAndProbe.beginNanos());
+        long delayNanos = Math.max(0, nanos - stepsAndProbe.beginNanos().orElse(0));
         Plan delayed = steps.retimed(time -> time + delayNanos);
         return new Stage(delayed, probe.map(call -> call.at(call.nanos() + delayNanos)));
     }

@@ -53,7 +53,8 @@ public final class RaftCheck {
 
     /** Whether a run has no faults, latency or stress. */
     private static boolean isUndisturbed(TestOptions options) {
-        boolean plansFaults = options.hasPlan() && (!options.plan().faults().isEmpty() || options.plan().hasMishaps());
+        boolean plansFaults =
+                options.hasPlan() && (!options.plan().faults().isEmpty() || options.plan().hasMessageFaults());
         boolean hasFaults = plansFaults || !options.nemesis().isEmpty();
         return !hasFaults && options.latency().meanMillis() == 0 && !options.stress();
     }

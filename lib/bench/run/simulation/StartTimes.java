@@ -31,7 +31,7 @@ public final class StartTimes {
      * have to wait for the last node, and a partition from 0.1 s to 0.9 s would heal as soon as it begins.
      */
     public static boolean areStaggered(TestOptions options) {
-        boolean hasEarlyLine = options.hasPlan() && options.plan().hasStepBefore(SPREAD_NANOS);
+        boolean hasEarlyLine = options.hasPlan() && options.plan().beginNanos().orElse(Long.MAX_VALUE) < SPREAD_NANOS;
         return !hasEarlyLine && !options.waived().contains(Waiver.STAGGERED_STARTS);
     }
 

@@ -90,7 +90,7 @@ record SeededStress(TestOptions options) implements Stress {
         if (options.hasPlan()) {
             // The first operation follows the setup at once, so the time of the plan's first step gives the delay.
             // That repeats a run exactly, and lets the shrinker remove the delay.
-            steps = (options.plan().beginNanos() - startNanos) / SETUP_STEP_NANOS;
+            steps = (options.plan().beginNanos().orElse(0) - startNanos) / SETUP_STEP_NANOS;
         } else {
             steps = new SplittableRandom(options.seed()).nextInt(MAX_SETUP_STEPS + 1);
         }

@@ -164,9 +164,9 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
         }
 
         private Plan plan(Choices.Branch branch) {
-            List<Mishap> mishaps = new ArrayList<>(options.plan().mishaps());
+            List<Mishap> mishaps = new ArrayList<>(options.plan().numberedFaults());
             mishaps.addAll(branch.mishaps());
-            return options.plan().withMishaps(mishaps);
+            return options.plan().withNumberedFaults(mishaps);
         }
     }
 

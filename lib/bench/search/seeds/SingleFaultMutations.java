@@ -76,8 +76,8 @@ public final class SingleFaultMutations implements Journal {
         List<TestOptions> variants = new ArrayList<>();
         variants.add(scenario);
         for (Mishap added : recording.messageFaults(beginNanos, limitNanos)) {
-            List<Mishap> messageFaults = Stream.concat(plan.mishaps().stream(), Stream.of(added)).toList();
-            variants.add(scenario.withPlan(plan.withMishaps(messageFaults)));
+            List<Mishap> messageFaults = Stream.concat(plan.numberedFaults().stream(), Stream.of(added)).toList();
+            variants.add(scenario.withPlan(plan.withNumberedFaults(messageFaults)));
         }
         return List.copyOf(variants);
     }

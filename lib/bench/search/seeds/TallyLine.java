@@ -26,7 +26,7 @@ public record TallyLine(
         List<String> command,
         String seeds,
         String shard,
-        long ran,
+        Long ran,
         List<FailedRun> failures,
         @JsonInclude(Include.NON_EMPTY) SortedMap<Long, String> warnings,
         Integer version,
@@ -42,10 +42,10 @@ public record TallyLine(
 
     /** An element of {@code failures}. */
     @JsonInclude(Include.NON_EMPTY)
-    record FailedRun(long seed, String reason, String test, String cause, String exception) {
+    record FailedRun(Long seed, String reason, String test, String cause, String exception) {
 
         FailedRun {
-            Objects.requireNonNull(reason);
+            Stream.of(seed, reason).forEach(Objects::requireNonNull);
             cause = Objects.requireNonNullElse(cause, "");
             exception = Objects.requireNonNullElse(exception, "");
         }
@@ -74,7 +74,7 @@ public record TallyLine(
 
     /** Refuses a line that lacks a required field. Jackson reports that as one of its own exceptions. */
     public TallyLine {
-        Stream.of(command, seeds, shard, failures).forEach(Objects::requireNonNull);
+        Stream.of(command, seeds, shard, ran, failures).forEach(Objects::requireNonNull);
         command = List.copyOf(command);
         failures = List.copyOf(failures);
         if (operations != null || command.indexOf("soak") == 0) {

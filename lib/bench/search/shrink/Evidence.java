@@ -6,6 +6,7 @@ import bench.check.Violation;
 import bench.check.kafka.OpRecords;
 import bench.history.History;
 import bench.history.Op;
+import bench.run.CallIndexer;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
@@ -56,9 +57,9 @@ public record Evidence(
 
     /** Maps each invocation in the history to the index of its call in the scenario's plan. */
     private static Map<Op, Integer> callIndices(TestOptions scenario, History history) {
-        ToIntFunction<Op> indexer = scenario.plan().callIndexer(scenario.settings());
+        CallIndexer indexer = new CallIndexer(scenario.plan(), scenario.settings());
         Map<Op, Integer> indices = new TreeMap<>(Comparator.comparingInt(Op::index));
-        history.invocations().forEach(invocation -> indices.put(invocation, indexer.applyAsInt(invocation)));
+        history.invocations().forEach(invocation -> indices.put(invocation, indexer.next(invocation)));
         return indices;
     }
 

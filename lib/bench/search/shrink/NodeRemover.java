@@ -83,7 +83,7 @@ final class NodeRemover {
                 kinds.add(change.fault());
             }
         }
-        plan.causalMishaps().forEach(messageFault -> kinds.add(messageFault.kind()));
+        plan.causalFaults().forEach(messageFault -> kinds.add(messageFault.kind()));
         return kinds;
     }
 
@@ -133,7 +133,7 @@ final class NodeRemover {
         Stream<TestOptions> withoutFault =
                 Reductions.faults(plan).stream().map(fault -> Reductions.withoutFaults(scenario, List.of(fault)));
         Stream<TestOptions> withoutMessageFault =
-                plan.causalMishaps().stream().map(fault -> Reductions.withoutMishaps(scenario, List.of(fault)));
+                plan.causalFaults().stream().map(fault -> Reductions.withoutCausalFaults(scenario, List.of(fault)));
         Stream<TestOptions> withoutCall =
                 IntStream.range(0, plan.calls().size())
                         .filter(call -> !failure.evidence().tries().contains(call))

@@ -112,7 +112,7 @@ final class PostRecoveryRequests {
      */
     Optional<TestOptions> addTo(TestOptions candidate) {
         List<MessageFault> messageFaults = ScenarioRepair.messageFaultsBeforeRecovery(candidate.plan());
-        Plan plan = ScenarioRepair.withFaultsEnded(candidate.plan()).withCausalMishaps(messageFaults);
+        Plan plan = ScenarioRepair.withFaultsEnded(candidate.plan()).withCausalFaults(messageFaults);
 
         // The new requests go between the candidate's work and its final reads.
         int finalReadsStart = startOfFinalReads(plan.calls());
@@ -161,7 +161,7 @@ final class PostRecoveryRequests {
         long finalNanos = calls.getLast().nanos() + LivenessChecker.RECOVERY_NANOS;
         List<Plan.Call> result = new ArrayList<>(calls);
         for (Plan.Call read : finalReads) {
-            result.add(new Plan.Call(finalNanos, read.node(), read.worker(), read.invocation()));
+            result.add(read.at(finalNanos));
         }
         return result;
     }
@@ -202,7 +202,7 @@ final class PostRecoveryRequests {
             long durationNanos = endNanos - fault.getFirst().nanos(); // a node's backoff may take as long again
             nanos = Math.max(nanos, endNanos + Math.max(LivenessChecker.RECOVERY_NANOS, durationNanos));
         }
-        for (MessageFault messageFault : plan.causalMishaps()) {
+        for (MessageFault messageFault : plan.causalFaults()) {
             nanos = Math.max(nanos, messageFault.nanos() + LivenessChecker.RECOVERY_NANOS);
         }
         return nanos;

@@ -40,7 +40,7 @@ final class Reductions {
             newIndices.put(oldIndex, calls.size());
             calls.add(plan.calls().get(oldIndex));
         }
-        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(reindexed(plan.causalMishaps(), newIndices)));
+        return scenario.withPlan(plan.withCalls(calls).withCausalFaults(reindexed(plan.causalFaults(), newIndices)));
     }
 
     /** Updates the index of the call that caused each faulty message, and removes the fault if that call is gone. */
@@ -139,13 +139,13 @@ final class Reductions {
     }
 
     /** Replaces the scenario's message faults. */
-    static TestOptions withMishaps(TestOptions scenario, List<MessageFault> messageFaults) {
-        return scenario.withPlan(scenario.plan().withCausalMishaps(messageFaults));
+    static TestOptions withCausalFaults(TestOptions scenario, List<MessageFault> messageFaults) {
+        return scenario.withPlan(scenario.plan().withCausalFaults(messageFaults));
     }
 
     /** Removes these message faults. */
-    static TestOptions withoutMishaps(TestOptions scenario, List<MessageFault> removed) {
-        return withMishaps(scenario, without(scenario.plan().causalMishaps(), removed));
+    static TestOptions withoutCausalFaults(TestOptions scenario, List<MessageFault> removed) {
+        return withCausalFaults(scenario, without(scenario.plan().causalFaults(), removed));
     }
 
     /** Keeps only the faults that are active during this span, and the message faults of messages sent during it. */
@@ -154,8 +154,8 @@ final class Reductions {
         List<List<Plan.FaultChange>> faults =
                 faults(plan).stream().filter(fault -> isActiveDuring(fault, beginNanos, endNanos)).toList();
         List<MessageFault> messageFaults =
-                plan.causalMishaps().stream().filter(fault -> isSentDuring(fault, beginNanos, endNanos)).toList();
-        return withMishaps(withFaults(scenario, faults), messageFaults);
+                plan.causalFaults().stream().filter(fault -> isSentDuring(fault, beginNanos, endNanos)).toList();
+        return withCausalFaults(withFaults(scenario, faults), messageFaults);
     }
 
     private static boolean isActiveDuring(List<Plan.FaultChange> fault, long beginNanos, long endNanos) {
@@ -191,15 +191,15 @@ final class Reductions {
         for (Plan.FaultChange change : plan.faults()) {
             if (change.target() instanceof Partition partition) {
                 Partition smaller = partition.without(node);
-                faults.add(new Plan.FaultChange(change.nanos(), change.fault(), change.begins(), smaller));
+                faults.add(change.on(smaller));
             } else if (!change.target().nodes().contains(node)) {
                 faults.add(change);
             }
         }
 
         List<MessageFault> messageFaults =
-                plan.causalMishaps().stream().filter(fault -> !involves(fault.message(), node)).toList();
-        return scenario.withNodes(otherNodes).withPlan(plan.withFaults(faults).withCausalMishaps(messageFaults));
+                plan.causalFaults().stream().filter(fault -> !involves(fault.message(), node)).toList();
+        return scenario.withNodes(otherNodes).withPlan(plan.withFaults(faults).withCausalFaults(messageFaults));
     }
 
     private static boolean involves(Fingerprint message, String node) {
@@ -210,10 +210,10 @@ final class Reductions {
     static TestOptions moved(TestOptions scenario, String fromNode, String toNode) {
         Plan plan = scenario.plan();
         UnaryOperator<String> newName = node -> node.equals(fromNode) ? toNode : node;
-        List<Plan.Call> calls = plan.calls().stream().map(call -> sentTo(newName.apply(call.node()), call)).toList();
+        List<Plan.Call> calls = plan.calls().stream().map(call -> call.on(newName.apply(call.node()))).toList();
         List<MessageFault> messageFaults =
-                plan.causalMishaps().stream().map(fault -> fault.with(fault.message().renamed(newName))).toList();
-        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(messageFaults));
+                plan.causalFaults().stream().map(fault -> fault.with(fault.message().renamed(newName))).toList();
+        return scenario.withPlan(plan.withCalls(calls).withCausalFaults(messageFaults));
     }
 
     /** Moves the last final read to this node. Changes nothing if the scenario has no such read, or no such node. */
@@ -221,13 +221,9 @@ final class Reductions {
         List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
         if (scenario.plan().endsWithFinalRead() && scenario.settings().nodes().contains(node)) {
             Plan.Call read = calls.removeLast();
-            calls.add(sentTo(node, read));
+            calls.add(read.on(node));
         }
         return scenario.withPlan(scenario.plan().withCalls(calls));
-    }
-
-    private static Plan.Call sentTo(String node, Plan.Call call) {
-        return new Plan.Call(call.nanos(), node, call.worker(), call.invocation());
     }
 
     /**
@@ -269,9 +265,9 @@ final class Reductions {
         for (int i = 0; i < calls.size(); i++) {
             Plan.Call call = calls.get(i);
             long nanos = call.isFinal() ? call.nanos() : deliveryTimes.callNanos().getOrDefault(i, call.nanos());
-            calls.set(i, new Plan.Call(nanos, call.node(), call.worker(), call.invocation()));
+            calls.set(i, call.at(nanos));
         }
-        Plan plan = scenario.plan().withCalls(calls).withCausalMishaps(deliveryTimes.messageFaults());
+        Plan plan = scenario.plan().withCalls(calls).withCausalFaults(deliveryTimes.messageFaults());
         return withCalls(scenario.withPlan(plan), isKept);
     }
 

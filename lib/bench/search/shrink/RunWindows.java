@@ -40,7 +40,7 @@ final class RunWindows {
         this.evidence = evidence;
         this.deliveryTimes =
                 scenario.hasFixedLatency()
-                        ? new DeliveryTimes(scenario.plan().causalMishaps(), Map.of())
+                        ? new DeliveryTimes(scenario.plan().causalFaults(), Map.of())
                         : evidence.timetable().get();
     }
 

@@ -54,7 +54,7 @@ public final class ScenarioRepair {
         for (Plan.FaultChange change : scenario.plan().faults()) {
             if (change.target() instanceof Partition partition) {
                 Partition extended = isolatingRestoredNodes(partition, scenario.settings().nodes(), cluster);
-                faults.add(new Plan.FaultChange(change.nanos(), change.fault(), change.begins(), extended));
+                faults.add(change.on(extended));
             } else {
                 faults.add(change);
             }
@@ -120,7 +120,7 @@ public final class ScenarioRepair {
      */
     static TestOptions complete(TestOptions part, List<String> cluster) {
         Plan withFinalPhase = part.plan().endsWithFinalRead() ? part.plan() : withFinalPhase(part);
-        Plan plan = withFinalPhase.withCausalMishaps(messageFaultsBeforeRecovery(part.plan()));
+        Plan plan = withFinalPhase.withCausalFaults(messageFaultsBeforeRecovery(part.plan()));
 
         List<String> oldNames = part.settings().nodes();
         List<String> newNames = cluster.subList(0, oldNames.size());
@@ -136,7 +136,7 @@ public final class ScenarioRepair {
         }
 
         List<MessageFault> kept = new ArrayList<>();
-        for (MessageFault fault : plan.causalMishaps()) {
+        for (MessageFault fault : plan.causalFaults()) {
             Long nextReadNanos = finalReadTimes.ceiling(fault.nanos());
             if (nextReadNanos != null && nextReadNanos - fault.nanos() >= MIN_QUIET_NANOS) {
                 kept.add(fault);
@@ -147,7 +147,7 @@ public final class ScenarioRepair {
 
     /** Whether it is quiet before each final read: no fault is active or has just ended, and no work has just begun. */
     static boolean hasTimeToRecover(Plan plan) {
-        NavigableSet<Long> stepTimes = plan.workAndFaultNanos().boxed().collect(Collectors.toCollection(TreeSet::new));
+        NavigableSet<Long> stepTimes = workAndFaultTimes(plan);
         for (long readNanos : finalReadTimes(plan)) {
             boolean hasRecentStep = !stepTimes.subSet(readNanos - MIN_QUIET_NANOS, readNanos).isEmpty();
             if (hasRecentStep || !plan.faultsAt(readNanos).isEmpty()) {
@@ -195,7 +195,16 @@ public final class ScenarioRepair {
 
     /** Returns when the usual time to recover has passed since the last work and the last change of a fault. */
     private static long recoveredNanos(Plan plan) {
-        return plan.workAndFaultNanos().max().orElse(0) + Faults.RECOVERY_NANOS;
+        NavigableSet<Long> stepTimes = workAndFaultTimes(plan);
+        return (stepTimes.isEmpty() ? 0 : stepTimes.last()) + Faults.RECOVERY_NANOS;
+    }
+
+    /** Returns when faults begin or end, and when the operations begin that are not final. */
+    private static NavigableSet<Long> workAndFaultTimes(Plan plan) {
+        NavigableSet<Long> times = new TreeSet<>();
+        plan.calls().stream().filter(call -> !call.isFinal()).forEach(call -> times.add(call.nanos()));
+        plan.faults().forEach(change -> times.add(change.nanos()));
+        return times;
     }
 
     /** Returns the operations that each node gets in a scenario's final phase. Empty if it needs no final phase. */

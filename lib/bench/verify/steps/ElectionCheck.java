@@ -207,7 +207,7 @@ final class ElectionCheck {
         Partition partition = Partition.isolating(isolation.leader(), faultless.settings().nodes());
         var begin = new Plan.FaultChange(isolation.nanos(), FaultType.PARTITION, /* begins= */ true, partition);
         var heal = new Plan.FaultChange(healNanos, FaultType.PARTITION, /* begins= */ false, partition);
-        Plan scenario = new Plan(List.of(), List.of(begin, heal), List.of(), /* fork= */ null);
+        Plan scenario = new Plan(List.of(), List.of(begin, heal), List.of());
 
         // Only the time of the partition counts, because the old leader may depose the new one when it returns.
         Trial trial = simulate(faultless.withPlan(scenario), healNanos);

@@ -186,7 +186,7 @@ void main(String[] args) {
                                 Scripts.parse(Scripts.scenario(SCENARIO)), scripts.player("greeter"))
                         .all()
                         .stream()
-                        .flatMap(variant -> variant.plan().mishaps().stream())
+                        .flatMap(variant -> variant.plan().numberedFaults().stream())
                         .map(Mishap::src)
                         .distinct()
                         .count();

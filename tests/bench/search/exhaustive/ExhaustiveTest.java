@@ -212,7 +212,7 @@ class ExhaustiveTest {
     private static String mishaps(ExhaustiveResult result) {
         Plan plan = result.counterexample().orElseThrow().plan();
         String text = new Scenario("", List.of(),
-                new Plan(List.of(), List.of(), plan.mishaps(), null), "").write();
+                new Plan(List.of(), List.of(), plan.numberedFaults()), "").write();
         return String.join(", ", text.lines().filter(line -> line.contains("->")).toList());
     }
 

@@ -33,7 +33,7 @@ class ShrinkerTest {
         TestOptions small = shrink(oneOfTwentyIsLost(), Specimen.compiled().player("broadcast_sent_once")).after();
         assertEquals(Arrays.asList(170L, null),
                 small.plan().calls().stream().map(call -> call.invocation().value()).toList());
-        assertEquals(List.of(new Mishap.Loss("n0", "n1", 1)), small.plan().mishaps());
+        assertEquals(List.of(new Mishap.Loss("n0", "n1", 1)), small.plan().numberedFaults());
     }
 
     private static TestOptions oneOfTwentyIsLost() {
@@ -64,7 +64,7 @@ class ShrinkerTest {
         assertEquals(result.after(), found.getLast().after());
         assertTrue(found.getFirst().runs() < result.runs());
         for (ShrinkResult each : found) {
-            assertEquals(List.of(), each.after().plan().causalMishaps());
+            assertEquals(List.of(), each.after().plan().causalFaults());
             assertTrue(large.result().failsLike(player.play(each.after(), Journal.NOBODY)));
         }
     }

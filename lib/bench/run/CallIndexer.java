@@ -1,0 +1,45 @@
+package bench.run;
+
+import module java.base;
+import bench.history.History;
+import bench.history.Op;
+import bench.workload.Settings;
+
+/**
+ * Tells which call of a {@link Plan} each invocation of a run is. The two orders may differ, because a call waits until
+ * its client is free. But each client keeps the order of its own calls.
+ */
+public final class CallIndexer {
+
+    private final int concurrency;
+
+    /** The indices of the calls that each client has yet to invoke. */
+    private final Map<Integer, Queue<Integer>> callsByClient = new HashMap<>();
+
+    private int latestIndex;
+
+    public CallIndexer(Plan plan, Settings settings) {
+        this.concurrency = settings.concurrency();
+        List<String> nodes = settings.nodes();
+        for (int index = 0; index < plan.calls().size(); index++) {
+            Plan.Call call = plan.calls().get(index);
+            int client = call.worker() * nodes.size() + nodes.indexOf(call.node());
+            callsByClient.computeIfAbsent(client, _ -> new ArrayDeque<>()).add(index);
+        }
+    }
+
+    /** Takes the run's next invocation, and returns the index of its call. All tries of a probe are the same call. */
+    public int next(Op invocation) {
+        if (!invocation.isRetry()) {
+            latestIndex = callsByClient.get(invocation.process() % concurrency).remove();
+        }
+        return latestIndex;
+    }
+
+    /** Takes a whole run, and returns its invocations in the order of their calls. A probe has only its first try. */
+    List<Op> inOrderOfCalls(History history) {
+        SortedMap<Integer, Op> byCall = new TreeMap<>();
+        history.invocations().forEach(invocation -> byCall.putIfAbsent(next(invocation), invocation));
+        return List.copyOf(byCall.values());
+    }
+}
