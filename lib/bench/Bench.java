@@ -3,6 +3,8 @@
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS tools.jackson.core:jackson-databind:3.3.1
+//DEPS tools.jackson.dataformat:jackson-dataformat-csv:3.3.1
+//DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.1
 //DEPS info.picocli:picocli:4.7.7
 //DEPS org.fressian:fressian:0.6.8
 //DEPS io.github.java-diff-utils:java-diff-utils:4.18

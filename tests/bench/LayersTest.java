@@ -122,8 +122,11 @@ class LayersTest {
 
     /** A command that reads no single keys then does not load it. */
     @Test
-    void onlyKeysAndTheScreenUseJLine() {
+    void onlyKeysAndTheScreenUseTheTerminalOfJLine() {
         noClasses().that().haveNameNotMatching("bench.base.term.(Keys|JobControl|Screen)")
+                .should().dependOnClassesThat().resideInAPackage("org.jline.terminal..").check(CLASSES);
+        noClasses().that()
+                .haveNameNotMatching("bench.base.(term.(Keys|JobControl|Screen)|text.(Misspelling|Printable))")
                 .should().dependOnClassesThat().resideInAPackage("org.jline..").check(CLASSES);
     }
 

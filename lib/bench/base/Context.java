@@ -214,19 +214,7 @@ public record Context(
 
     /** Searches this context's {@code PATH}, and returns the executable that a shell would start for the command. */
     public Optional<Path> onPath(String command) {
-        for (String entry : environment.getOrDefault("PATH", "").split(File.pathSeparator)) {
-            if (!Platform.isPath(entry + "/" + command)) {
-                continue;
-            }
-            Path searchedFolder = resolve(entry);
-            for (String fileName : Platform.executableNames(command).toList()) {
-                Path file = searchedFolder.resolve(fileName);
-                if (Files.isExecutable(file) && !Files.isDirectory(file)) {
-                    return Optional.of(file);
-                }
-            }
-        }
-        return Optional.empty();
+        return Platform.findExecutable(command, Platform.pathEntries(environment).map(this::resolve));
     }
 
     /**

@@ -3,6 +3,7 @@ package bench.node;
 import module java.base;
 import bench.base.os.Children;
 import bench.program.FileHead;
+import bench.program.ShellWords;
 
 /**
  * Describes how to start a node's program as a process. All nodes of a test share one description; only their disks
@@ -83,11 +84,6 @@ public record LaunchSpec(List<String> commandLine, Path folder, Map<String, Stri
         return new LaunchSpec(command, folder, environment);
     }
 
-    /** Whether a program name or path is that of sh, bash, dash, ksh, zsh or fish. */
-    public static boolean isShell(String command) {
-        return command.matches("(.*/)?(ba|da|k|z|fi)?sh");
-    }
-
     public Path program() {
         return Path.of(commandLine.getFirst());
     }
@@ -123,7 +119,8 @@ public record LaunchSpec(List<String> commandLine, Path folder, Map<String, Stri
      */
     private boolean needsOwnSession() {
         boolean makesSessionItself = program().endsWith("setsid");
-        return !makesSessionItself && commandLine.stream().anyMatch(word -> isShell(word) || isShellScript(word));
+        return !makesSessionItself
+                && commandLine.stream().anyMatch(word -> ShellWords.isShell(word) || isShellScript(word));
     }
 
     private boolean isShellScript(String word) {
@@ -131,8 +128,7 @@ public record LaunchSpec(List<String> commandLine, Path folder, Map<String, Stri
         if (!file.isFile()) { // unlike a Path, a File takes any argument
             return false;
         }
-        Optional<List<String>> interpreter = FileHead.of(file.toPath()).shebangCommand();
-        return interpreter.isPresent() && isShell(interpreter.get().getFirst());
+        return FileHead.of(file.toPath()).isShellScript();
     }
 
     private static String substituteDiskPath(String text, Path disk) {

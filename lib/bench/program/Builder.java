@@ -185,7 +185,8 @@ public final class Builder {
                             .map(type -> type.getProtectionDomain().getCodeSource().getLocation().toString())
                             .map(location -> Path.of(URI.create(location))).toList();
         }
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(databind.get().getParent(), "jackson-*.jar")) {
+        String helpersJars = "jackson-{annotations,core,databind}-*.jar";
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(databind.get().getParent(), helpersJars)) {
             return StreamSupport.stream(jars.spliterator(), false).sorted(Comparator.reverseOrder()).toList();
         }
     }

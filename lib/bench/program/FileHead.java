@@ -75,6 +75,11 @@ public record FileHead(String text) {
         return Optional.of(List.of(shebang.group("command").strip().split("\\s+")));
     }
 
+    /** Whether the shebang line names a shell, as {@code #!/bin/sh} and {@code #!/usr/bin/env bash} do. */
+    public boolean isShellScript() {
+        return shebangCommand().orElse(List.of()).stream().anyMatch(ShellWords::isShell);
+    }
+
     /** Returns {@code /usr/bin/python3} for {@code #!/usr/bin/python3}, or empty without such a line. */
     Optional<Path> absoluteInterpreter() {
         Matcher shebang = ABSOLUTE_SHEBANG.matcher(text);

@@ -37,6 +37,11 @@ public final class ShellWords {
         });
     }
 
+    /** Whether a program name or path is that of sh, bash, dash, ksh, zsh or fish. */
+    public static boolean isShell(String command) {
+        return command.matches("(.*/)?(ba|da|k|z|fi)?sh");
+    }
+
     /** A command for the user's shell, made from its words. */
     public static String join(List<String> words) {
         return words.stream().map(UserShell.CURRENT::quote).collect(Collectors.joining(" "));

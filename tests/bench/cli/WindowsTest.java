@@ -185,13 +185,12 @@ class WindowsTest {
         assertMatches("maelstrom: [^\n]*Install JBang[^\n]* package [^\n]*\n", result.err());
     }
 
-    @ParameterizedTest
-    @CsvSource({"\\351", "\\303\\251"})
-    void jbangMayAnswerInTheCodePageOrInUtf8(String bytes) throws IOException {
+    @Test
+    void jbangAnswersInTheCodePage() throws IOException {
         Path jbang =
                 Shell.program(
                         folder.resolve("jbang"),
-                        "printf 'Jos%1$s'; printf 'no Jos%1$s' >&2; [ \"$1\" = info ]".formatted(bytes));
+                        "printf 'Jos%1$s'; printf 'no Jos%1$s' >&2; [ \"$1\" = info ]".formatted("\\351"));
         assertEquals(new Shell.Result(0, "José\nno José\n", ""), run(shell(), java(), "jbang", jbang));
     }
 

@@ -89,18 +89,12 @@ public final class Children {
      * not the path of an executable, so that the start fails with the system's reason, and not with setsid's status.
      */
     public static List<String> inOwnSession(List<String> command, Map<String, String> environment) {
-        Optional<File> setsid = findSetsid(environment.getOrDefault("PATH", ""));
+        Stream<String> folders = Stream.concat(Stream.of("/usr/bin", "/bin"), Platform.pathEntries(environment));
+        Optional<Path> setsid = Platform.findExecutable("setsid", folders.map(Path::of).filter(Path::isAbsolute));
         if (setsid.isEmpty() || !new File(command.getFirst()).canExecute()) {
             return command;
         }
-        return Stream.concat(Stream.of(setsid.get().getPath()), command.stream()).toList();
-    }
-
-    /** Looks where Linux has the program, and then on the PATH. */
-    private static Optional<File> findSetsid(String path) {
-        return Stream.concat(Stream.of("/usr/bin", "/bin"), Stream.of(path.split(File.pathSeparator)))
-                .map(folder -> new File(folder, "setsid")).filter(file -> file.isAbsolute() && file.canExecute())
-                .findFirst();
+        return Stream.concat(Stream.of(setsid.get().toString()), command.stream()).toList();
     }
 
     /** Starts another process of the bench. Before it is killed with this one, it gets time to delete its files. */
@@ -141,12 +135,62 @@ public final class Children {
         }
     }
 
+    /**
+     * How a program has ended, and what it has printed.
+     *
+     * @param status empty if the program has run out of time
+     */
+    public record Output(OptionalInt status, byte[] stdout, byte[] stderr) {
+
+        public boolean isSuccess() {
+            return status.equals(OptionalInt.of(0));
+        }
+
+        /** Returns stdout, decoded as UTF-8 with replacement characters. */
+        public String out() {
+            return new String(stdout, StandardCharsets.UTF_8);
+        }
+
+        /** Returns stderr, decoded likewise. */
+        public String err() {
+            return new String(stderr, StandardCharsets.UTF_8);
+        }
+    }
+
+    /**
+     * Runs a program to its end, and returns its output. Its stdin is empty, unless the builder redirects it.
+     *
+     * @throws InterruptedIOException after an interrupt, which kills the program. The thread stays interrupted
+     */
+    public static Output capture(ProcessBuilder builder) throws IOException {
+        try {
+            return capture(builder, FOREVER);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+
+    /** Runs a program with an empty stdin until it ends or the timeout expires, and returns its output. */
+    public static Output capture(ProcessBuilder builder, Duration timeout) throws IOException, InterruptedException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        OptionalInt status = run(builder, timeout, out::writeBytes, err::writeBytes);
+        return new Output(status, out.toByteArray(), err.toByteArray());
+    }
+
     /** Runs a program to its end, and copies its stdout and stderr to these streams. Returns its exit status. */
     public static int run(ProcessBuilder builder, Consumer<byte[]> out, Consumer<byte[]> err)
             throws IOException, InterruptedException {
+        return run(builder, FOREVER, out, err).orElseThrow();
+    }
+
+    private static OptionalInt run(ProcessBuilder builder, Duration timeout, Consumer<byte[]> out, Consumer<byte[]> err)
+            throws IOException, InterruptedException {
         Process process = start(builder);
+        process.getOutputStream().close();
         List<Thread> copiers = List.of(copy(process.getInputStream(), out), copy(process.getErrorStream(), err));
-        int status = await(process);
+        OptionalInt status = await(process, timeout);
         for (Thread copier : copiers) {
             copier.join(FAREWELL); // an orphan of the process may keep its pipe open
         }
@@ -163,13 +207,13 @@ public final class Children {
         }));
     }
 
-    /** Runs a program to its end. Returns what it has said if it failed; empty if it succeeded. */
-    public static Optional<String> complaint(ProcessBuilder builder) throws IOException {
-        Process process = start(builder.redirectErrorStream(true));
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        int status = process.onExit().join().exitValue();
-        MARKS.remove(process);
-        return status == 0 ? Optional.empty() : Optional.of(said);
+    /**
+     * Sends a signal, such as "STOP", to processes. Java itself can only send those that end a process. This uses the
+     * shell's {@code kill}, because small containers have no other.
+     */
+    public static void signal(String name, long... pids) throws IOException {
+        String targets = LongStream.of(pids).mapToObj(pid -> " " + pid).collect(Collectors.joining());
+        new ProcessBuilder("/bin/sh", "-c", "kill -s " + name + targets).start().onExit().join();
     }
 
     /** Kills a process and all that it has started. */

@@ -103,21 +103,17 @@ public final class CpuActivityProbe {
         }
         try {
             return parsePsLine(runPs(process));
+        } catch (InterruptedIOException e) {
+            return Sample.ENDED;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Sample.ENDED;
         }
     }
 
-    private String runPs(ProcessHandle process) throws IOException, InterruptedException {
+    private String runPs(ProcessHandle process) throws IOException {
         String pid = Long.toString(process.pid());
         ProcessBuilder builder = new ProcessBuilder(psProgram, "-o", "state=", "-o", "time=", "-p", pid);
-        Process ps = Children.start(builder.redirectError(ProcessBuilder.Redirect.DISCARD));
-        String line = new String(ps.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        Children.await(ps);
-        return line.strip();
+        return Children.capture(builder).out().strip();
     }
 
     private static Sample parsePsLine(String line) {

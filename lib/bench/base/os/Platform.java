@@ -36,6 +36,21 @@ public final class Platform {
 
     private Platform() {}
 
+    /** Returns the entries of an environment's {@code PATH} that are valid paths. */
+    public static Stream<String> pathEntries(Map<String, String> environment) {
+        return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator)).filter(Platform::isPath);
+    }
+
+    /** Returns the executable that a shell would start for a command, if these were the folders of its PATH. */
+    public static Optional<Path> findExecutable(String command, Stream<Path> folders) {
+        if (!isPath(command)) {
+            return Optional.empty();
+        }
+        return folders.flatMap(folder -> executableNames(command).map(folder::resolve))
+                .filter(file -> Files.isExecutable(file) && !Files.isDirectory(file))
+                .findFirst();
+    }
+
     /** Returns the file names under which a command may be installed, such as {@code go.exe} for {@code go}. */
     public static Stream<String> executableNames(String command) {
         if (IS_WINDOWS && !command.contains(".")) {

@@ -1,6 +1,7 @@
 package bench.base.term;
 
 import module java.base;
+import bench.base.os.Children;
 import org.jline.utils.Signals;
 
 /**
@@ -112,7 +113,7 @@ final class JobControl implements AutoCloseable {
     private void sendStopSignal(long pid) {
         Signals.unregister("TSTP", previousStopHandler);
         try {
-            new ProcessBuilder("sh", "-c", "kill -s TSTP " + pid).start().onExit().join();
+            Children.signal("TSTP", pid);
         } catch (IOException e) {
             // Without a shell, the user has nothing to return to, so the process need not stop.
         }

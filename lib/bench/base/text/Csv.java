@@ -1,6 +1,8 @@
 package bench.base.text;
 
 import module java.base;
+import tools.jackson.dataformat.csv.CsvMapper;
+import tools.jackson.dataformat.csv.CsvWriteFeature;
 
 /**
  * Formats a table as CSV for a spreadsheet. Text that looks like a formula is escaped, so that the spreadsheet does not
@@ -16,17 +18,17 @@ public final class Csv {
 
     private static final int MAX_ASCII = 0x7F;
 
+    /** Quotes only the cells that need it. */
+    private static final CsvMapper CSV = CsvMapper.builder().enable(CsvWriteFeature.STRICT_CHECK_FOR_QUOTING).build();
+
     private Csv() {}
 
     /** Returns the text of the CSV file. A null value becomes an empty cell. */
     public static String format(List<List<Object>> rows) {
-        String text = rows.stream().map(Csv::line).collect(Collectors.joining());
+        List<List<String>> cells = rows.stream().map(row -> row.stream().map(Csv::cell).toList()).toList();
+        String text = CSV.writeValueAsString(cells);
         boolean isAscii = text.chars().allMatch(c -> c <= MAX_ASCII);
         return isAscii ? text : BYTE_ORDER_MARK + text;
-    }
-
-    private static String line(List<Object> row) {
-        return row.stream().map(Csv::cell).collect(Collectors.joining(",")) + "\n";
     }
 
     private static String cell(Object value) {
@@ -35,9 +37,6 @@ public final class Csv {
         if (looksLikeFormula) {
             text = "'" + text; // a leading apostrophe marks a cell as text
         }
-
-        String printable = Printable.text(text);
-        boolean needsQuotes = printable.contains("\"") || printable.contains(",");
-        return needsQuotes ? "\"" + printable.replace("\"", "\"\"") + "\"" : printable;
+        return Printable.text(text);
     }
 }

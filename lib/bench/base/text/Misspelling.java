@@ -1,6 +1,7 @@
 package bench.base.text;
 
 import module java.base;
+import org.jline.utils.Levenshtein;
 
 /** Finds the word that the user probably meant. */
 public final class Misspelling {
@@ -41,26 +42,8 @@ public final class Misspelling {
         return word.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 
-    /** The optimal string alignment distance, in which capitals do not matter. */
+    /** The Damerau-Levenshtein distance, in which capitals do not matter. */
     private static int slips(String word, String other) {
-        String a = word.toLowerCase(Locale.ROOT);
-        String b = other.toLowerCase(Locale.ROOT);
-        int[][] slips = new int[a.length() + 1][b.length() + 1];
-        for (int i = 0; i <= a.length(); i++) {
-            for (int j = 0; j <= b.length(); j++) {
-                if (i == 0 || j == 0) {
-                    slips[i][j] = i + j;
-                    continue;
-                }
-                int replaced = slips[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                slips[i][j] = Math.min(replaced, Math.min(slips[i - 1][j], slips[i][j - 1]) + 1);
-                boolean swapped = i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2)
-                        && a.charAt(i - 2) == b.charAt(j - 1);
-                if (swapped) {
-                    slips[i][j] = Math.min(slips[i][j], slips[i - 2][j - 2] + 1);
-                }
-            }
-        }
-        return slips[a.length()][b.length()];
+        return Levenshtein.distance(word.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
     }
 }

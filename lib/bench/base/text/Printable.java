@@ -1,6 +1,7 @@
 package bench.base.text;
 
 import module java.base;
+import org.jline.utils.WCWidth;
 
 /**
  * Makes text from a node safe for a terminal: control characters are shown, not obeyed. Only colours are left out, with
@@ -22,9 +23,6 @@ public final class Printable {
             Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}&&[^\t\u200C\u200D]]");
 
     private static final Pattern COLOUR = Pattern.compile("\u001B\\[[0-9;]*m");
-
-    private static final Pattern WIDE =
-            Pattern.compile("[\\u1100-\\u115F\\u2E80-\\uD7A3\\uF900-\\uFF60\\p{IsEmoji_Presentation}]");
 
     private Printable() {
     }
@@ -85,9 +83,9 @@ public final class Printable {
                 || isPart.test(text.charAt(index - 1)) && isPart.test(text.charAt(index)));
     }
 
-    /** At most how many columns of a terminal the text takes. East Asian letters take two, and so may symbols. */
+    /** How many columns of a terminal the text takes. East Asian letters and emoji take two, and a tab counts one. */
     public static int width(String text) {
-        return text.length() + (int) WIDE.matcher(text).results().count();
+        return text.codePoints().map(c -> Character.isISOControl(c) ? 1 : WCWidth.wcwidth(c)).sum();
     }
 
     /** The beginning of the text, in at most this many columns. */

@@ -52,7 +52,7 @@ record PublicFiles(Context context) {
      *
      * @throws UsageException if it is not known which files are public
      */
-    void copyTo(Path root) throws IOException, InterruptedException {
+    void copyTo(Path root) throws IOException {
         boolean isClone = Files.exists(home().resolve(".git"), LinkOption.NOFOLLOW_LINKS);
         if (isClone) {
             copyCommitted(root);
@@ -67,7 +67,7 @@ record PublicFiles(Context context) {
 
     // ---- in a clone ----
 
-    private void copyCommitted(Path root) throws IOException, InterruptedException {
+    private void copyCommitted(Path root) throws IOException {
         String status = run(git("status", "--porcelain", "-z", "--no-renames", "--untracked-files=normal"));
         try (TemporaryFolder work = TemporaryFolder.create("commit-")) {
             Path checkout = work.path().resolve("files");
@@ -85,7 +85,7 @@ record PublicFiles(Context context) {
     }
 
     /** Writes the files of the last commit into a folder. A temporary index leaves the user's own index as it is. */
-    private void checkOutHead(Path folder, Path index) throws IOException, InterruptedException {
+    private void checkOutHead(Path folder, Path index) throws IOException {
         String prefix = "--prefix=" + Platform.withForwardSlashes(folder.toAbsolutePath()) + "/";
         ProcessBuilder fillIndex = git("read-tree", "HEAD");
         // A committed link becomes a file with the link's text, because its target may be private.
@@ -106,18 +106,16 @@ record PublicFiles(Context context) {
     }
 
     /** Runs Git, and returns its output. If Git fails, nothing tells public files from private ones. */
-    private String run(ProcessBuilder git) throws InterruptedException {
+    private String run(ProcessBuilder git) {
         String refusal = "Cannot pack " + home() + ", because Git cannot say what is committed there: ";
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
         try {
-            int status = Children.run(git, out::writeBytes, err::writeBytes);
-            String reason = err.toString(StandardCharsets.UTF_8).lines().findFirst().orElse("exit status " + status);
-            require(status == 0, refusal + reason);
+            Children.Output output = Children.capture(git);
+            String reason = output.err().lines().findFirst().orElse("exit status " + output.status().getAsInt());
+            require(output.isSuccess(), refusal + reason);
+            return output.out();
         } catch (IOException e) {
             throw new UsageException(refusal + e.getMessage());
         }
-        return out.toString(StandardCharsets.UTF_8);
     }
 
     // ---- in an unpacked package ----

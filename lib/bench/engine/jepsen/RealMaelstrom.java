@@ -5,6 +5,7 @@ import module java.net.http;
 import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.os.Children;
+import bench.base.os.Platform;
 import bench.base.text.Nouns;
 import bench.program.Cache;
 import bench.program.InstallException;
@@ -61,7 +62,6 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
                 Path work = cache.workFolder();
                 try {
                     Path archive = work.resolve("maelstrom.tar.bz2");
-                    requireUnpacker(work);
                     download(archive);
                     unpack(archive, work);
                     publish(work.resolve("maelstrom"));
@@ -73,22 +73,6 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
             }
         }
         return folder(cache);
-    }
-
-    /** Fails before the long download. It tries tar, because some have bzip2 built in, and others start a program. */
-    private static void requireUnpacker(Path work) throws IOException {
-        Files.createFile(work.resolve("probe"));
-        Optional<String> complaint;
-        try {
-            complaint = Children.complaint(
-                    new ProcessBuilder("tar", "-cjf", "probe.tar.bz2", "probe").directory(work.toFile()));
-        } catch (IOException e) {
-            complaint = Optional.of("tar does not start");
-        }
-        if (complaint.isPresent()) {
-            throw new InstallException("cannot install Maelstrom without tar and bzip2: "
-                    + complaint.get().lines().findFirst().orElse("tar fails"));
-        }
     }
 
     private void download(Path archive) throws IOException {
@@ -112,11 +96,11 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
     }
 
     private static void unpack(Path archive, Path folder) throws IOException {
-        Optional<String> complaint = Children.complaint(
-                new ProcessBuilder("tar", "-xjf", archive.toString(), "-C", folder.toString()));
-        if (complaint.isPresent() || !Files.isExecutable(folder.resolve("maelstrom/maelstrom"))) {
-            throw new InstallException("cannot unpack " + archive.getFileName() + ": " + complaint
-                    .flatMap(said -> said.lines().findFirst()).orElse("there is no maelstrom/maelstrom in it"));
+        Children.Output tar =
+                Children.capture(new ProcessBuilder("tar", "-xjf", archive.toString(), "-C", folder.toString()));
+        if (!tar.isSuccess() || !Files.isExecutable(folder.resolve("maelstrom/maelstrom"))) {
+            String reason = tar.err().lines().findFirst().orElse("there is no maelstrom/maelstrom in it");
+            throw new InstallException("cannot unpack " + archive.getFileName() + " with tar and bzip2: " + reason);
         }
     }
 
@@ -143,7 +127,7 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
     public static Optional<Path> find(Context context, Cache cache) {
         Map<String, String> environment = context.environment();
         Stream<Path> home = Stream.ofNullable(environment.get("MAELSTROM_HOME")).map(Path::of);
-        Stream<Path> path = Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator)).map(Path::of);
+        Stream<Path> path = Platform.pathEntries(environment).map(Path::of);
         return firstIn(Stream.concat(home, path).map(context::resolve)).or(() -> inCache(cache));
     }
 

@@ -3,17 +3,12 @@ package bench.engine.sim;
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.os.Platform;
-import bench.node.LaunchSpec;
+import bench.program.FileHead;
+import bench.program.ShellWords;
 import bench.program.shell.StartScriptReader;
 
 /** Finds the shell scripts in a command, and searches their text, for example for a call of Java. It runs nothing. */
 public final class ShellScripts {
-
-    /** Matches a text that begins with a shell's shebang, such as {@code #!/bin/sh} or {@code #!/usr/bin/env bash}. */
-    private static final Pattern SHEBANG = Pattern.compile("(?s)#!\\s*\\S*?(env\\s+)?(\\S*/)?(ba|da|k|z|fi)?sh\\b.*");
-
-    /** How much of a file is read to find its shebang. */
-    private static final int MAX_SHEBANG_BYTES = 100;
 
     private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^\\s*#.*");
 
@@ -24,11 +19,6 @@ public final class ShellScripts {
     private static final Pattern PATH = Pattern.compile("(?<![\\w$])[\\w./-]+|/[\\w./-]+");
 
     private ShellScripts() {}
-
-    /** Whether a file begins with a shebang that names a shell. */
-    static boolean hasShebang(Path file) {
-        return SHEBANG.matcher(LenientText.readHeadOrEmpty(file, MAX_SHEBANG_BYTES)).matches();
-    }
 
     /**
      * Whether a command has a shell script that mentions {@code java} or {@code $JAVA_HOME}, directly or in another
@@ -52,7 +42,7 @@ public final class ShellScripts {
         if (Platform.IS_WINDOWS) {
             return Stream.empty();
         }
-        if (LaunchSpec.isShell(command.getFirst())) {
+        if (ShellWords.isShell(command.getFirst())) {
             // In a command such as "sh start", the script needs neither a shebang nor an extension.
             return command.stream().skip(1).map(folder::resolve).filter(Files::isRegularFile);
         }
@@ -60,7 +50,7 @@ public final class ShellScripts {
     }
 
     private static boolean isScript(Path file) {
-        return Files.isRegularFile(file) && (file.toString().endsWith(".sh") || hasShebang(file));
+        return Files.isRegularFile(file) && (file.toString().endsWith(".sh") || FileHead.of(file).isShellScript());
     }
 
     /** @param visited the paths that were already followed, so that scripts which name each other end the search */

@@ -14,6 +14,8 @@ import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.external.ExternalSimNode;
+import bench.program.FileHead;
+import bench.program.ShellWords;
 import bench.program.discover.WatchedFiles;
 import bench.run.Plan;
 import bench.run.Simulator;
@@ -94,8 +96,8 @@ final class StartupTrial {
      */
     boolean hasRunUserLauncher(LaunchSpec command) {
         List<Path> userFiles = userFilesIn(command);
-        boolean isShellCommand = LaunchSpec.isShell(command.commandLine().getFirst()); // "sh start" needs no shebang
-        if (userFiles.stream().anyMatch(file -> isShellCommand || ShellScripts.hasShebang(file))) {
+        boolean isShellCommand = ShellWords.isShell(command.commandLine().getFirst()); // "sh start" needs no shebang
+        if (userFiles.stream().anyMatch(file -> isShellCommand || FileHead.of(file).isShellScript())) {
             return true;
         }
         return launchers.stream().anyMatch(launcher -> mayRunUserCode(launcher, userFiles));

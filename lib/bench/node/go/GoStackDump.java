@@ -33,7 +33,7 @@ final class GoStackDump {
     List<Frame> quitAndReadStack(long pid) throws InterruptedException {
         isRequested = true;
         try {
-            Children.complaint(new ProcessBuilder("/bin/sh", "-c", "kill -s QUIT " + pid));
+            Children.signal("QUIT", pid);
             return GoTraceback.runningFrames(traceback.get(TRACEBACK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (IOException | ExecutionException | TimeoutException e) {
             return List.of(); // the failure is then reported without a line

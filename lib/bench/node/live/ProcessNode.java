@@ -117,19 +117,18 @@ public final class ProcessNode implements Node {
 
     @Override
     public void pause() {
-        signal("-STOP");
+        signal("STOP");
     }
 
     @Override
     public void resume() {
-        signal("-CONT");
+        signal("CONT");
     }
 
-    /** Sends a signal to the process and all that it has started. Java itself can only send those that end one. */
+    /** Sends a signal to the process and all that it has started. */
     private void signal(String signal) {
-        String all = Children.family(process).stream().map(each -> " " + each.pid()).collect(Collectors.joining());
-        try { // in small containers, only the shell has a kill
-            new ProcessBuilder("sh", "-c", "kill " + signal + all).start().onExit().join();
+        try {
+            Children.signal(signal, Children.family(process).stream().mapToLong(ProcessHandle::pid).toArray());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

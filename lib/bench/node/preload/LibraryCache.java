@@ -73,9 +73,9 @@ record LibraryCache(Context context, Cache cache) {
                 new ArrayList<>(List.of(compiler.toString(), "-o", library.toString(), sourceFile.toString()));
         command.addAll(options);
 
-        Optional<String> failureOutput = Children.complaint(context.process(command));
-        if (failureOutput.isPresent()) {
-            String error = firstError(failureOutput.get());
+        Children.Output output = Children.capture(context.process(command).redirectErrorStream(true));
+        if (!output.isSuccess()) {
+            String error = firstError(output.out());
             throw new NotSimulatableException(
                     "cannot run in virtual time, because %s failed: %s".formatted(compiler.getFileName(), error));
         }

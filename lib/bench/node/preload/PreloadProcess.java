@@ -9,6 +9,7 @@ import bench.node.external.OutputPipe;
 import bench.node.external.PipeDrainer;
 import bench.node.external.StdinBuffer;
 import bench.node.external.SteppedProcess;
+import bench.program.ShellWords;
 
 /**
  * A node's process that runs in virtual time because the shim, the library {@code virtual_time.c}, is preloaded into
@@ -375,7 +376,7 @@ public final class PreloadProcess implements SteppedProcess {
     @Override
     public Optional<String> describeStartScript(boolean wasSentMessage) {
         Optional<LaunchSpec> started = launchOf(process.pid());
-        boolean isShell = started.isPresent() && LaunchSpec.isShell(started.get().commandLine().getFirst());
+        boolean isShell = started.isPresent() && ShellWords.isShell(started.get().commandLine().getFirst());
         if (!isShell) {
             return Optional.empty();
         }

@@ -78,11 +78,6 @@ record ShimSelfTest(Context context) {
     private String runWithShim(Path program, Path library) throws IOException {
         ProcessBuilder builder = context.process(List.of(program.toString(), "--version")).redirectErrorStream(true);
         builder.environment().putAll(Map.of("LD_PRELOAD", library.toString(), "VIRTUAL_TIME_SELF_TEST", "1"));
-        Process process = Children.start(builder);
-        try (Reader output = process.inputReader()) {
-            return output.readAllAsString().strip();
-        } finally {
-            Children.killAlone(process);
-        }
+        return Children.capture(builder).out().strip();
     }
 }

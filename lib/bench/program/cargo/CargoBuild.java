@@ -2,7 +2,6 @@ package bench.program.cargo;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -58,28 +57,22 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
         command.addAll(List.of("--color", "never", "--message-format", MESSAGE_FORMAT));
         command.addAll(options);
 
-        try (TemporaryFolder work = TemporaryFolder.create("cargo-")) {
-            Path stdout = work.path().resolve("messages");
-            Path stderr = work.path().resolve("errors");
-            ProcessBuilder builder =
-                    project.process(command).redirectOutput(stdout.toFile()).redirectError(stderr.toFile());
-            OptionalInt status = Children.await(Children.start(builder), TIMEOUT);
-            if (status.isEmpty()) {
-                return failed("cargo build did not finish within " + TIMEOUT.toMinutes() + " minutes");
-            }
-            return parse(Files.readAllLines(stdout), firstError(status.getAsInt(), stderr));
+        Children.Output output = Children.capture(project.process(command), TIMEOUT);
+        if (output.status().isEmpty()) {
+            return failed("cargo build did not finish within " + TIMEOUT.toMinutes() + " minutes");
         }
+        return parse(output.out().lines().toList(), firstError(output));
     }
 
     /** Returns the first error that Cargo has printed, or empty if Cargo has succeeded. */
-    private static Optional<String> firstError(int exitStatus, Path stderr) throws IOException {
-        if (exitStatus == 0) {
+    private static Optional<String> firstError(Children.Output output) {
+        if (output.isSuccess()) {
             return Optional.empty();
         }
         // Cargo may name a missing crate only on the line below the error, so the two lines are joined.
-        String log = Files.readString(stderr).replace("\nsearched package name:", ":");
+        String log = output.err().replace("\nsearched package name:", ":");
         Optional<String> error = log.lines().filter(ERROR.asMatchPredicate()).findFirst();
-        return Optional.of(error.orElse("cargo exited with status " + exitStatus));
+        return Optional.of(error.orElse("cargo exited with status " + output.status().getAsInt()));
     }
 
     private static CargoBuild parse(List<String> messages, Optional<String> error) {

@@ -6,6 +6,7 @@ import bench.program.discover.FoundProgram.Kind;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /** Reads the named programs that a project declares in its {@code package.json} or {@code pyproject.toml}. */
 final class ManifestEntryPoints {
@@ -14,16 +15,11 @@ final class ManifestEntryPoints {
     private static final Pattern NPM_SCRIPT_OF_PROGRAM =
             Pattern.compile("(node|npx|tsx|ts-node|bun|deno)\\s(?!.*\\bmaelstrom\\b).*");
 
-    /** Matches the heading of a TOML table, such as {@code [project.scripts]}. */
-    private static final Pattern TOML_HEADING = Pattern.compile("\\s*\\[(?<table>.*?)]\\s*(?:#.*)?");
+    /** The tables of {@code pyproject.toml} that name programs, as JSON pointers. */
+    private static final List<String> ENTRY_POINT_TABLES = List.of("/project/scripts", "/tool/poetry/scripts");
 
-    private static final Set<String> ENTRY_POINT_TABLES = Set.of("project.scripts", "tool.poetry.scripts");
-
-    /** Matches a line such as {@code echo = "nodes.echo:main"}. */
-    private static final Pattern PYTHON_ENTRY_POINT =
-            Pattern.compile(
-                    "\\s*[\"']?(?<name>[\\w.-]+)[\"']?\\s*=\\s*"
-                            + "[\"'](?<module>[\\w.]+):(?<function>[\\w.]+)[\"']\\s*(?:#.*)?");
+    /** Matches an entry point such as {@code nodes.echo:main}. */
+    private static final Pattern PYTHON_ENTRY_POINT = Pattern.compile("(?<module>[\\w.]+):(?<function>[\\w.]+)");
 
     private ManifestEntryPoints() {}
 
@@ -69,22 +65,21 @@ final class ManifestEntryPoints {
     }
 
     private static List<FoundProgram> ofPyproject(Path manifest) throws IOException {
+        JsonNode project = TomlMapper.shared().readTree(LenientText.readUtf8(manifest));
         List<FoundProgram> programs = new ArrayList<>();
-        String table = "";
-        for (String line : LenientText.readUtf8(manifest).lines().toList()) {
-            Matcher heading = TOML_HEADING.matcher(line);
-            Matcher entryPoint = PYTHON_ENTRY_POINT.matcher(line);
-            if (heading.matches()) {
-                table = heading.group("table").strip();
-            } else if (ENTRY_POINT_TABLES.contains(table) && entryPoint.matches()) {
-                programs.add(pythonProgram(manifest, entryPoint));
+        for (String table : ENTRY_POINT_TABLES) {
+            for (Map.Entry<String, JsonNode> script : project.at(table).properties()) {
+                Matcher entryPoint = PYTHON_ENTRY_POINT.matcher(script.getValue().asString(""));
+                if (entryPoint.matches()) {
+                    programs.add(pythonProgram(script.getKey(), manifest, entryPoint));
+                }
             }
         }
         return programs;
     }
 
     /** Returns a program that calls an entry point's function. Its module lies beside the manifest, or in src. */
-    private static FoundProgram pythonProgram(Path manifest, MatchResult entryPoint) {
+    private static FoundProgram pythonProgram(String name, Path manifest, MatchResult entryPoint) {
         String module = entryPoint.group("module");
         String function = entryPoint.group("function");
         String importedName = function.replaceFirst("\\..*", ""); // for Node.main, this is Node
@@ -94,7 +89,7 @@ final class ManifestEntryPoints {
         List<String> command = List.of("python3", "-c", code.formatted(extendPath, module, importedName, function));
 
         Path source = moduleFile(manifest, module).orElse(manifest);
-        return new FoundProgram(entryPoint.group("name"), manifest, command, Kind.ENTRY_POINT, source);
+        return new FoundProgram(name, manifest, command, Kind.ENTRY_POINT, source);
     }
 
     private static Optional<Path> moduleFile(Path manifest, String module) {

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.program.ExecDiagnostics;
+import bench.program.FileHead;
 import bench.program.discover.FoundProgram.Kind;
 import bench.program.go.GoSource;
 
@@ -35,7 +36,6 @@ public final class NodeRecognizer {
     /** Matches the name of a .NET project's main file, which may have top-level statements and no main function. */
     private static final Pattern DOTNET_MAIN_FILE = Pattern.compile("Program\\.[cf]s");
 
-    private static final Pattern SHELL_SHEBANG = Pattern.compile("#!.*\\b(ba|da|z|k)?sh\\b");
     private static final Pattern GRADLE_LAUNCHER = Pattern.compile(".*/build/install/[^/]+/bin/[^/.]+");
 
     /** How much of a source file is searched. This bounds the time spent on a large generated file. */
@@ -112,13 +112,15 @@ public final class NodeRecognizer {
     /** Judges a program in an interpreted language, or a JBang script. A shell script never counts as a node. */
     private static boolean isLikelyNodeScript(FoundProgram program) throws IOException {
         Path file = program.file();
-        String text = LenientText.head(file, MAX_SOURCE_BYTES);
+        FileHead head = FileHead.of(file);
         boolean commandHasInterpreter = program.commandLine().size() > 1;
-        boolean hasInterpreter = commandHasInterpreter || text.startsWith("#!") || program.name().endsWith(".java");
-        if (!hasInterpreter || SHELL_SHEBANG.matcher(text).lookingAt()) {
+        boolean hasInterpreter =
+                commandHasInterpreter || head.shebangCommand().isPresent() || program.name().endsWith(".java");
+        if (!hasInterpreter || head.isShellScript()) {
             return false;
         }
 
+        String text = LenientText.head(file, MAX_SOURCE_BYTES);
         boolean isEntryPoint = ENTRY_POINT_NAME.matcher(program.name()).matches() || file.endsWith("pyproject.toml");
         if (isEntryPoint) {
             Path folder = file.getParent();

@@ -3,7 +3,7 @@ package bench.program.discover;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.FileTree;
-import bench.base.io.LenientText;
+import bench.program.FileHead;
 import bench.program.go.GoSource;
 
 /**
@@ -23,9 +23,6 @@ public final class ProgramFinder {
                             + "|dune-project|CMakeLists\\.txt|meson\\.build|build\\.zig|Package\\.swift"
                             + "|pubspec\\.yaml|shard\\.yml|Project\\.toml"
                             + "|.*\\.(csproj|fsproj|sln|slnx|cabal|nimble|rockspec|opam)");
-
-    /** Enough for a byte order mark and {@code #!}, even in UTF-16. */
-    private static final int SHEBANG_PROBE_BYTES = 10;
 
     private ProgramFinder() {}
 
@@ -55,7 +52,7 @@ public final class ProgramFinder {
         }
         return file.toString().endsWith(".java")
                 || Files.isExecutable(file)
-                || LenientText.readHeadOrEmpty(file, SHEBANG_PROBE_BYTES).startsWith("#!");
+                || FileHead.of(file).shebangCommand().isPresent();
     }
 
     /**

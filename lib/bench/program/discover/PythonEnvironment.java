@@ -2,19 +2,13 @@ package bench.program.discover;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.LenientText;
+import bench.program.FileHead;
 
 /** Makes a Python program start in its project's virtual environment, where its dependencies are installed. */
 final class PythonEnvironment {
 
     /** Matches {@code python}, {@code python3} and {@code python3.12}: a Python that is taken from the PATH. */
     private static final Pattern PYTHON_ON_PATH = Pattern.compile("python(3[\\d.]*)?");
-
-    /** Matches a shebang line such as {@code #!/usr/bin/env -S python3 -u}. */
-    private static final Pattern ENV_SHEBANG = Pattern.compile("\\A#! *\\S*/env +(?:-S +)?(?<command>.+)");
-
-    /** Enough for a usual shebang line. */
-    private static final int SHEBANG_BYTES = 200;
 
     private PythonEnvironment() {}
 
@@ -68,11 +62,7 @@ final class PythonEnvironment {
         if (program.commandLine().size() > 1) {
             return program.commandLine();
         }
-        Matcher shebang = ENV_SHEBANG.matcher(LenientText.readHeadOrEmpty(program.file(), SHEBANG_BYTES));
-        if (!shebang.lookingAt()) {
-            return program.commandLine();
-        }
-        Stream<String> interpreter = Stream.of(shebang.group("command").split("\\s+"));
+        Stream<String> interpreter = FileHead.of(program.file()).shebangCommand().orElse(List.of()).stream();
         return Stream.concat(interpreter, program.commandLine().stream()).toList();
     }
 }

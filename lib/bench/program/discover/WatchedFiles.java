@@ -3,6 +3,7 @@ package bench.program.discover;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.FileTree;
+import bench.base.os.Platform;
 import bench.program.Program;
 import bench.program.java.JavaCommand;
 import bench.program.java.Sources;
@@ -95,8 +96,7 @@ public final class WatchedFiles {
 
     /** Whether a file lies in a folder of the PATH, as an interpreter does. */
     public static boolean isInstalled(Path file, Context context) {
-        return Stream.of(context.environment().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(entry -> Path.of(entry).equals(file.getParent()));
+        return Platform.pathEntries(context.environment()).anyMatch(entry -> Path.of(entry).equals(file.getParent()));
     }
 
     /** Returns up to {@link #MAX_FILES} source files in and below a folder. Symbolic links are left out. */

@@ -2,7 +2,6 @@ package bench.program.go;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.os.BackgroundTask;
 import bench.base.os.Children;
 
 /**
@@ -59,22 +58,13 @@ public record GoCommand(Context context, Path go, Map<String, String> environmen
 
     /** Runs {@code go} to its end. If it cannot be started, the result is a failure with the reason as its stderr. */
     public Result run(List<String> arguments) throws IOException {
-        Process process;
         try {
-            process = Children.start(processBuilder(commandLine(arguments)));
+            Children.Output output = Children.capture(processBuilder(commandLine(arguments)));
+            return new Result(output.isSuccess(), output.out(), output.err());
+        } catch (InterruptedIOException e) {
+            throw e;
         } catch (IOException e) {
             return new Result(false, "", e.getMessage());
-        }
-
-        // Both pipes are read at the same time, because a full pipe would block the process.
-        BackgroundTask<byte[]> errors = BackgroundTask.start(process.getErrorStream()::readAllBytes);
-        try {
-            String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            boolean isSuccess = Children.await(process) == 0;
-            return new Result(isSuccess, out, new String(errors.await(), StandardCharsets.UTF_8));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
         }
     }
 }

@@ -34,14 +34,11 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
 
     /** Returns the file that a shell with this environment and this working folder would start for a name. */
     public static Optional<Path> findOnPath(String name, Map<String, String> environment, Path folder) {
-        return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(entry -> folder.resolve(entry, name))
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst();
+        return Platform.findExecutable(name, Platform.pathEntries(environment).map(folder::resolve));
     }
 
     /** Returns a reason if this Java is missing or too old for the main class, and otherwise empty. */
-    public Optional<String> whyCannotStart() throws IOException, InterruptedException {
+    public Optional<String> whyCannotStart() throws IOException {
         if (file.isEmpty()) {
             return Optional.of("the java that the script calls is not installed");
         }
@@ -54,7 +51,7 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
         return Optional.of(reason.formatted(file.get(), installed, command.mainClass(), needed));
     }
 
-    private int installedVersion(Path java) throws IOException, InterruptedException {
+    private int installedVersion(Path java) throws IOException {
         Path real = java.toRealPath();
         boolean isInJdk = real.endsWith("bin/java") && Files.exists(real.resolveSibling("../release"));
         if (isInJdk) {
@@ -65,16 +62,12 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
     }
 
     /** Runs {@code java -version} in the script's folder and environment, and returns all output. */
-    private String askForVersion(Path java) throws IOException, InterruptedException {
+    private String askForVersion(Path java) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(java.toString(), "-version");
         builder.directory(command.folder().orElseThrow().toFile());
-        builder.redirectInput(Platform.NULL_FILE);
         builder.environment().putAll(command.environment());
         builder.environment().keySet().removeAll(JavaCommand.OPTION_VARIABLES); // an agent may wait for a debugger
-
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        Children.run(builder, output::writeBytes, output::writeBytes);
-        return output.toString(StandardCharsets.UTF_8);
+        return Children.capture(builder.redirectErrorStream(true)).out();
     }
 
     /** Returns the feature version in the text, such as 21, or {@link #UNKNOWN_VERSION} if the text has none. */

@@ -2,7 +2,6 @@ package bench.program.java;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.os.Platform;
 import bench.program.BuildException;
@@ -113,30 +112,21 @@ public record JBang(Context context, Path command) {
     private String run(String... args) {
         List<String> line = new ArrayList<>(List.of(args));
         line.addAll(0, ExecDiagnostics.words(command));
-        try (TemporaryFolder work = TemporaryFolder.create("jbang-")) {
-            Path errors = work.path().resolve("errors");
-            Process process = Children.start(context.process(line).redirectError(errors.toFile()));
-            process.getOutputStream().close();
-            String output = decode(process.getInputStream().readAllBytes());
-            if (Children.await(process) != 0) {
-                throw new BuildException(reason(process.exitValue(), decode(Files.readAllBytes(errors))));
-            }
-            return output;
+        Children.Output output;
+        try {
+            output = Children.capture(context.process(line));
+        } catch (InterruptedIOException e) {
+            throw new BuildException("interrupted while JBang ran");
         } catch (IOException e) {
             throw new BuildException("cannot run JBang, which this script needs on the PATH: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new BuildException("interrupted while JBang ran");
         }
-    }
 
-    /** A JVM prints in the system's encoding, on Windows a code page, unless the user's options ask for UTF-8. */
-    private static String decode(byte[] printed) {
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(printed)).toString();
-        } catch (CharacterCodingException e) {
-            return new String(printed, Charset.forName(System.getProperty("native.encoding"), StandardCharsets.UTF_8));
+        // A JVM prints in the system's encoding, which on Windows is a code page.
+        Charset charset = Charset.forName(System.getProperty("native.encoding"));
+        if (!output.isSuccess()) {
+            throw new BuildException(reason(output.status().getAsInt(), new String(output.stderr(), charset)));
         }
+        return new String(output.stdout(), charset);
     }
 
     /** The compiler's messages if there are any; otherwise JBang's errors, without its progress and advice. */

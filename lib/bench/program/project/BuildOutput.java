@@ -2,7 +2,6 @@ package bench.program.project;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.text.Printable;
 
@@ -44,21 +43,15 @@ record BuildOutput(String tool, OptionalInt status, List<String> lines) {
     /** Runs a command in the context's folder, with an empty stdin, and waits for its end. */
     static BuildOutput run(String tool, List<String> command, Context project)
             throws IOException, InterruptedException {
-        try (TemporaryFolder work = TemporaryFolder.create("build-");
-                var _ = project.activities().begin("building with " + tool)) {
-            Path log = work.path().resolve("log");
-            ProcessBuilder builder = project.process(command).redirectErrorStream(true).redirectOutput(log.toFile());
-            Process process = Children.start(builder);
-            process.getOutputStream().close();
-            OptionalInt status = Children.await(process, TIMEOUT);
-            return new BuildOutput(tool, status, readLines(log));
+        try (var _ = project.activities().begin("building with " + tool)) {
+            Children.Output output = Children.capture(project.process(command).redirectErrorStream(true), TIMEOUT);
+            return new BuildOutput(tool, output.status(), toLines(output.out()));
         }
     }
 
-    /** Reads a log so that each command and each error is on one line. */
-    private static List<String> readLines(Path log) throws IOException {
-        String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
-        text = text.replace("\\\n", " "); // a backslash continues a command on the next line
+    /** Splits a log so that each command and each error is on one line. */
+    private static List<String> toLines(String log) {
+        String text = log.replace("\\\n", " "); // a backslash continues a command on the next line
         text = MULTILINE_ERROR.matcher(text).replaceAll(BuildOutput::onOneLine);
         return Printable.colourless(text).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
     }

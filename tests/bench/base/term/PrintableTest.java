@@ -1,5 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import module java.base;
 import bench.base.text.Printable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,12 @@ class PrintableTest {
     void aSingleLongWordIsCutInside() {
         assertEquals("abc…", Printable.truncated("abcdefgh", 4));
         assertEquals("ab …", Printable.truncated("ab cdefgh", 6));
+    }
+
+    @Test
+    void widthIsCountedInColumns() {
+        Stream<String> texts = Stream.of("a→✓", "日本", "🚀", "e\u0301", "a\tb");
+        assertEquals(List.of(3, 4, 2, 1, 3), texts.map(Printable::width).toList());
     }
 
     @Test

@@ -101,7 +101,7 @@ class InstallTest {
         archive = archive("maelstrom2/maelstrom");
         assertFails(maelstrom("/whole"), "cannot unpack");
         archive = "no archive".getBytes();
-        assertFails(maelstrom("/whole"), "cannot unpack");
+        assertFails(maelstrom("/whole"), "cannot unpack maelstrom.tar.bz2 with tar and bzip2: ");
         server.stop(0);
         assertFails(maelstrom("/whole"), "no connection");
     }
@@ -162,15 +162,5 @@ class InstallTest {
                 RealMaelstrom.find(Contexts.withEnvironment(Map.of("PATH", onPath.toString(), "MAELSTROM_HOME",
                 home.toString())), cache));
         Files.delete(links.resolve("maelstrom"));
-    }
-
-    /** The proxy is this test's server, where a download would fail for another reason. */
-    @Test
-    void aMissingBzip2IsFoundBeforeTheDownload() throws IOException {
-        Path tar = Shell.program(folder.resolve("bin/tar"), "echo bzip2: not found >&2; exit 2");
-        Shell.Result result = MaelstromCommand.alone(Shell.in(folder).with("PATH", tar.getParent())
-                .with("XDG_CACHE_HOME", folder).with("JAVA_TOOL_OPTIONS",
-                        "-Dhttps.proxyHost=localhost -Dhttps.proxyPort=" + server.getAddress().getPort()), "install");
-        assertTrue(result.err().contains("tar and bzip2: bzip2: not found"), result.err());
     }
 }

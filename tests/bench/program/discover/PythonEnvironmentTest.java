@@ -64,6 +64,17 @@ class PythonEnvironmentTest {
     }
 
     @Test
+    void entryPointsMayBeWrittenInAnyFormOfToml() throws IOException {
+        write(
+                "pyproject.toml",
+                "[project]\nscripts = { echo = 'app.echo:main' }\n[tool]\npoetry.scripts.ids = 'b:run'");
+        List<String> commands = commands();
+        assertEquals(2, commands.size(), commands::toString);
+        assertTrue(commands.stream().anyMatch(command -> command.contains("from app.echo import main")));
+        assertTrue(commands.stream().anyMatch(command -> command.contains("from b import run")));
+    }
+
+    @Test
     void entryPointsAndModulesUseTheEnvironment() throws IOException {
         Shell.program(top.resolve(".venv/bin/python"), "");
         write("pyproject.toml", "[project.scripts]\necho = 'app.echo:main'");

@@ -115,16 +115,8 @@ final class NativeHook extends StackHook {
     /** Returns the output of addr2line, which repeats each address (-a) and includes inlined functions (-i). */
     private String runAddr2line(List<String> addresses) throws IOException {
         Path input = Files.write(folder().resolve("addresses"), addresses);
-        Path output = folder().resolve("locations");
         ProcessBuilder builder = context.process(List.of(addr2line.toString(), "-a", "-i", "-e", program.toString()));
-        builder.redirectInput(input.toFile());
-        builder.redirectOutput(output.toFile());
-        builder.redirectError(ProcessBuilder.Redirect.DISCARD);
-
-        Process process = Children.start(builder);
-        process.onExit().join();
-        Children.killAlone(process); // it has exited; this only removes it from the bench's list of children
-        return new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+        return Children.capture(builder.redirectInput(input.toFile())).out();
     }
 
     /** Returns a list of frames for each address in the output, where an address is followed by its locations. */

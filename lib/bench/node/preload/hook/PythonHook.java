@@ -124,7 +124,7 @@ final class PythonHook extends StackHook {
             return Optional.empty();
         }
         try {
-            Children.complaint(new ProcessBuilder("/bin/sh", "-c", "kill -s USR2 " + process.pid()));
+            Children.signal("USR2", process.pid());
             process.onExit().completeOnTimeout(process, DUMP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
             String dump = unescape(Files.readString(dumpFile, StandardCharsets.ISO_8859_1));
             return Optional.of(parseThreads(dump, isRunning));
