@@ -90,9 +90,7 @@ final class Contexts {
                         Shell.home(),
                         BUILD,
                         cache,
-                        BUILD.map(build -> build.resolve("bench.aot")).filter(Files::exists),
-                        Shell.HUGE_PAGES,
-                        Shell.IN_PLACE),
+                        BUILD.map(build -> build.resolve("bench.aot")).filter(Files::exists)),
                 processors,
                 limits);
     }
@@ -102,7 +100,7 @@ final class Contexts {
     }
 
     private static Context.Installation installation(Path home) {
-        return new Context.Installation(home, Optional.empty(), CACHE, Optional.empty(), List.of(), List.of());
+        return new Context.Installation(home, Optional.empty(), CACHE, Optional.empty());
     }
 
     static TerminalStream pipe(OutputStream out) {

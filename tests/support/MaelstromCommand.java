@@ -52,7 +52,7 @@ final class MaelstromCommand {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Context.Installation installation = new Context.Installation(home, Optional.of(build),
-                Contexts.installation().cache(), Optional.empty(), List.of(), List.of());
+                Contexts.installation().cache(), Optional.empty());
         Context context = new Context(shell.folder(), shell.wholeEnvironment(), InputStream.nullInputStream(),
                 Contexts.pipe(out), Contexts.pipe(err), installation, 1, Context.NodeLimits.DEFAULT);
         int status = Bench.run(context, CommandThread::start, arguments);

@@ -6,9 +6,9 @@ import bench.base.os.Platform;
 record Shell(Path folder, Map<String, String> environment) {
 
     /** As the launcher chooses them. With these, a JVM starts faster. */
-    static final List<String> HUGE_PAGES = Platform.hasHugePages() ? List.of("-XX:+UseTransparentHugePages")
-            : List.of();
-    static final List<String> IN_PLACE = Runtime.version().feature() == 25
+    private static final List<String> HUGE_PAGES = Platform.hasHugePages()
+            ? List.of("-XX:+UseTransparentHugePages") : List.of();
+    private static final List<String> IN_PLACE = Runtime.version().feature() == 25
             ? List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0") : List.of();
 
     /** Starts a JVM that ends too soon for the optimizing compiler or a concurrent collector to pay off. */

@@ -41,16 +41,8 @@ public record Context(
      * @param build the folder of the compiled bench; empty if JBang or an IDE has started the bench
      * @param cache the folder for downloads and builds
      * @param archive the start-up archive (AOT cache) with which this JVM runs, if any
-     * @param hugePages the JVM options for huge pages; empty if this machine has none
-     * @param inPlace the JVM options that map a start-up archive without relocating it
      */
-    public record Installation(
-            Path home,
-            Optional<Path> build,
-            Path cache,
-            Optional<Path> archive,
-            List<String> hugePages,
-            List<String> inPlace) {
+    public record Installation(Path home, Optional<Path> build, Path cache, Optional<Path> archive) {
 
         /** Returns the file of this name in the folder of the compiled bench, if it exists. */
         public Optional<Path> built(String name) {
@@ -58,7 +50,7 @@ public record Context(
         }
 
         private Installation withCache(Path newCache) {
-            return new Installation(home, build, newCache, archive, hugePages, inPlace);
+            return new Installation(home, build, newCache, archive);
         }
     }
 
@@ -132,9 +124,7 @@ public record Context(
         Optional<Path> build = pathProperty("bench.build");
         Path cache = Path.of(System.getProperty("bench.cache", Platform.cacheFolder(environment).toString()));
         Optional<Path> archive = pathProperty("bench.archive");
-        List<String> hugePages = optionsProperty("bench.huge-pages");
-        List<String> inPlace = optionsProperty("bench.in-place");
-        return new Installation(home, build, cache, archive, hugePages, inPlace);
+        return new Installation(home, build, cache, archive);
     }
 
     private static NodeLimits readNodeLimits() {
@@ -145,10 +135,6 @@ public record Context(
 
     private static Optional<Path> pathProperty(String name) {
         return Optional.ofNullable(System.getProperty(name)).map(Path::of);
-    }
-
-    private static List<String> optionsProperty(String name) {
-        return Stream.of(System.getProperty(name, "").split(" ")).filter(option -> !option.isEmpty()).toList();
     }
 
     /** Returns a copy with another working directory. */

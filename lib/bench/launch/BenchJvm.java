@@ -79,17 +79,9 @@ public record BenchJvm(Path home, Optional<Path> build, Path cache, Optional<Pat
 
     /** Returns everything that stands between {@code java} and the arguments of the bench. */
     List<String> options(Lifetime lifetime) {
-        List<String> inPlace = mapArchiveInPlaceOptions();
-        List<String> hugePages = hugePageOptions();
-
         List<String> options = new ArrayList<>(lifetime.options);
-        options.addAll(inPlace);
-        options.addAll(hugePages);
-        if (Platform.IS_LINUX) {
-            // Saves loading Java's own locale data, which Jackson would trigger. On other systems, the host's data
-            // would put numbers such as 9,94 into files.
-            options.add("-Djava.locale.providers=HOST");
-        }
+        options.addAll(mapArchiveInPlaceOptions());
+        options.addAll(hugePageOptions());
         options.addAll(COMMON_OPTIONS);
         if (Runtime.version().feature() >= 26) {
             // Avoids a warning when a node's library sets a final field, as Gson does.
@@ -102,8 +94,6 @@ public record BenchJvm(Path home, Optional<Path> build, Path cache, Optional<Pat
         // The new JVM reads these properties into its Context.
         options.add("-Dbench.home=" + home);
         options.add("-Dbench.cache=" + cache);
-        options.add("-Dbench.huge-pages=" + String.join(" ", hugePages));
-        options.add("-Dbench.in-place=" + String.join(" ", inPlace));
 
         options.addAll(mainClassOptions());
         return options;

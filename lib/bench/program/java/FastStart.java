@@ -23,18 +23,14 @@ import java.nio.channels.FileChannel.MapMode;
  */
 public final class FastStart {
 
-    /** For Linux only. On macOS this provider uses the user's formats, such as "9,94", even for {@link Locale#ROOT}. */
-    private static final String FEW_LOCALES = "-Djava.locale.providers=HOST";
-
     /**
      * Many nodes start at once on few cores, and nodes are short-lived. That is why they use only the fast compiler
      * (C1), and only for code that runs often; a collector without threads of its own; and a young generation so small
-     * that a node takes 70 MB, not 160. They use only the host's locale data, because reading Java's own, which Jackson
-     * triggers, takes a tenth of the start. The JVM must print nothing on stdout, between the messages. The script's
+     * that a node takes 70 MB, not 160. The JVM must print nothing on stdout, between the messages. The script's
      * assertions count, because a test that ignores a failed one is none.
      */
     public static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=3",
-            GarbageCollector.SERIAL, "-Xms16m", "-Xmn8m", FEW_LOCALES,
+            GarbageCollector.SERIAL, "-Xms16m", "-Xmn8m",
             "-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=error:stderr", JavaCommand.SCRIPT_ASSERTIONS);
 
     /** The time that a node has in a test, too. Like the others, it leaves out the wait for a processor. */
@@ -70,24 +66,12 @@ public final class FastStart {
         this.context = context;
         this.build = build;
         this.cache = cache;
-        List<String> inPlace = build.jdk().equals(Build.Jdk.current()) ? context.installation().inPlace() : List.of();
         Set<String> given = build.options().stream().map(FastStart::subject).collect(Collectors.toSet());
-        if (!Platform.IS_LINUX || needsLocales(build)) {
-            given.add(FEW_LOCALES);
-        }
         this.common = OPTIONS.stream().filter(option -> !given.contains(subject(option))).toList();
-        this.java = Stream.of(List.of(build.jdk().java().toString()), common, inPlace,
-                context.installation().hugePages(), build.options()).flatMap(List::stream).toList();
+        this.java = Stream.of(List.of(build.jdk().java().toString()), common, build.options())
+                .flatMap(List::stream).toList();
         this.archived = new ArrayList<>(build.libraries());
         helper.ifPresent(archived::add);
-    }
-
-    /** Whether a node may write numbers or dates in another way than in English, as it would under JBang. */
-    private static boolean needsLocales(Build build) throws IOException {
-        return !System.getProperty("user.language", "en").matches("en|c")
-                || build.options().stream().anyMatch(option -> option.startsWith("-Duser."))
-                || Files.isRegularFile(build.script())
-                        && Files.readString(build.script(), StandardCharsets.ISO_8859_1).contains("Locale");
     }
 
     /** What an option is about: the collector, the size of the heap, or something of its own. */

@@ -288,7 +288,7 @@ class ParityCheckTest {
         assertHas(printed, headline);
     }
 
-    /** The bench starts faster without the formats of other languages, but JBang has them. */
+    /** A node has the formats of other languages, as it has under JBang. */
     @Test
     void aProcessHasTheLocalesThatItsScriptNames() throws IOException {
         write(Form.SCRIPT, "", "if (!String.format(Locale.GERMANY, \"%.1f\", 0.5).equals(\"0,5\")) throw null;");
