@@ -24,9 +24,14 @@ public final class SeriesRunner implements AutoCloseable {
      */
     private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
 
+    private static final double NANOS_PER_SECOND = 1e9;
+
     private final SearchProgress progress;
     private final ShutdownHook signalHandler;
     private final long startNanos = System.nanoTime();
+
+    /** The runs that wait for a worker, in the order of their numbers. */
+    private final BlockingQueue<Runnable> unstarted = new LinkedBlockingQueue<>();
 
     private final List<Tally> finishedPieces = new ArrayList<>();
 
@@ -79,7 +84,7 @@ public final class SeriesRunner implements AutoCloseable {
     /** Makes the runs of a task, and waits for them. A soak calls this once for each level. */
     public void run(SeedPool pool, Task task) throws IOException, InterruptedException {
         Queue<Job> uncounted = new ArrayDeque<>();
-        ExecutorService threads = Executors.newFixedThreadPool(pool.size());
+        ExecutorService threads = new ThreadPoolExecutor(pool.size(), pool.size(), 0, TimeUnit.SECONDS, unstarted);
         try {
             for (Seeds piece : task.pieces) {
                 for (PrimitiveIterator.OfLong numbers = piece.stream().iterator(); numbers.hasNext(); ) {
@@ -94,16 +99,23 @@ public final class SeriesRunner implements AutoCloseable {
             }
             countUntilAtMost(0, uncounted);
         } finally {
-            uncounted.forEach(job -> job.future.cancel(/* mayInterruptIfRunning= */ false));
-            threads.close();
+            unstarted.clear();
+            threads.close(); // waits for the runs in flight, so that their workers can be used again
             ShutdownHook.haltIfEnding(); // after a signal, its handler prints the result
         }
     }
 
     /** Makes a run. In a soak, a failure gets the command that repeats it, because its number is not its seed. */
-    private static EndedRun makeRun(SeedPool pool, Task task, long number) throws IOException, InterruptedException {
+    private EndedRun makeRun(SeedPool pool, Task task, long number) throws IOException, InterruptedException {
         Tally result = pool.run(number);
-        if (!Tally.isSweep(task.command) && !result.failures().isEmpty()) {
+        if (result.failures().isEmpty()) {
+            return new EndedRun(result, Instant.now());
+        }
+
+        if (!task.keepsGoing) {
+            unstarted.clear(); // all of them come after this run, so none would be counted
+        }
+        if (!Tally.isSweep(task.command)) {
             Tally.Failure failure = result.failures().getFirst();
             String command = failure.repeatCommand().orElseGet(() -> pool.series().repeatCommand(number));
             result = Tally.ofFailure(failure.repeatedBy(command), result.counts());
@@ -169,7 +181,7 @@ public final class SeriesRunner implements AutoCloseable {
         if (!openRuns.isEmpty()) {
             pieces.add(sumOfOpenRuns());
         }
-        return new Result(pieces, ran, (System.nanoTime() - startNanos) / 1e9);
+        return new Result(pieces, ran, (System.nanoTime() - startNanos) / NANOS_PER_SECOND);
     }
 
     /** Ends the series by printing its result. A signal that comes meanwhile waits until all of it is printed. */

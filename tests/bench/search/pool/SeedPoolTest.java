@@ -119,12 +119,15 @@ class SeedPoolTest {
 
     @Test
     void noRunAfterTheFirstFailureCounts() throws Exception {
-        try (SeedPool pool = pool("read -r order; printf %%s '%s'".formatted(READY))) { // each run ends its worker
+        Path started = folder.resolve("started");
+        // Each run ends its worker.
+        try (SeedPool pool = pool("echo >>'%s'; read -r order; printf %%s '%s'".formatted(started, READY))) {
             Tally piece = sweep(pool, false, "1..999999999999999").pieces().getFirst();
             assertEquals(1, piece.ran());
             assertEquals(1, piece.failures().getFirst().seed());
         }
         assertEquals(List.of(1L), shownRuns);
+        assertTrue(Files.readAllLines(started).size() < 10, "the workers do not go on with the waiting runs");
     }
 
     @Test
