@@ -159,11 +159,11 @@ class InterruptTest {
         }
     }
 
-    /** One worker plays all nine, as a piece that has not ended. */
+    /** The nine runs are a piece that has not ended. Several workers might finish them all at once. */
     @Test
     void aSoakCountsEachRunThatHasEnded() {
         try (Terminal terminal = Terminal.open(folder)) {
-            terminal.type("MAELSTROM_JAVA_OPTIONS=-XX:ActiveProcessorCount=1 ./maelstrom soak 3d --runs 9");
+            terminal.type("JDK_JAVA_OPTIONS=-XX:ActiveProcessorCount=1 ./maelstrom soak 3d --runs 9");
             terminal.await(" of 9 runs");
             terminal.press("C-c");
             terminal.type("echo ended with $?");
