@@ -6,8 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.shell.Arguments;
-import bench.cli.options.ArgumentNotes;
-import bench.cli.options.Validation;
+import bench.cli.options.ArgumentChecker;
 import bench.cli.test.TestCommand;
 import bench.node.preload.ShimBuild;
 import bench.program.BinAdvice;
@@ -28,8 +27,8 @@ import picocli.CommandLine;
 @Tag("quick")
 class ProgramTest {
 
-    private static final Validation TEST =
-            new Validation(new CommandLine(new TestCommand()).getCommandSpec(), Contexts.in(Shell.home()));
+    private static final ArgumentChecker TEST =
+            new ArgumentChecker(new CommandLine(new TestCommand()).getCommandSpec(), Contexts.in(Shell.home()));
 
     /** What JBang has answered. */
     @TempDir static Path answers;
@@ -307,7 +306,7 @@ class ProgramTest {
                     hello.java                       | |
                     """)
     void anOptionOfTheTestInTheQuotesOfTheProgramIsNoticed(String bin, String option, String meant) {
-        Optional<String> note = new ArgumentNotes(TEST).onQuotedOption(bin, new Arguments(List.of("--bin", bin)));
+        Optional<String> note = TEST.noteOnQuotedOption(bin, new Arguments(List.of("--bin", bin)));
         assertEquals(option != null, note.isPresent());
         note.ifPresent(text -> assertTrue(text.startsWith(option + " ") && text.endsWith(": " + meant), text));
     }
@@ -316,7 +315,7 @@ class ProgramTest {
     void anOptionOfTheTestAndOfTheProgramIsNoMistake() {
         String bin = "my-node -w broadcast";
         Arguments typed = new Arguments(List.of("-w", "broadcast", "--bin", bin));
-        assertEquals(Optional.empty(), new ArgumentNotes(TEST).onQuotedOption(bin, typed));
+        assertEquals(Optional.empty(), TEST.noteOnQuotedOption(bin, typed));
     }
 
     /** JBang, which runs the script elsewhere, refuses these too. Here it is not even asked. */

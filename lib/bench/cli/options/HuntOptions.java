@@ -7,6 +7,7 @@ import static bench.cli.options.TestArguments.OURS;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.LenientText;
+import bench.base.term.TerminalStream;
 import bench.scenario.ScenarioFile;
 import bench.search.seeds.Seeds;
 import bench.verify.TestSpec;
@@ -149,6 +150,11 @@ public final class HuntOptions {
     /** The stdout of a shard is JSON, so nothing else may be printed there. */
     public boolean isShard() {
         return shard != null && seeds != null;
+    }
+
+    /** Returns stdout, or stderr for a shard. */
+    public TerminalStream streamForNotes(Context context) {
+        return isShard() ? context.err() : context.out();
     }
 
     /** The option that makes a run something other than its test, if there is one. */

@@ -48,9 +48,11 @@ public final class IgnoredOptions {
                 .toList();
     }
 
-    /** Returns a line that tells the user which options are ignored, or "" if none was given. */
-    public String note() {
+    /** Returns a note on which options are ignored, if any was given. */
+    public Optional<String> note() {
         List<String> names = givenNames();
-        return names.isEmpty() ? "" : "Note: the bench ignores Jepsen's " + String.join(", ", names) + "\n";
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the bench ignores Jepsen's " + String.join(", ", names));
     }
 }

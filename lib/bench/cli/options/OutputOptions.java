@@ -45,9 +45,18 @@ public final class OutputOptions {
     @Option(names = "--json", paramLabel = "FILE", description = OURS + "Also " + JsonFile.DESCRIPTION)
     private Path json;
 
-    // The files that have passed their check. No other file is written.
-    private Optional<JUnitFile> junitFile = Optional.empty();
-    private Optional<JsonFile> jsonFile = Optional.empty();
+    /** Those who receive the result of a test, besides the console. Its files have been checked. */
+    public record Receivers(boolean opensBrowser, Optional<JUnitFile> junit, Optional<JsonFile> json) {
+
+        /** Hands over a result. The files are also written for a test that did not begin. */
+        public void publish(Context context, TestResult result) {
+            if (opensBrowser) {
+                result.report().ifPresent(report -> Browser.open(context, report.toUri().toString()));
+            }
+            junit.ifPresent(file -> file.write(List.of(result), context));
+            json.ifPresent(file -> file.write(result, context));
+        }
+    }
 
     /**
      * Refuses {@code --junit} and {@code --json} beside an option such as {@code --seeds}, because each file holds the
@@ -60,16 +69,15 @@ public final class OutputOptions {
         require(json == null, "--json cannot be combined with " + manyRunsOption);
     }
 
-    /** Checks before the test begins that the files of {@code --junit} and {@code --json} may be written. */
-    public void checkResultFiles() {
+    /** Returns who receives the result, or refuses a file that may not be written. Call this before the test. */
+    public Receivers checkedReceivers() {
         Optional<JUnitFile> checkedJunit = Optional.ofNullable(junit).map(JUnitFile::checked);
         Optional<JsonFile> checkedJson = Optional.ofNullable(json).map(JsonFile::checked);
         if (checkedJunit.isPresent() && checkedJson.isPresent()) {
             boolean collide = checkedJunit.get().file().collidesWith(checkedJson.get().file());
             require(!collide, "--json", json, "It is also the file of --junit");
         }
-        junitFile = checkedJunit;
-        jsonFile = checkedJson;
+        return new Receivers(open, checkedJunit, checkedJson);
     }
 
     /** Returns the flags that these options set for the engine. */
@@ -91,19 +99,5 @@ public final class OutputOptions {
             flags.add(RunFlag.JSON_RESULT);
         }
         return flags;
-    }
-
-    /** Hands the result of a test that has run to the browser and to the files that these options ask for. */
-    public void publish(Context context, TestResult result) {
-        if (open) {
-            result.report().ifPresent(report -> Browser.open(context, report.toUri().toString()));
-        }
-        writeResultFiles(context, result);
-    }
-
-    /** Writes the files of {@code --junit} and {@code --json}. They are also written for a test that did not begin. */
-    public void writeResultFiles(Context context, TestResult result) {
-        junitFile.ifPresent(file -> file.write(List.of(result), context));
-        jsonFile.ifPresent(file -> file.write(result, context));
     }
 }

@@ -17,6 +17,9 @@ public final class TestArguments {
     /** The help on an option that the real Maelstrom does not know begins with this. */
     public static final String OURS = "+ ";
 
+    /** The options that together name the nodes. Any of them replaces all those of a level or a file. */
+    public static final Set<String> NAMING_NODES = Set.of("--nodes-file", "--node", "--nodes", "--node-count");
+
     private final Map<TestOption<?>, OptionSpec> specs = new LinkedHashMap<>();
     private final OptionSpec nodesFile = OptionSpec.builder("--nodes-file").type(Path.class).paramLabel("FILE")
             .description("A file with the name of one node on each line. --nodes or --node-count adds more.").build();
@@ -39,11 +42,6 @@ public final class TestArguments {
             command.addOption(specs.get(option));
         }
         command.addOption(nodesFile).addOption(node);
-    }
-
-    /** Whether the value of this option goes into the result of {@link #over}. */
-    public boolean declares(OptionSpec option) {
-        return specs.containsValue(option) || option == nodesFile || option == node;
     }
 
     public List<TestOption<?>> given() {
@@ -103,7 +101,7 @@ public final class TestArguments {
         if (!addsNodes()) {
             return command;
         }
-        return command.without("--nodes-file", "--node", "--nodes", "--node-count")
+        return command.without(NAMING_NODES.toArray(String[]::new))
                 .with(List.of("--nodes", String.join(",", typed().get(TestOption.NODES))));
     }
 

@@ -3,18 +3,16 @@ package bench.cli.test;
 import static bench.base.UsageException.require;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.base.shell.Arguments;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;
 import bench.cli.options.Completions;
-import bench.cli.options.Validation;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.LevelHeader;
 import bench.program.ShellWords;
 import bench.run.TestOption;
-import bench.run.TestOptions;
-import bench.verify.TestSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -22,8 +20,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code maelstrom challenge}: tests any program on a level. It turns the level into the options of {@code maelstrom
- * test}, and adds the options that the user has typed. If those change the level's test, the test still runs, but does
- * not count as a pass of the level.
+ * test}, and adds the options that the user has typed.
  */
 @Command(
         name = "challenge",
@@ -50,12 +47,6 @@ public final class ChallengeCommand extends Subcommand {
 
     @Mixin private TestFlags flags;
 
-    /**
-     * The level that the user passes if the test is valid. It is empty if the user's options change the level's test,
-     * and also until {@link #runLevel} has checked those options.
-     */
-    private Optional<String> levelToPass = Optional.empty();
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (levelName == null) {
@@ -68,25 +59,36 @@ public final class ChallengeCommand extends Subcommand {
             new Levels(context()).print(challenge);
             return ExitCode.OK;
         }
-
-        TestOptions official = challenge.test().reset(TestOption.SEED);
-        ChallengeArguments arguments = new ChallengeArguments(typed(), file, flags, new Validation(spec, context()));
-        TestInput input = arguments.mergeWith(challenge, official);
-        TestInvocation invocation = new TestInvocation(this, input);
-        // The name is supplied lazily, because it depends on levelToPass, which runLevel sets later.
-        Supplier<String> testName = () -> levelToPass.orElseGet(invocation::name);
-        return invocation.reportingErrors(testName, () -> runLevel(challenge, official, input, invocation));
+        return new TestDispatcher(this, inputFor(challenge)).run();
     }
 
-    /** Decides whether the test can pass the level, says so, and runs the test. Returns the exit status. */
-    private int runLevel(Challenge challenge, TestOptions official, TestInput input, TestInvocation invocation)
-            throws IOException, InterruptedException {
-        Optional<String> changingOption = optionThatChangesTest(official);
-        announce(challenge, changingOption, input);
-        if (changingOption.isEmpty()) {
-            levelToPass = Optional.of(challenge.level());
+    /** Combines what the user has typed with the level's options, and with what the program's header comments add. */
+    private TestInput inputFor(Challenge challenge) throws IOException {
+        String bin = flags.bin != null ? flags.bin : file;
+        if (bin == null) {
+            String firstOption = typed().all().stream().filter(each -> each.startsWith("-")).findFirst().orElseThrow();
+            String example = "maelstrom challenge " + challenge.level() + " my_script.java " + firstOption;
+            throw new UsageException("The script comes right after the level: " + example);
         }
-        return invocation.test(this::withGrading);
+
+        // Picocli also puts the operands into ARGS. They are LEVEL, and FILE unless --bin names the program.
+        int operandCount = flags.bin == null ? 2 : 1;
+        List<String> nodeArgs = flags.args.subList(operandCount, flags.args.size());
+        int strayCount = Math.max(0, nodeArgs.size() - typed().args().size());
+        List<String> stray = nodeArgs.subList(0, strayCount);
+
+        List<String> withoutOperands = new ArrayList<>(flags.optionsExcept(Set.of("--bin")));
+        withoutOperands.addAll(stray);
+        if (typed().all().contains("--")) { // it replaces the header's arguments, even if nothing follows it
+            withoutOperands.add("--");
+            withoutOperands.addAll(nodeArgs.subList(strayCount, nodeArgs.size()));
+        }
+
+        LevelHeader header = challenge.headerOf(context(), bin);
+        Arguments ofLevel = challenge.optionsWith(header).with(challenge.requireOption());
+        Arguments asTest = new Arguments(withoutOperands).after(ofLevel.all()).startingWith("--bin", bin);
+        LevelAttempt attempt = new LevelAttempt(challenge, challenge.test().reset(TestOption.SEED), header, flags);
+        return new TestInput(attempt, bin, flags, typed(), stray, asTest);
     }
 
     private Challenge findLevel() {
@@ -97,49 +99,5 @@ public final class ChallengeCommand extends Subcommand {
                 !isMisplacedFile,
                 "The level comes first: maelstrom challenge 3c " + ShellWords.join(List.of(levelName)));
         return Catalogue.require(levelName);
-    }
-
-    /** Returns a test that is graded as strictly as a level, even if it cannot pass one. */
-    private TestSpec withGrading(TestSpec test) {
-        return levelToPass.isPresent() ? test.withLevel(levelToPass.get()).allowingEarlyStop() : test.graded();
-    }
-
-    /**
-     * Returns the first option that makes the test differ from the level's test, if there is one. A seed, its label and
-     * additional requirements make no difference.
-     */
-    private Optional<String> optionThatChangesTest(TestOptions official) {
-        TestOptions actual = flags.test.over(official).validated();
-        if (!actual.required().containsAll(official.required())) {
-            return Optional.of("--require");
-        }
-        Optional<String> searchOption = flags.search.changeOfTest();
-        if (searchOption.isPresent()) {
-            return searchOption;
-        }
-        for (TestOption<?> option : flags.test.given()) {
-            if (!Objects.equals(actual.identity().get(option), official.identity().get(option))) {
-                return Optional.of(option.toString());
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** Prints the level with its {@code maelstrom test} command, or else why this test cannot pass the level. */
-    private void announce(Challenge challenge, Optional<String> changingOption, TestInput input) {
-        PrintStream out = flags.search.isShard() ? context().err() : context().out(); // a shard's stdout is JSON
-        List<String> nodeArgs = input.nodeArgs();
-
-        if (changingOption.isEmpty()) {
-            boolean checksRaft = input.hasOption(TestOption.INVARIANTS);
-            boolean losesPower = input.hasOption(TestOption.POWER_LOSS);
-            Arguments options = challenge.optionsWith(new LevelHeader(checksRaft, losesPower, nodeArgs));
-            out.println("Level " + challenge.level() + ": maelstrom test " + ShellWords.join(options.all()));
-            return;
-        }
-
-        String warning = changingOption.get() + " is not part of it, so this run does not count as passed.";
-        String argsNote = nodeArgs.isEmpty() ? "" : " The nodes get: -- " + ShellWords.join(nodeArgs);
-        out.println("Level " + challenge.level() + " with changes: " + warning + argsNote);
     }
 }

@@ -1,7 +1,9 @@
 package bench.cli.test;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.check.Requirement;
+import bench.cli.test.OptionLayers.FileLayer;
 import bench.engine.EngineKind;
 import bench.history.FaultType;
 import bench.run.TestOption;
@@ -9,7 +11,7 @@ import bench.run.TestOptions;
 
 /**
  * Finds the options that can have no effect beside a command's other options. A pass must not seem to cover faults,
- * runs or checks that never took place, so the {@link InputCompleter} refuses such an option, or prints a note on it.
+ * runs or checks that never took place, so {@link #check} refuses such an option, or returns a note on it.
  */
 final class IneffectiveOptions {
 
@@ -53,22 +55,66 @@ final class IneffectiveOptions {
     }
 
     /**
-     * Returns each option that would have no effect in this command, whether the command has it or not, with a sentence
+     * Finds each option that would have no effect in this command, whether the command has it or not, with a sentence
      * that says why, and what to use.
      *
      * @param options the options of the test, with the steps of its scenario if it has one
      */
-    static SequencedMap<String, String> of(TestFlags flags, TestOptions options, boolean isWhy) {
+    static IneffectiveOptions of(TestFlags flags, TestOptions options, boolean isWhy) {
         IneffectiveOptions found = new IneffectiveOptions(flags, options, isWhy);
         found.addFaults();
         found.addChecks();
         found.addSearch();
         found.addSeries();
-        return found.reasons;
+        return found;
+    }
+
+    Set<String> names() {
+        return reasons.keySet();
+    }
+
+    /** Refuses a given option that asks for faults, runs or checks in vain. Returns notes on the other such options. */
+    List<String> check(OptionLayers layers) {
+        List<String> typed = layers.input().flags().parsedNames();
+        List<String> notes = new ArrayList<>();
+        if (!layers.input().isOfStoredRun()) { // the bench itself has written a stored command
+            for (String flag : ineffectiveAmong(typed)) {
+                UsageException.require(!isRefused(flag), reasons.get(flag));
+                notes.add(reasons.get(flag));
+            }
+        }
+        if (layers.file().isPresent()) {
+            notes.addAll(checkFile(layers.file().get(), typed));
+        }
+        return notes;
+    }
+
+    /**
+     * Returns notes on the options of a file that have no effect. A stored scenario must still run, and a typed option
+     * may override a test line. So an option is refused only if it has no effect in its own test line, either.
+     */
+    private List<String> checkFile(FileLayer file, List<String> typed) {
+        TestOptions optionsOfFile = file.flags().test.over(TestOptions.DEFAULTS);
+        Map<String, String> inFileAlone = of(file.flags(), optionsOfFile, /* isWhy= */ false).reasons;
+        List<String> notes = new ArrayList<>();
+        for (String flag : ineffectiveAmong(file.flags().parsedNames())) {
+            if (!typed.contains(flag)) {
+                boolean isMistakeOfTestLine = !options.hasPlan() && inFileAlone.containsKey(flag);
+                if (isMistakeOfTestLine && isRefused(flag)) {
+                    throw new UsageException(file.source() + ": " + inFileAlone.get(flag));
+                }
+                notes.add("in %s, %s".formatted(file.source(), reasons.get(flag)));
+            }
+        }
+        return notes;
+    }
+
+    private List<String> ineffectiveAmong(List<String> names) {
+        return names.stream().filter(reasons::containsKey).toList();
     }
 
     /** Whether a command that has this option to no effect is refused. */
-    static boolean isRefused(String flag) {
+    private static boolean isRefused(String flag) {
         return !OF_REQUESTS.contains(flag);
     }
 

@@ -1,7 +1,6 @@
 package bench.cli.test;
 
 import module java.base;
-import bench.base.shell.Arguments;
 import bench.base.term.TerminalStream;
 import bench.check.Status;
 import bench.cli.PrintedInvestigation;
@@ -14,7 +13,6 @@ import bench.run.TestOptions;
 import bench.search.exhaustive.ExhaustiveResult;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.DeterminismCheck;
-import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
 import bench.search.seeds.Variants;
 import bench.verify.TestListener;
@@ -24,37 +22,19 @@ import bench.verify.plan.TestPlan;
 import bench.verify.steps.Investigation;
 
 /**
- * Runs and prints the three options that replace one test with many simulated runs:
+ * Runs and prints two options that replace one test with many simulated runs:
  *
  * <ul>
- *   <li>{@code --seeds} runs a <i>sweep</i>: the same test on a range of seeds.
  *   <li>{@code --exhaustive} tries every way to lose or delay the messages of a scenario.
  *   <li>{@code --check-determinism} runs one seed in two JVMs, and compares the events.
  * </ul>
- *
- * @param searchOptions the options, which say which of the three the user has asked for
- * @param command       the arguments that repeat one of the runs, once a seed is added
  */
-record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Arguments command) {
+record ManyRuns(RootCommand cli, TestPlan plan) {
 
     /** The columns by which the continuation lines of a warning are indented. */
     private static final int WRAP_INDENT = 2;
 
-    /** Makes the runs that the options ask for, and returns the status with which the command ends. */
-    Status run() throws IOException, InterruptedException {
-        Optional<HuntOptions.Bounds> exhaustiveBounds = searchOptions.exhaustive();
-        if (exhaustiveBounds.isPresent()) {
-            return runExhaustive(exhaustiveBounds.get());
-        }
-        Optional<Seeds> seeds = searchOptions.seeds();
-        return seeds.isPresent() ? seedSweep().runAndInvestigate(seeds.get()) : checkDeterminism();
-    }
-
-    SeedSweep seedSweep() {
-        return new SeedSweep(cli, plan, searchOptions, command);
-    }
-
-    private Status runExhaustive(HuntOptions.Bounds bounds) throws IOException, InterruptedException {
+    Status runExhaustive(HuntOptions.Bounds bounds) throws IOException, InterruptedException {
         boolean canBeChecked = printCoverage(service().series(plan), cli.context.out());
         if (!canBeChecked) {
             return Status.UNKNOWN;
@@ -86,7 +66,7 @@ record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Argum
         return coverage.complaint().isEmpty();
     }
 
-    private Status checkDeterminism() throws IOException, InterruptedException {
+    Status checkDeterminism() throws IOException, InterruptedException {
         TestOptions options = plan.spec().options();
         DeterminismCheck check = DeterminismCheck.run(() -> poolForOneRun(options), options.seed());
 

@@ -18,22 +18,18 @@ public final class TestCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         String bin = flags.requireBin("test", "Missing required option: '--bin=FILE'", context());
-        TestInvocation invocation = new TestInvocation(this, new TestInput(flags, bin, typed()));
-        return invocation.reportingErrors(invocation::name, () -> invocation.test(UnaryOperator.identity()));
+        return new TestDispatcher(this, new TestInput(new TestInput.Test(), bin, flags, typed())).run();
     }
 
     /** Returns those options of a test line that choose runs, such as {@code --other-runs}, and define no run. */
     public static List<String> optionsThatChooseRuns(List<String> words) {
-        TestFlags flags = new TestFlags();
-        flags.parser().parseArgs(words.toArray(String[]::new));
+        TestFlags flags = TestFlags.parse(words, Path::of);
         return flags.parsedNames().stream()
                 .filter(name -> name.equals("--test-count") || flags.search.names().contains(name)).toList();
     }
 
     /** Unlike {@code CommandReader}, this takes all that a test line may have, such as {@code --engine}. */
     public static TestOptions parse(List<String> words) {
-        TestFlags flags = new TestFlags();
-        flags.parser().parseArgs(words.toArray(String[]::new));
-        return flags.test.over(TestOptions.DEFAULTS).validated();
+        return TestFlags.parse(words, Path::of).test.over(TestOptions.DEFAULTS).validated();
     }
 }

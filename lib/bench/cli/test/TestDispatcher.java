@@ -6,93 +6,101 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.term.TerminalStream;
+import bench.check.Status;
+import bench.cli.DebugLauncher;
 import bench.cli.PrintedInvestigation;
+import bench.cli.RootCommand;
+import bench.cli.Subcommand;
 import bench.cli.course.Levels;
-import bench.cli.options.HuntOptions;
+import bench.cli.options.ArgumentChecker;
+import bench.cli.options.OutputOptions.Receivers;
 import bench.cli.print.Page;
 import bench.cli.print.PagePrinter;
 import bench.cli.print.ResultPage;
 import bench.cli.print.progress.TestMonitor;
 import bench.cli.print.progress.UpdatePrinter;
+import bench.cli.test.ResolvedCommand.Mode;
 import bench.cli.watch.FinishedTest;
 import bench.cli.watch.RerunSession;
 import bench.cli.watch.WatchRunner;
 import bench.engine.EngineKind;
 import bench.program.BinParser;
-import bench.program.Program;
-import bench.run.TestOption;
-import bench.scenario.ScenarioFile;
+import bench.search.seeds.Seeds;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 import bench.verify.TestState;
+import bench.verify.UserFacingError;
 import bench.verify.plan.TestPlan;
 
 /**
- * Carries out a {@code test} or {@code challenge} command. From the options, it decides whether that means a watch
- * session, a debugger, many runs or a single test. It then hands the test to the {@link TestService}, and the result to
- * the console and to the files that the user has asked for.
+ * Carries out a {@code test}, {@code challenge} or {@code why} command. It resolves the options, hands the test to the
+ * {@link TestService} as the command's {@link Mode} asks, and hands the result to the console and to the files that the
+ * user has named.
  */
 final class TestDispatcher {
 
-    private final CompletedCommand command;
-    private final TestService service;
+    private final RootCommand cli;
     private final Context context;
+    private final TestService service;
+    private final ArgumentChecker checker;
     private final TestInput input;
 
-    /** Adds to the test what a level requires beyond its options. */
-    private final UnaryOperator<TestSpec> grading;
+    /** Who receives the result: at first those that the user has typed, and then also those that a file names. */
+    private Receivers receivers;
 
-    TestDispatcher(CompletedCommand command, TestService service, UnaryOperator<TestSpec> grading) {
-        this.command = command;
-        this.service = service;
-        this.context = command.cli.context;
-        this.input = command.input;
-        this.grading = grading;
-    }
-
-    /** Runs the command, and returns its exit status. */
-    int run() throws IOException, InterruptedException {
-        if (input.flags.watch) {
-            return watch();
-        }
-        TestSpec spec = grading.apply(command.buildSpec(input.simOnlyOption()));
-
-        if (spec.policy() == Policy.DEBUG) {
-            TestPlan plan = service.prepare(spec);
-            boolean needsOwnDebugger = !plan.request().program().usesHelper() && !plan.engine().isRepeatable();
-            if (needsOwnDebugger) { // the nodes run live, and the user attaches to their processes
-                String advice = input.flags.search.aboutDebuggers(spec.options().settings().nodes().size());
-                return runSingleTest(spec, command.notes + advice);
-            }
-            if (command.needsRestartForDebugger(plan)) {
-                return command.restartForDebugger("test", plan);
-            }
-        }
-
-        if (asksForManyRuns()) {
-            TestPlan plan = service.prepareSeries(spec);
-            command.printNotes();
-            command.printFallbacks(plan);
-            return command.manyRuns(plan).run().status();
-        }
-        return runSingleTest(spec, command.notes);
+    TestDispatcher(Subcommand subcommand, TestInput input) {
+        this.cli = subcommand.cli;
+        this.context = cli.context;
+        this.service = new TestService(cli.engines);
+        this.checker = new ArgumentChecker(subcommand.spec, context);
+        this.input = input;
     }
 
     /**
-     * Whether the options ask for many runs in place of one test. If they contradict each other, this prints the notes
-     * before it throws, because the notes say which file the options have come from.
+     * Runs the command, and returns its exit status. If it throws, this still writes the files of {@code --junit} and
+     * {@code --json}, so that a CI pipeline can show the error.
      */
-    private boolean asksForManyRuns() {
-        HuntOptions search = input.flags.search;
+    int run() throws IOException, InterruptedException {
+        TestFlags typed = input.flags();
+        typed.search.ofMany().ifPresent(typed.output::refuseResultFilesWith);
+        receivers = typed.output.checkedReceivers();
+        String name = input.name();
         try {
-            // exhaustive() and seeds() also validate the options that belong to them.
-            return search.exhaustive().isPresent() || search.seeds().isPresent() || search.ofMany().isPresent();
-        } catch (UsageException e) {
-            command.printNotes();
+            if (input.purpose() instanceof LevelAttempt level) {
+                List<String> nodeArgs = Stream.concat(input.stray().stream(), input.asTest().args().stream()).toList();
+                typed.search.streamForNotes(context).println(level.announcement(nodeArgs));
+                name = level.levelToPass().orElse(name);
+            }
+            OptionLayers layers = OptionLayers.merge(input, checker);
+            receivers = layers.flags().output.checkedReceivers();
+            ResolvedCommand command = ResolvedCommand.resolve(layers, checker);
+
+            return switch (command.mode()) {
+                case Mode.Single() -> runSingleTest(command, command.notes());
+                case Mode.Watch() -> watch(command, layers);
+                case Mode.Debug() -> debug(command);
+                case Mode.Sweep(Seeds seeds) ->
+                        sweep(command, prepareSeries(command)).runAndInvestigate(seeds).status();
+                case Mode.Exhaustive(var bounds) ->
+                        new ManyRuns(cli, prepareSeries(command)).runExhaustive(bounds).status();
+                case Mode.CheckDeterminism() -> new ManyRuns(cli, prepareSeries(command)).checkDeterminism().status();
+                case Mode.Why why -> explain(command, why);
+            };
+        } catch (IOException | RuntimeException e) {
+            receivers.publish(context, resultOfError(name, e));
             throw e;
         }
+    }
+
+    /** Returns the result of a test that was aborted, as by a full disk, or else of one that was refused. */
+    private TestResult resultOfError(String name, Exception cause) {
+        Optional<UserFacingError> error = UserFacingError.of(cause, context);
+        if (error.isPresent() && error.get().status() == Status.BROKEN) {
+            return TestResult.unfinished(name, input.bin(), Status.BROKEN, error.get().message(), Duration.ZERO);
+        }
+        return TestResult.refused(name, input.bin(), cause);
     }
 
     /**
@@ -101,8 +109,9 @@ final class TestDispatcher {
      *
      * @param preface text that is printed once the node is built
      */
-    private int runSingleTest(TestSpec spec, String preface) throws IOException, InterruptedException {
-        ResultPage.Invocation invocation = invocation();
+    private int runSingleTest(ResolvedCommand command, String preface) throws IOException, InterruptedException {
+        TestSpec spec = command.spec();
+        ResultPage.Invocation invocation = invocation(command);
         TestState test;
         try (TestMonitor monitor = TestMonitor.onConsole(context, preface)) {
             test = service.runToEnd(spec, monitor);
@@ -110,7 +119,7 @@ final class TestDispatcher {
 
         ResultPage page = ResultPage.of(context, test, invocation);
         page.summary().print(context.out());
-        publish(spec, test.result()); // before shrinking, because the user may not wait for that to end
+        publish(command, test.result()); // before shrinking, because the user may not wait for that to end
         if (spec.asksForShrink() && !test.result().isValid()) {
             shrinkAndPrint(test, page.explanation().unabridged());
         } else {
@@ -136,55 +145,114 @@ final class TestDispatcher {
     }
 
     /** Runs the test again on every save, until the user quits. Returns the exit status of the last test. */
-    private int watch() throws IOException, InterruptedException {
-        context.out().print(command.notes);
-        Optional<String> simOnly = input.simOnlyOption();
-        if (simOnly.isPresent()) {
-            require(simOnly.get().equals("--scenario"), "--watch cannot be combined with " + simOnly.get());
-        }
-
-        long firstSeed = command.buildSpec(simOnly).options().seed();
-        Program program = BinParser.parse(input.bin, context);
-        try (WatchRunner runner = new WatchRunner(context, command.cli.launcher)) {
-            RerunSession session = new RerunSession(context, program, firstSeed, seed -> runWatched(runner, seed));
-            return session.run().status();
+    private int watch(ResolvedCommand command, OptionLayers layers) throws InterruptedException {
+        context.out().print(command.notes());
+        long firstSeed = command.spec().options().seed();
+        try (WatchRunner runner = new WatchRunner(context, cli.launcher)) {
+            RerunSession.Attempt attempt = seed -> runWatched(runner, layers, seed);
+            return new RerunSession(context, layers.program(), firstSeed, attempt).run().status();
         }
     }
 
-    /**
-     * Runs one test of a watch session. Its specification is built again, because its scenario may have been edited.
-     */
-    private FinishedTest runWatched(WatchRunner runner, long seed) throws IOException, InterruptedException {
-        TestSpec spec = grading.apply(command.buildSpec(input.simOnlyOption()));
+    /** Runs one test of a watch session. Its options are resolved again, because its scenario may have been edited. */
+    private FinishedTest runWatched(WatchRunner runner, OptionLayers layers, long seed)
+            throws IOException, InterruptedException {
+        ResolvedCommand command = ResolvedCommand.resolve(layers.withScenarioReadAgain(), checker);
         FinishedTest test;
         try (UpdatePrinter updates = new UpdatePrinter(context)) {
-            test = runner.run(spec.withSeed(seed), invocation(), updates);
+            test = runner.run(command.spec().withSeed(seed), invocation(command), updates);
         }
         test.page().details(PagePrinter.Medium.CONSOLE).print(context.out());
-        publish(spec, test.result());
+        publish(command, test.result());
         return test;
     }
 
+    /** Runs one test for a debugger, and returns the exit status. */
+    private int debug(ResolvedCommand command) throws IOException, InterruptedException {
+        TestPlan plan = service.prepare(command.spec());
+        boolean needsOwnDebugger = !plan.request().program().usesHelper() && !plan.engine().isRepeatable();
+        if (needsOwnDebugger) { // the nodes run live, and the user attaches to their processes
+            String advice = command.flags().search.aboutDebuggers(command.spec().options().settings().nodes().size());
+            return runSingleTest(command, command.notes() + advice);
+        }
+        return context.isDebugged()
+                ? runSingleTest(command, command.notes())
+                : restartForDebugger("test", command, plan);
+    }
+
+    /** Starts the command again, in a JVM that waits for a debugger. Returns that JVM's exit status. */
+    private int restartForDebugger(String subcommand, ResolvedCommand command, TestPlan plan)
+            throws IOException, InterruptedException {
+        require(plan.engine().isRepeatable(), "--engine", plan.engine().name(), "--debug needs --engine sim");
+        UsageException.throwIfPresent(plan.request().host().inProcessRefusal());
+        return new DebugLauncher(context)
+                .run(command.arguments().startingWith(subcommand), plan.request().program().file());
+    }
+
+    /** Explains the run that the options name, or the first of several that fails, and returns the exit status. */
+    private int explain(ResolvedCommand command, Mode.Why why) throws IOException, InterruptedException {
+        TestPlan series = service.prepareSeries(command.spec());
+        TestPlan plan = why.seeds().isPresent() ? series : service.planOfRun(series, command.spec().options());
+        if (plan.spec().policy() == Policy.DEBUG && !context.isDebugged()) {
+            String advice = "other programs are debugged in real time, with maelstrom test --debug";
+            require(plan.request().hosts().isDebuggable(), "why --debug needs in-process nodes: " + advice);
+            return restartForDebugger("why", command, plan);
+        }
+        printNotes(command, plan);
+
+        TestResult result;
+        if (why.seeds().isPresent()) {
+            SeedSweep runs = sweep(command, plan);
+            SeedSweep.SweepResult sweep = runs.runSeeds();
+            if (sweep.firstFailurePlan().isEmpty()) {
+                return Status.VALID.status();
+            }
+            result = new PrintedInvestigation(service, sweep.firstFailurePlan().get()).explainWhy(Optional.empty());
+            runs.reprintRepeatCommand(sweep);
+        } else {
+            result = new PrintedInvestigation(service, plan).explainWhy(why.stored());
+        }
+        receivers.publish(context, result);
+        return result.ending().status();
+    }
+
+    private SeedSweep sweep(ResolvedCommand command, TestPlan plan) {
+        return new SeedSweep(cli, plan, command.flags().search, command.commandOfSweep());
+    }
+
+    /** Builds the node for many simulated runs, and prints the notes that hold for all of them. */
+    private TestPlan prepareSeries(ResolvedCommand command) throws IOException {
+        TestPlan plan = service.prepareSeries(command.spec());
+        printNotes(command, plan);
+        return plan;
+    }
+
     /**
-     * Returns what the page of a test needs to know of this command. Call this before the run: the scenario may be in
-     * {@code store/latest}, which points to another folder afterwards.
+     * Prints the notes on the options, and the fallbacks: the notes that the nodes run in a weaker or slower way than
+     * the bench prefers. A single test prints them with its run. {@code why} and options such as {@code --seeds} do not
+     * print each run, and so need this method.
      */
-    private ResultPage.Invocation invocation() throws IOException {
-        Optional<String> expectedVerdict =
-                input.readUncheckedScenario().map(ScenarioFile::expected).filter(verdict -> !verdict.isEmpty());
-        return new ResultPage.Invocation(LocalDateTime.now(), command.whyCommand().all(), expectedVerdict);
+    private void printNotes(ResolvedCommand command, TestPlan plan) {
+        TerminalStream out = command.flags().search.streamForNotes(context);
+        out.print(command.notes());
+        Page.builder().notices(plan.engine().fallbacks(plan.request())).print(out);
+    }
+
+    /** Returns what the page of a test that begins now needs to know of this command. */
+    private static ResultPage.Invocation invocation(ResolvedCommand command) {
+        return new ResultPage.Invocation(LocalDateTime.now(), command.whyCommand().all(), command.expectedVerdict());
     }
 
     /** Records a level's result in the user's progress, and hands the result to the browser and the result files. */
-    private void publish(TestSpec spec, TestResult result) throws IOException {
-        if (spec.level().isPresent()) {
-            Path program = BinParser.parse(spec.bin(), context).file();
-            Levels.conclude(context, spec.level().get(), program, result);
+    private void publish(ResolvedCommand command, TestResult result) throws IOException {
+        Optional<String> level = command.spec().level();
+        if (level.isPresent()) {
+            Levels.conclude(context, level.get(), BinParser.parse(input.bin(), context).file(), result);
         }
-        if (input.hasOption(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
+        if (command.flags().has("--seed") && result.ranOn(EngineKind.LIVE)) {
             String note = "--seed cannot replay a run on live, which uses real time; use --engine sim";
             Page.builder().note(note).print(context.out());
         }
-        input.flags.output.publish(context, result);
+        receivers.publish(context, result);
     }
 }

@@ -5,14 +5,18 @@ import static bench.cli.options.TestArguments.OURS;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
+import bench.base.shell.Arguments;
+import bench.cli.options.ArgumentChecker;
 import bench.cli.options.Completions;
 import bench.cli.options.HuntOptions;
 import bench.cli.options.IgnoredOptions;
 import bench.cli.options.OutputOptions;
 import bench.cli.options.ParseErrors;
 import bench.cli.options.TestArguments;
+import bench.run.TestOptions;
 import bench.scenario.SeedText;
 import picocli.CommandLine;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -26,8 +30,7 @@ import picocli.CommandLine.Spec;
  * the fields. An option without a default value is null if it was not given.
  *
  * <p>Options can also come from a file: from the command at the top of a scenario, or from a {@code // test:} line in a
- * program. {@link #parse} reads them into a second instance. {@link #fillMissingFrom} then copies those that the user
- * has not typed.
+ * program. {@link #parse} reads them into a second instance. {@link #over} merges the two into a third.
  */
 final class TestFlags {
 
@@ -75,11 +78,15 @@ final class TestFlags {
 
     @Spec private CommandSpec spec;
 
-    /**
-     * Returns a parser that sets these fields. The last of repeated options wins, and {@code @file} is not expanded.
-     */
-    CommandLine parser() {
-        return new CommandLine(this).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
+    /** Parses arguments. The last of repeated options wins, and {@code @file} is not expanded. */
+    static TestFlags parse(List<String> arguments, ITypeConverter<Path> toPath) {
+        TestFlags flags = new TestFlags();
+        new CommandLine(flags)
+                .setOverwrittenOptionsAllowed(true)
+                .setExpandAtFiles(false)
+                .registerConverter(Path.class, toPath)
+                .parseArgs(arguments.toArray(String[]::new));
+        return flags;
     }
 
     /**
@@ -87,20 +94,19 @@ final class TestFlags {
      *
      * @param source where the arguments come from, for error messages
      */
-    static TestFlags parse(String source, List<String> arguments, Context context) {
-        TestFlags flags = new TestFlags();
+    static TestFlags parseFile(String source, List<String> arguments, Context context) {
         try {
-            CommandLine parser = flags.parser().registerConverter(Path.class, context::resolve);
-            parser.parseArgs(SeedText.expand(arguments).toArray(String[]::new));
+            TestFlags flags = parse(SeedText.expand(arguments), context::resolve);
+            flags.test.over(TestOptions.DEFAULTS); // parses the values now, so that an error names the source
+            return flags;
         } catch (ParameterException e) {
             throw new UsageException(source + ": " + ParseErrors.explain(e, "test"));
         } catch (UsageException e) {
             throw new UsageException(source + ": " + e.getMessage());
         }
-        return flags;
     }
 
-    /** Whether an option without a default has a value, which {@link #fillMissingFrom} may have copied. */
+    /** Whether an option without a default has a value. */
     boolean has(String flag) {
         Object value = spec.findOption(flag).getValue();
         return value != null && !value.equals(false) && !value.equals("");
@@ -115,18 +121,48 @@ final class TestFlags {
                 .toList();
     }
 
-    /**
-     * Copies the options that a file has and that the user has not typed. The options in {@link #test} are left out,
-     * because {@link TestArguments#over} merges their values.
-     */
-    void fillMissingFrom(TestFlags fromFile) {
-        for (OptionSpec fileOption : fromFile.spec.commandLine().getParseResult().matchedOptions()) {
-            OptionSpec option = spec.findOption(fileOption.longestName());
-            boolean isTyped = !option.originalStringValues().isEmpty();
-            if (!isTyped && !test.declares(option)) {
-                option.setValue(fileOption.getValue());
+    boolean takesValue(String flag) {
+        return ArgumentChecker.takesValue(spec, flag);
+    }
+
+    /** Returns the nodes' arguments that stand before {@code --}. For {@code a --rate 5 -- b}, that is {@code a}. */
+    List<String> strayArguments(Arguments parsed) {
+        return args.subList(0, args.size() - parsed.args().size());
+    }
+
+    /** Returns these options, together with those of a file that they do not override. The result has no ARGS. */
+    TestFlags over(TestFlags ofFile, Context context) {
+        Set<String> overridden = new HashSet<>();
+        matchedOptions().forEach(option -> overridden.add(option.longestName()));
+        if (!Collections.disjoint(overridden, TestArguments.NAMING_NODES)) {
+            overridden.addAll(TestArguments.NAMING_NODES);
+        }
+        List<String> arguments = new ArrayList<>(ofFile.optionsExcept(overridden));
+        arguments.addAll(optionsExcept(Set.of()));
+        return parse(arguments, context::resolve);
+    }
+
+    /** Writes the parsed options as arguments again, in their order, except those with these long names. */
+    List<String> optionsExcept(Set<String> omitted) {
+        List<String> arguments = new ArrayList<>();
+        for (OptionSpec option : matchedOptions()) {
+            if (omitted.contains(option.longestName())) {
+                continue;
+            }
+            String name = option.shortestName();
+            for (String value : option.originalStringValues()) {
+                if (takesValue(name)) {
+                    arguments.addAll(List.of(name, value));
+                } else {
+                    arguments.add(value.equals("true") ? name : name + "=" + value);
+                }
             }
         }
+        return arguments;
+    }
+
+    private Set<OptionSpec> matchedOptions() {
+        return spec.commandLine().getParseResult().matchedOptionsSet();
     }
 
     /**

@@ -1,7 +1,5 @@
 package bench.cli.test;
 
-import static bench.base.UsageException.require;
-
 import module java.base;
 import bench.base.UsageException;
 import bench.base.io.LenientText;
@@ -9,23 +7,13 @@ import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.cli.PrintedInvestigation;
 import bench.cli.Subcommand;
-import bench.cli.options.HuntOptions;
 import bench.cli.print.Page;
-import bench.cli.test.InputCompleter.Purpose;
-import bench.course.LevelHeader;
 import bench.program.ShellWords;
 import bench.report.StoredRun;
 import bench.report.cost.Profile;
 import bench.report.cost.ProfileFile;
-import bench.run.SimVersion;
-import bench.run.TestOption;
-import bench.run.TestOptions;
 import bench.run.result.LimitStop;
 import bench.run.storage.Store.StoredCommand;
-import bench.verify.TestResult;
-import bench.verify.TestService;
-import bench.verify.TestSpec;
-import bench.verify.plan.TestPlan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -35,10 +23,6 @@ import picocli.CommandLine.Mixin;
             "It shrinks the run, tries many random continuations from each moment, and names the step after which they "
                     + "fail. Without options, it takes the last failing run in store/."})
 public final class WhyCommand extends Subcommand {
-
-    /** A typed seed without a label is one of this simulator, but a stored one is not. */
-    private static final TestOptions DEFAULTS_OF_STORED_RUNS =
-            TestOptions.DEFAULTS.with(TestOption.SIM_VERSION, SimVersion.OF_UNLABELLED_FILES);
 
     @Mixin
     private TestFlags flags;
@@ -65,7 +49,7 @@ public final class WhyCommand extends Subcommand {
 
         List<String> command = StoredCommand.read(failed.folder()).orElseThrow().command();
         Arguments arguments = new Arguments(command.subList(1, command.size())); // without the subcommand
-        TestFlags storedFlags = TestFlags.parse("the last failing run", arguments.all(), context());
+        TestFlags storedFlags = TestFlags.parseFile("the last failing run", arguments.all(), context());
         return explain(storedFlags, arguments, Optional.of(failed));
     }
 
@@ -73,54 +57,7 @@ public final class WhyCommand extends Subcommand {
             throws IOException, InterruptedException {
         String bin = testFlags.requireBin("why", "maelstrom why alone explains the last failing run. For another one, "
                 + "give it the options of maelstrom test, with --bin", context());
-        TestOptions defaults = stored.isPresent() ? DEFAULTS_OF_STORED_RUNS : TestOptions.DEFAULTS;
-        TestInput input = new TestInput(testFlags, bin, arguments, defaults, LevelHeader.NONE, testFlags.args);
-        TestInvocation invocation = new TestInvocation(this, input);
-        Purpose purpose = stored.isPresent() ? Purpose.WHY_OF_STORED_RUN : Purpose.WHY;
-        return invocation.reportingErrors(invocation::name,
-                () -> investigate(invocation.completeWithDefaults(purpose), stored));
-    }
-
-    /**
-     * Explains the run that the options name, or the first of several that fails, and returns the exit status.
-     *
-     * @param stored the run that the options come from; empty if the user has typed them
-     */
-    private int investigate(CompletedCommand command, Optional<StoredRun> stored)
-            throws IOException, InterruptedException {
-        HuntOptions search = command.input.flags.search;
-        Optional<String> simOnly = Optional.of("why");
-        require(!command.input.flags.watch, "--watch cannot be combined with why");
-        TestService service = new TestService(cli.engines);
-        TestSpec test = command.buildSpec(simOnly).askingForShrink();
-        TestPlan series = service.prepareSeries(test);
-        boolean hasSeeds = search.seeds().isPresent();
-        TestPlan plan = hasSeeds ? series : service.planOfRun(series, test.options());
-        if (command.needsRestartForDebugger(plan)) {
-            require(plan.request().hosts().isDebuggable(), "why --debug needs in-process nodes: "
-                    + "other programs are debugged in real time, with maelstrom test --debug");
-            return command.restartForDebugger("why", plan);
-        }
-
-        command.printNotes();
-        require(search.exhaustive().isEmpty(),
-                "why explains one run: use test --exhaustive to find a failing run and save its scenario");
-        command.printFallbacks(plan);
-
-        TestResult result;
-        if (hasSeeds) {
-            SeedSweep runs = command.manyRuns(plan).seedSweep();
-            SeedSweep.SweepResult sweep = runs.runSeeds();
-            if (sweep.firstFailurePlan().isEmpty()) {
-                return Status.VALID.status();
-            }
-            result = new PrintedInvestigation(service, sweep.firstFailurePlan().get()).explainWhy(Optional.empty());
-            runs.reprintRepeatCommand(sweep);
-        } else {
-            result = new PrintedInvestigation(service, plan).explainWhy(stored);
-        }
-        command.input.flags.output.publish(context(), result);
-        return result.ending().status();
+        return new TestDispatcher(this, new TestInput(new TestInput.Why(stored), bin, testFlags, arguments)).run();
     }
 
     /** Returns the run that failed last in a store, and prints which run that is. */
