@@ -6,7 +6,7 @@ import static bench.base.UsageException.requireRange;
 import module java.base;
 import bench.cli.Subcommand;
 import bench.cli.options.Completions;
-import bench.cli.options.HuntOptions;
+import bench.cli.options.SearchOptions;
 import bench.cli.print.file.JUnitFile;
 import bench.course.discover.ClassroomLayout;
 import bench.course.grade.Classroom;
@@ -75,7 +75,7 @@ public final class ScorecardCommand extends Subcommand {
         if (!json) { // the metrics in JSON must describe a whole run
             test = test.allowingEarlyStop();
         }
-        return new HuntOptions().configure(test, Optional.empty(), context());
+        return new SearchOptions().configure(test, context());
     }
 
     private List<TestResult> ofRepository(Grader grader) throws IOException, InterruptedException {

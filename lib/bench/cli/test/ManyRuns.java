@@ -5,7 +5,7 @@ import bench.base.term.TerminalStream;
 import bench.check.Status;
 import bench.cli.PrintedInvestigation;
 import bench.cli.RootCommand;
-import bench.cli.options.HuntOptions;
+import bench.cli.options.SearchOptions;
 import bench.cli.print.Page;
 import bench.cli.print.series.DeterminismPrinter;
 import bench.cli.print.series.ExhaustivePrinter;
@@ -34,7 +34,7 @@ record ManyRuns(RootCommand cli, TestPlan plan) {
     /** The columns by which the continuation lines of a warning are indented. */
     private static final int WRAP_INDENT = 2;
 
-    Status runExhaustive(HuntOptions.Bounds bounds) throws IOException, InterruptedException {
+    Status runExhaustive(SearchOptions.Bounds bounds) throws IOException, InterruptedException {
         boolean canBeChecked = printCoverage(service().series(plan), cli.context.out());
         if (!canBeChecked) {
             return Status.UNKNOWN;

@@ -7,7 +7,7 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.shell.Arguments;
 import bench.cli.options.ArgumentChecker;
-import bench.cli.options.HuntOptions;
+import bench.cli.options.SearchOptions;
 import bench.cli.test.OptionLayers.FileLayer;
 import bench.engine.EngineKind;
 import bench.engine.RunFlag;
@@ -54,7 +54,7 @@ record ResolvedCommand(
 
         record Sweep(Seeds seeds) implements Mode {}
 
-        record Exhaustive(HuntOptions.Bounds bounds) implements Mode {}
+        record Exhaustive(SearchOptions.Bounds bounds) implements Mode {}
 
         record CheckDeterminism() implements Mode {}
 
@@ -89,10 +89,11 @@ record ResolvedCommand(
 
         Mode mode;
         try {
-            mode =
-                    input.purpose() instanceof TestInput.Why why
-                            ? modeOfWhy(flags, why)
-                            : modeOfTest(flags, spec, simOnly);
+            if (input.purpose() instanceof TestInput.Why why) {
+                mode = modeOfWhy(flags, why);
+            } else {
+                mode = modeOfTest(flags, spec, simOnly);
+            }
         } catch (UsageException e) {
             flags.search.streamForNotes(context).print(notes); // they say which file the options have come from
             throw e;
@@ -172,7 +173,10 @@ record ResolvedCommand(
 
         // Somebody who names a run, as with --seed, wants only that run, and no search.
         boolean hasSeed = layers.options().has(TestOption.SEED);
-        spec = flags.search.configure(spec, hasSeed ? Optional.of("--seed") : simOnly, context);
+        if (hasSeed || simOnly.isPresent()) {
+            spec = spec.with(Policy.ONCE);
+        }
+        spec = flags.search.configure(spec, context);
         if (hasSeed && spec.policy() == Policy.ONCE) {
             spec = spec.with(Policy.SEEDED);
         }
@@ -219,7 +223,7 @@ record ResolvedCommand(
         if (spec.policy() == Policy.DEBUG) {
             return new Mode.Debug();
         }
-        Optional<HuntOptions.Bounds> bounds = flags.search.exhaustive();
+        Optional<SearchOptions.Bounds> bounds = flags.search.exhaustive();
         if (bounds.isPresent()) {
             return new Mode.Exhaustive(bounds.get());
         }

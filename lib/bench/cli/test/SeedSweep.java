@@ -7,7 +7,7 @@ import bench.base.term.TerminalStream;
 import bench.check.Status;
 import bench.cli.PrintedInvestigation;
 import bench.cli.RootCommand;
-import bench.cli.options.HuntOptions;
+import bench.cli.options.SearchOptions;
 import bench.cli.print.Page;
 import bench.cli.print.series.SeriesPrinter;
 import bench.run.TestOptions;
@@ -23,7 +23,7 @@ import bench.verify.plan.TestPlan;
  *
  * @param command the arguments that repeat one of the runs, once a seed is added
  */
-record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Arguments command) {
+record SeedSweep(RootCommand cli, TestPlan plan, SearchOptions searchOptions, Arguments command) {
 
     /**
      * The result of a sweep.
@@ -51,7 +51,7 @@ record SeedSweep(RootCommand cli, TestPlan plan, HuntOptions searchOptions, Argu
     private void printRaftCoverage(Seeds seeds) throws IOException, InterruptedException {
         TestOptions options = plan.spec().options();
         TestPlan sample = isScenario() ? plan : plan.withOptions(options.withSeed(seeds.first()));
-        TerminalStream notesOut = searchOptions.isShard() ? cli.context.err() : cli.context.out();
+        TerminalStream notesOut = searchOptions.streamForNotes(cli.context);
         Page.builder().notices(service().series(sample).measureRaftCoverage().notes()).print(notesOut);
     }
 

@@ -8,10 +8,10 @@ import bench.base.UsageException;
 import bench.base.shell.Arguments;
 import bench.cli.options.ArgumentChecker;
 import bench.cli.options.Completions;
-import bench.cli.options.HuntOptions;
 import bench.cli.options.IgnoredOptions;
 import bench.cli.options.OutputOptions;
 import bench.cli.options.ParseErrors;
+import bench.cli.options.SearchOptions;
 import bench.cli.options.TestArguments;
 import bench.run.TestOptions;
 import bench.scenario.SeedText;
@@ -69,7 +69,7 @@ final class TestFlags {
                             + "processes in real time, and upstream Maelstrom.")
     String engine;
 
-    @Mixin HuntOptions search;
+    @Mixin SearchOptions search;
 
     @Mixin IgnoredOptions ignored;
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The options that look for a failure among many runs, or investigate one. All of them need the simulator. */
-public final class HuntOptions {
+public final class SearchOptions {
 
     /** Also reaches the tests that a scorecard or a pipeline starts. */
     private static final String OTHER_RUNS = "MAELSTROM_OTHER_RUNS";
@@ -118,16 +118,13 @@ public final class HuntOptions {
         return OptionalInt.of(Integer.parseInt(otherRuns.strip()));
     }
 
-    /**
-     * Adds what these options say about a single test.
-     *
-     * @param singleRun the option that asks for one run without a search, if there is one
-     */
-    public TestSpec configure(TestSpec test, Optional<String> singleRun, Context context) {
+    /** Adds what these options say about a test. A test whose policy is {@code ONCE} gets no search. */
+    public TestSpec configure(TestSpec test, Context context) {
+        boolean isSingleRun = once || test.policy() == Policy.ONCE;
         TestSpec all = grade ? test.graded().with(Policy.STATELESS) : test;
         all = shrink ? all.askingForShrink() : all;
         all = shrinkSeconds != null ? all.withShrinkTime(Duration.ofSeconds(shrinkSeconds)) : all;
-        if (once || singleRun.isPresent()) {
+        if (isSingleRun) {
             return all.with(debug ? Policy.DEBUG : Policy.ONCE);
         }
         OptionalInt runs = otherRuns(context);
