@@ -36,7 +36,9 @@ class KotlinChannelTest {
                     }
                     """);
 
-    /** Reads and then writes a key for each echo. The write's reply changes a field, whose line competes for the step. */
+    /**
+     * Reads and then writes a key for each echo. The write's reply changes a field, whose line competes for the step.
+     */
     private static final String NODE =
             """
             import kotlin.Unit;
