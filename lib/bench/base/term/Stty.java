@@ -3,8 +3,8 @@ package bench.base.term;
 import module java.base;
 
 /**
- * The terminal on Linux and macOS. It gets the window's size from the program {@code stty}, which is quicker than
- * loading JLine for a command that reads no keys.
+ * The terminal on Linux and macOS. It gets the window's size from the program {@code stty}, because opening
+ * JLine's terminal takes 0.4 s more processor time without a start-up archive, and most commands read no keys.
  */
 final class Stty implements Tty {
 
