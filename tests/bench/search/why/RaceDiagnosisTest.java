@@ -78,8 +78,9 @@ class RaceDiagnosisTest {
         assertTrue(
                 stressed.out().lines().anyMatch(line -> line.startsWith(TIMING) && line.contains("goroutines")),
                 stressed::out);
-        String note = stressed.out().substring(stressed.out().indexOf(TIMING), stressed.out().indexOf("Replay  "));
-        assertFalse(note.contains(" lock") || note.contains(" mutex"), note);
+        String fromNote = stressed.out().substring(stressed.out().indexOf(TIMING));
+        String withoutCode = fromNote.replaceAll("(?m)^.* \\| .*$", "");
+        assertFalse(withoutCode.contains(" lock") || withoutCode.contains(" mutex"), fromNote);
         assertTrue(stressed.out().matches("(?s).*operations \\d+ to \\d\\d?, .*"), stressed::out);
     }
 
