@@ -221,15 +221,12 @@ public final class ValuePropagation {
         List<Map.Entry<Object, BodyField>> scalars = new ArrayList<>();
         BodyScanner.forEachScalar(
                 body, fields.member(Header.of(body).type()), (scalar, field) -> scalars.add(Map.entry(scalar, field)));
-        boolean hasCollectionForValues =
-                scalars.stream().map(Map.Entry::getValue).anyMatch(field -> field.isInList() && !field.isRefuted())
-                        || Json.tree(body).valueStream().anyMatch(member -> member.isContainer() && member.isEmpty());
 
         Presence presence = Presence.NONE;
         for (Map.Entry<Object, BodyField> scalar : scalars) {
             BodyField field = scalar.getValue();
             if (scalar.getKey().equals(value)) {
-                if (!field.isRefuted() && (field.isInList() || !hasCollectionForValues)) {
+                if (!field.isRefuted() && (field.isInList() || !hasCollectionForValues(body, scalars))) {
                     return Presence.CERTAIN;
                 }
                 if (!field.isRefuted() || field.isInList()) { // a refuted list may mix values with other data
@@ -240,6 +237,12 @@ public final class ValuePropagation {
             }
         }
         return presence;
+    }
+
+    /** Whether a body has a list that is not refuted, or an empty collection, which only a second parse shows. */
+    private static boolean hasCollectionForValues(String body, List<Map.Entry<Object, BodyField>> scalars) {
+        return scalars.stream().map(Map.Entry::getValue).anyMatch(field -> field.isInList() && !field.isRefuted())
+                || Json.tree(body).valueStream().anyMatch(member -> member.isContainer() && member.isEmpty());
     }
 
     /** Whether messages of this type are known to carry values as they are. Others may carry them encoded. */
