@@ -71,17 +71,17 @@ public final class FaultSummary {
                     case Partition cut -> ": " + cut.describe(nodes);
                     case Skew skew -> " of " + skew.describe();
                     case ClockStep step -> " " + words(step);
-                    case KillPoint point when point.place().equals(KillPoint.INSIDE_MOVE) ->
-                            " " + point.write() + ", which has deleted the old file (it lacks ATOMIC_MOVE)";
-                    case KillPoint point ->
-                            " "
-                                    + point.write()
-                                    + (point.place().startsWith(KillPoint.INSIDE)
-                                            ? ", which has emptied its file"
-                                            : ", inside a handler");
+                    case KillPoint point -> " " + point.write() + ", " + describePlace(point);
                     case FaultTarget.Nodes hit ->
                             hit.nodes().stream().map(node -> " " + node).collect(Collectors.joining());
                 };
+    }
+
+    private static String describePlace(KillPoint point) {
+        if (point.place().equals(KillPoint.INSIDE_MOVE)) {
+            return "which has deleted the old file (it lacks ATOMIC_MOVE)";
+        }
+        return point.place().startsWith(KillPoint.INSIDE) ? "which has emptied its file" : "inside a handler";
     }
 
     /** All faults, one line each, without partitions that separated nothing. */
@@ -97,7 +97,13 @@ public final class FaultSummary {
     /** Partitions are listed first, then outages, and steps of a clock last. */
     private static int group(Fault fault) {
         FaultTarget target = fault.event().target();
-        return target instanceof Partition ? 0 : isOutage(fault) ? 1 : target instanceof ClockStep ? 3 : 2;
+        if (target instanceof Partition) {
+            return 0;
+        }
+        if (isOutage(fault)) {
+            return 1;
+        }
+        return target instanceof ClockStep ? 3 : 2;
     }
 
     private static boolean isOutage(Fault fault) {
@@ -114,7 +120,8 @@ public final class FaultSummary {
 
     private static String subjectOf(Fault fault, List<String> nodes) {
         FaultType type = fault.event().type();
-        String name = !isOutage(fault) ? fault.event().name() : type.has(Property.LOSES_MEMORY) ? "killed" : "paused";
+        String nameOfOutage = type.has(Property.LOSES_MEMORY) ? "killed" : "paused";
+        String name = isOutage(fault) ? nameOfOutage : fault.event().name();
         String target =
                 switch (fault.event().target()) {
                     case Partition cut -> cut.describe(nodes);
