@@ -59,7 +59,7 @@ final class FakeNode implements Node {
     static Scripts.Run run(TestOptions parsed, Journal journal, Supplier<Behaviour> behaviours) {
         EventLoop loop = new EventLoop(new Clock.Virtual());
         Node.Launcher launcher = (id, output) -> new FakeNode(id, output, behaviours.get());
-        Testbed bed = new Testbed(parsed, loop, launcher, new WallClocks(), true, journal);
+        Testbed bed = new Testbed(parsed, loop, launcher, new WallClocks(), journal);
         RunResult outcome = new TestRun(bed, TestRun.Observer.NOBODY).run();
         return new Scripts.Run(outcome, outcome.checkers().get());
     }

@@ -5,6 +5,9 @@ import module java.base;
 /**
  * Runs all events of a test, one at a time, in the order of time. {@code live} and {@code sim} differ only in how the
  * time between two events passes, which is the {@link Clock}'s job.
+ *
+ * <p>The phases of a test wait like plain code, with {@link #sleep}, {@link #await} and {@link #runUntil}. These
+ * methods run the events in the meantime, on the caller's thread. So an event must not call them.
  */
 public final class EventLoop {
 
@@ -21,6 +24,10 @@ public final class EventLoop {
     private volatile long handled;
     private boolean stopped;
 
+    /** Ends a wait, because an event has called {@link #stop}. For example, a node has crashed. */
+    public static final class StoppedException extends RuntimeException {
+    }
+
     public EventLoop(Clock clock) {
         this.clock = clock;
     }
@@ -28,6 +35,11 @@ public final class EventLoop {
     /** Nanoseconds since the loop's clock was made. */
     public long now() {
         return clock.now();
+    }
+
+    /** Whether time is simulated. */
+    public boolean isVirtual() {
+        return clock instanceof Clock.Virtual;
     }
 
     /** When the event that is handled now was due: before {@link #now} if the loop is late. */
@@ -75,19 +87,59 @@ public final class EventLoop {
     public void run() {
         stopped = false;
         while (!stopped) {
-            if (Thread.interrupted()) {
-                throw new CancellationException("interrupted");
-            }
-            Queue<Event> earliest = earliest();
-            Event next = earliest.peek();
-            if (!posted.isEmpty() && (next == null || posted.peek().nanos() <= next.nanos())) {
-                begin(posted.peek().nanos());
-                posted.remove().action().run();
-            } else if (clock.advanceTo(next == null ? Long.MAX_VALUE : next.nanos())) {
-                begin(next.nanos());
-                earliest.remove().action().run();
-                handled++;
-            }
+            runNextEvent();
+        }
+    }
+
+    /**
+     * Runs events until the condition holds.
+     *
+     * @throws StoppedException if the loop has been stopped, before or during the wait
+     */
+    public void runUntil(BooleanSupplier condition) {
+        while (!stopped && !condition.getAsBoolean()) {
+            runNextEvent();
+        }
+        throwIfStopped();
+    }
+
+    /** Runs events until one of them has completed the future, and returns its result. */
+    public <T> T await(Future<T> future) {
+        runUntil(future::isDone);
+        return future.resultNow();
+    }
+
+    /** Lets this much time pass. Even a sleep of 0 runs the events that are already due. */
+    public void sleep(long nanos) {
+        sleepUntil(now() + nanos);
+    }
+
+    public void sleepUntil(long nanos) {
+        CompletableFuture<Void> alarm = new CompletableFuture<>();
+        at(nanos, () -> alarm.complete(null));
+        await(alarm);
+    }
+
+    public void throwIfStopped() {
+        if (stopped) {
+            throw new StoppedException();
+        }
+    }
+
+    /** Runs the earliest event, unless an event from another thread ends the wait for it. */
+    private void runNextEvent() {
+        if (Thread.interrupted()) {
+            throw new CancellationException("interrupted");
+        }
+        Queue<Event> earliest = earliest();
+        Event next = earliest.peek();
+        if (!posted.isEmpty() && (next == null || posted.peek().nanos() <= next.nanos())) {
+            begin(posted.peek().nanos());
+            posted.remove().action().run();
+        } else if (clock.advanceTo(next == null ? Long.MAX_VALUE : next.nanos())) {
+            begin(next.nanos());
+            earliest.remove().action().run();
+            handled++;
         }
     }
 

@@ -4,8 +4,13 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.finding.NodeError;
 import bench.finding.NodeError.Type;
+import bench.history.Event;
+import bench.history.Journal;
 import bench.history.Thrown;
 import bench.net.Cluster;
+import bench.net.EventLoop;
+import bench.net.Header;
+import bench.net.Message;
 import bench.net.Network;
 import bench.net.Node;
 import bench.run.client.Conduct;
@@ -18,9 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Tells nodes what they must know before clients come: who they are ({@code init}), and what the workload sets up. A
  * node that does not answer as it should ends the test.
  */
-record Introduction(List<String> nodes, Workload workload, Cluster cluster, Network network,
-                    Supplier<RpcClient> clients, Conduct conduct, StartupRequests requests,
-                    BiConsumer<String, NodeError> abort) {
+final class Introduction implements Journal {
 
     private static final long INIT_TIMEOUT_MILLIS = 10_000;
     /** On a busy machine, a node that is still at work on init gets further seconds, up to a minute in all. */
@@ -30,75 +33,101 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Netw
     private static final Set<String> SETUP_REPLY_FIELDS = Set.of("type", "in_reply_to", "msg_id");
     private static final JsonMapper JSON = JsonMapper.shared();
 
+    private final EventLoop loop;
+    private final List<String> nodes;
+    private final Cluster cluster;
+    private final Network network;
+    private final Supplier<RpcClient> clients;
+    private final Conduct conduct;
+    private final BiConsumer<String, NodeError> abort;
+
+    /** The nodes that have answered since the last {@link #awaitAnswers}. */
+    private final Set<String> answeredNodes = new HashSet<>();
+
+    private final Set<String> askedNodes = new HashSet<>();
+
+    /**
+     * The last request that each node has sent to a service or a peer while it owed an answer. If the node never
+     * answers, it probably still waits for the reply to that request, so the error message names the request.
+     */
+    private final Map<String, Event.Send> ownRequests = new HashMap<>();
+
     /**
      * A request to a node that ran under this id at that time.
      *
      * @param survived an exception after which the node has still answered init
      */
     private record Question(RpcClient client, String id, Node node, String type, long timeoutMillis,
-                            Optional<Thrown> survived, Consumer<ObjectNode> next) {
+                            Optional<Thrown> survived, Consumer<ObjectNode> onReply) {
     }
 
-    /**
-     * Introduces all nodes, and continues when all have answered.
-     *
-     * @param whenStarted gets each node, and what sends it init
-     * @param beforeSetup may wait before it runs the workload's setup
-     */
-    void ofAll(BiConsumer<String, Runnable> whenStarted, Executor beforeSetup, Runnable next) {
-        Runnable answered = afterAll(() -> beforeSetup.execute(() -> setUp(next)));
-        nodes.forEach(node -> whenStarted.accept(node, () -> init(node, answered)));
-    }
-
-    /** Introduces a node that was started again. */
-    void of(String node) {
-        init(node, () -> { });
-    }
-
-    /** What each node's answer calls, so that the last one goes on. */
-    private Runnable afterAll(Runnable next) {
-        int[] left = {nodes.size()};
-        return () -> {
-            if (--left[0] == 0) {
-                next.run();
-            }
-        };
+    /** @param abort gets a node that does not answer as it should, and ends the test */
+    Introduction(EventLoop loop, List<String> nodes, Cluster cluster, Network network, Supplier<RpcClient> clients,
+                 Conduct conduct, BiConsumer<String, NodeError> abort) {
+        this.loop = loop;
+        this.nodes = nodes;
+        this.cluster = cluster;
+        this.network = network;
+        this.clients = clients;
+        this.conduct = conduct;
+        this.abort = abort;
     }
 
     /** Sends init. Jepsen closes this client at once, but all others only at the end of the test. */
-    private void init(String node, Runnable next) {
+    void sendInit(String node) {
         ObjectNode init = JSON.createObjectNode().put("type", "init").put("node_id", node)
                 .set("node_ids", JSON.valueToTree(nodes));
         RpcClient client = clients.get();
-        ask(client, node, INIT_TIMEOUT_MILLIS, init, _ -> {
-            client.close();
-            next.run();
-        });
+        ask(client, node, INIT_TIMEOUT_MILLIS, init, _ -> client.close());
     }
 
-    /** Sends the workload's setup request. As in Jepsen, each node gets a client for this in any case. */
-    private void setUp(Runnable next) {
-        Runnable answered = afterAll(next);
+    /** Sends all nodes the workload's setup request. As in Jepsen, each node gets a client for this in any case. */
+    void sendSetup(Workload workload) {
         for (String node : nodes) {
             RpcClient client = clients.get();
-            workload.setup().ifPresentOrElse(setup -> ask(client, node, workload.timeoutMillis(), setup, reply -> {
-                if (!SETUP_REPLY_FIELDS.containsAll(reply.propertyNames())) {
-                    abort.accept(node, Type.EXTRA_FIELDS.with(reply));
-                }
-                answered.run();
-            }), answered);
+            Optional<ObjectNode> setup = workload.setup();
+            if (setup.isPresent()) {
+                ask(client, node, workload.timeoutMillis(), setup.get(), reply -> checkSetupReply(node, reply));
+            } else {
+                answeredNodes.add(node);
+            }
         }
     }
 
-    /** Sends a node a request, and continues when it has answered correctly. Otherwise the test ends. */
-    private void ask(RpcClient client, String id, long timeoutMillis, ObjectNode request, Consumer<ObjectNode> next) {
+    private void checkSetupReply(String node, ObjectNode reply) {
+        if (!SETUP_REPLY_FIELDS.containsAll(reply.propertyNames())) {
+            abort.accept(node, Type.EXTRA_FIELDS.with(reply));
+        }
+    }
+
+    /** Runs the event loop until every node has answered its request. */
+    void awaitAnswers() {
+        loop.runUntil(() -> answeredNodes.size() == nodes.size());
+        answeredNodes.clear();
+    }
+
+    @Override
+    public void record(long nanos, Event event) {
+        if (event instanceof Event.Send send && askedNodes.contains(send.src()) && !Message.isClient(send.dest())) {
+            Header header = Header.of(send.body());
+            boolean expectsReply = !header.isReply() && !header.msgId().isEmpty();
+            if (expectsReply) {
+                ownRequests.put(send.src(), send);
+            }
+        }
+    }
+
+    /** Sends a node a request. {@code onReply} gets a correct answer, and anything else ends the test. */
+    private void ask(RpcClient client, String id, long timeoutMillis, ObjectNode request,
+                     Consumer<ObjectNode> onReply) {
         String type = request.path("type").asString();
         Node node = cluster.node(id);
         Question question = new Question(client, id, node, type, timeoutMillis,
-                type.equals("init") ? Optional.empty() : node.lastFatalException(), next);
-        requests.watch(id);
+                type.equals("init") ? Optional.empty() : node.lastFatalException(), onReply);
+        askedNodes.add(id);
+        ownRequests.remove(id);
         long sinceNanos = network.unheldNanos(id);
-        client.call(id, request, timeoutMillis, answer -> judge(question, answer, sinceNanos, 0));
+        client.send(id, request, timeoutMillis, answer -> judge(question, answer, sinceNanos, 0));
         client.giveUpOnceDeaf(id, false);
     }
 
@@ -110,9 +139,10 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Netw
         switch (answer) {
             case RpcClient.Reply(ObjectNode body) when body.path("type").asString("").equals(type + "_ok") -> {
                 if (cluster.node(asked.id) == asked.node) { // or it has restarted since, and owes another answer
-                    requests.stopWatching(asked.id);
+                    askedNodes.remove(asked.id);
                 }
-                asked.next.accept(body);
+                answeredNodes.add(asked.id);
+                asked.onReply.accept(body);
             }
             case RpcClient.Reply(ObjectNode body) -> abort.accept(asked.id, Type.WRONG_TYPE.with(type, body));
             case RpcClient.Failure failure -> abort.accept(asked.id,
@@ -125,7 +155,7 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Netw
             case RpcClient.Silence _ when cluster.isDeaf(asked.id) -> abort.accept(asked.id,
                     Type.DEAF_BEFORE_ANSWER.with(type));
             // Its messages were held. That is no excuse for a node that has asked nobody.
-            case RpcClient.Silence _ when leftMillis > 0 && requests.latestOf(asked.id).isPresent() ->
+            case RpcClient.Silence _ when leftMillis > 0 && ownRequests.containsKey(asked.id) ->
                     await(asked, leftMillis, sinceNanos, extensions);
             case RpcClient.Silence _ when type.equals("init") && extensions < MAX_EXTENSIONS
                     && asked.node.isStarved(Duration.ofMillis(INIT_TIMEOUT_MILLIS)) ->
@@ -154,8 +184,10 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Netw
                     Printable.text(fatal.get().text()));
         }
         String topic = asked.type.equals("init") ? "protocol" : "broadcast";
-        if (requests.latestOf(asked.id).orElse(null) instanceof StartupRequests.Request(String type, String dest)) {
-            return Type.NO_ANSWER_AFTER_REQUEST.with(asked.type, seconds, Printable.text(type), dest, topic);
+        Event.Send own = ownRequests.get(asked.id);
+        if (own != null) {
+            String type = Printable.text(Header.of(own.body()).type());
+            return Type.NO_ANSWER_AFTER_REQUEST.with(asked.type, seconds, type, own.dest(), topic);
         }
         return Type.NO_ANSWER.with(asked.type, seconds, topic);
     }

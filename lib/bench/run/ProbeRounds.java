@@ -14,8 +14,6 @@ import bench.workload.generator.Invocation;
  *
  * <p>Other runs ask for progress only at their end, when all nodes are back and later writes have repaired the state.
  * They miss a cluster that needs its third node to elect a leader, or a write to repair a follower.
- *
- * <p>Everything happens on the event loop. So a method that takes time returns at once, and calls {@code done} later.
  */
 final class ProbeRounds {
 
@@ -51,35 +49,25 @@ final class ProbeRounds {
         this.remainingChaosNanos = TimeUnit.SECONDS.toNanos(options.timeLimitSeconds());
     }
 
-    /** Runs rounds until the time limit is used up or a probe fails, and then calls {@code done}. */
-    void run(Runnable done) {
-        bed.phase = "sending requests";
+    /** Runs rounds until the time limit is used up or a probe fails. */
+    void run() {
         if (question == Rounds.IDLE) {
-            warmUp(() -> restMonitor.calibrate(() -> nextRound(done)));
-        } else {
-            nextRound(done);
+            warmUp();
         }
-    }
-
-    private void nextRound(Runnable done) {
-        if (remainingChaosNanos <= 0 || bed.prober.hasFailed()) {
-            done.run();
-            return;
-        }
-        Runnable next = () -> nextRound(done);
-        switch (question) {
-            case MAJORITY -> majorityRound(next);
-            case IDLE -> idleRound(next);
+        while (remainingChaosNanos > 0 && !bed.prober.hasFailed()) {
+            switch (question) {
+                case MAJORITY -> majorityRound();
+                case IDLE -> idleRound();
+            }
         }
     }
 
     /**
-     * Lets clients work under aimed faults, for a random time.
+     * Lets clients work under aimed faults for a random time, and returns when all clients are idle.
      *
      * @param afterFaults runs as soon as the faults have ended, while clients may still wait for replies
-     * @param done runs after that, when all clients are idle
      */
-    private void runChaos(Runnable afterFaults, Runnable done) {
+    private void runChaos(Runnable afterFaults) {
         long chaosNanos = bed.random.nextLong(intervalNanos, MAX_INTERVALS_OF_CHAOS * intervalNanos);
         remainingChaosNanos -= chaosNanos;
         bed.drawFaults(chaosNanos);
@@ -93,21 +81,35 @@ final class ProbeRounds {
                     afterFaults.run();
                 };
         loop.firstAt(loop.now() + faultsNanos, stopFaults);
-        runClients(clientsNanos, done);
+        runClients(clientsNanos);
     }
 
-    /** Lets clients work for this long, and calls {@code done} when their last operation has ended. */
-    private void runClients(long nanos, Runnable done) {
+    /** Lets clients work for this long, and returns when their last operation has ended. */
+    private void runClients(long nanos) {
         long pauseNanos = (long) (1e9 / options.rate());
-        bed.interpreter.run(generator, bed.stress.stagger(bed.random, pauseNanos), nanos, done);
+        bed.interpreter.run(generator, bed.stress.stagger(bed.random, pauseNanos), nanos);
     }
 
     // ---- a bare majority ----
 
     /** Runs chaos, and then partitions off one minority after another. The other nodes must serve a write. */
-    private void majorityRound(Runnable done) {
+    private void majorityRound() {
         Deque<List<String>> minorities = drawMinorities();
-        runChaos(() -> isolate(minorities.getFirst()), () -> probeMajorities(minorities, done));
+        runChaos(() -> isolate(minorities.getFirst()));
+
+        while (!minorities.isEmpty()) {
+            List<String> minority = minorities.removeFirst();
+            List<String> majority = nodes.stream().filter(node -> !minority.contains(node)).toList();
+            probe(majority.get(bed.random.nextInt(majority.size())), "write");
+            if (bed.prober.hasFailed()) {
+                return;
+            }
+            bed.faults.end(FaultType.PARTITION);
+            if (!minorities.isEmpty()) {
+                isolate(minorities.getFirst());
+            }
+            loop.sleep(STEP_NANOS);
+        }
     }
 
     /** Returns minorities of the largest size, in random order, so that each node is in at least one of them. */
@@ -124,68 +126,39 @@ final class ProbeRounds {
         return minorities;
     }
 
-    /** Asks the nodes outside the first minority for a write, and then moves the partition to the next minority. */
-    private void probeMajorities(Deque<List<String>> minorities, Runnable done) {
-        List<String> minority = minorities.removeFirst();
-        List<String> majority = nodes.stream().filter(node -> !minority.contains(node)).toList();
-        String node = majority.get(bed.random.nextInt(majority.size()));
-        probe(node, "write", () -> movePartition(minorities, done));
-    }
-
-    /** Heals the partition, and goes on with the next of the remaining minorities, if there is one. */
-    private void movePartition(Deque<List<String>> minorities, Runnable done) {
-        if (bed.prober.hasFailed()) {
-            done.run();
-            return;
-        }
-        bed.faults.end(FaultType.PARTITION);
-        if (minorities.isEmpty()) {
-            afterStep(done);
-        } else {
-            isolate(minorities.getFirst());
-            afterStep(() -> probeMajorities(minorities, done));
-        }
-    }
-
     private void isolate(List<String> minority) {
         bed.faults.begin(FaultType.PARTITION, Partition.separating(minority, nodes));
     }
 
     // ---- an idle cluster ----
 
-    /** Gives the cluster a leader, if it needs one, and a round's amount of data. Traffic may depend on both. */
-    private void warmUp(Runnable done) {
-        probe(nodes.getFirst(), "write", () -> addData(done));
-    }
-
-    private void addData(Runnable done) {
-        if (bed.prober.hasFailed()) {
-            done.run();
-            return;
+    /** Measures the traffic at rest. That may depend on a leader, and on the data, so the cluster first gets both. */
+    private void warmUp() {
+        probe(nodes.getFirst(), "write");
+        if (!bed.prober.hasFailed()) {
+            runClients(MAX_INTERVALS_OF_CHAOS * intervalNanos);
         }
-        runClients(MAX_INTERVALS_OF_CHAOS * intervalNanos, done);
+        restMonitor.calibrate();
     }
 
     /** Runs chaos, waits until the traffic has come to rest, and then asks each node for a read. */
-    private void idleRound(Runnable done) {
-        Runnable probeAllNodes = () -> probeReads(nodes, done);
-        runChaos(/* afterFaults= */ () -> {}, () -> restMonitor.awaitRest(probeAllNodes));
-    }
-
-    private void probeReads(List<String> remainingNodes, Runnable done) {
-        if (remainingNodes.isEmpty() || bed.prober.hasFailed()) {
-            done.run();
-            return;
+    private void idleRound() {
+        runChaos(() -> {});
+        restMonitor.awaitRest();
+        for (String node : nodes) {
+            probe(node, "read");
+            if (bed.prober.hasFailed()) {
+                return;
+            }
         }
-        List<String> laterNodes = remainingNodes.subList(1, remainingNodes.size());
-        probe(remainingNodes.getFirst(), "read", () -> probeReads(laterNodes, done));
     }
 
     // ---- for both kinds ----
 
-    /** Probes a node with an operation of this type. Calls {@code done} one step after it is served or has failed. */
-    private void probe(String node, String type, Runnable done) {
-        bed.prober.probe(node, drawOperation(type), () -> afterStep(done));
+    /** Probes a node with an operation of this type. Returns one step after the probe is served or has failed. */
+    private void probe(String node, String type) {
+        bed.prober.probe(node, drawOperation(type));
+        loop.sleep(STEP_NANOS);
     }
 
     /**
@@ -199,9 +172,5 @@ final class ProbeRounds {
                 return operation;
             }
         }
-    }
-
-    private void afterStep(Runnable action) {
-        loop.after(STEP_NANOS, action);
     }
 }

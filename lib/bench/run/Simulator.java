@@ -93,7 +93,7 @@ public final class Simulator {
 
     private static RunResult run(TestOptions options, SimulatedLauncher launcher, Journal journal,
                                  TestRun.Observer observer, Function<TestRun, RunResult> runner) {
-        Testbed bed = new Testbed(options, launcher.loop, launcher, launcher.wallClocks, true,
+        Testbed bed = new Testbed(options, launcher.loop, launcher, launcher.wallClocks,
                 Journal.all(List.of(journal, launcher.budget, launcher.invariants, launcher.handlers.journal())));
         return launcher.complete(watch(launcher, observer, () -> runner.apply(new TestRun(bed, observer)), failure -> {
             launcher.longTurns.noteStop(launcher, failure);

@@ -64,7 +64,6 @@ class IntroductionTest {
                         loop,
                         (_, output) -> new SlowStarter(loop, output, seconds, isStarved),
                         new WallClocks(),
-                        true,
                         Journal.NOBODY);
         TestRun run = new TestRun(bed, TestRun.Observer.NOBODY);
         assertEquals(

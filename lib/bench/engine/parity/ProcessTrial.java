@@ -92,8 +92,7 @@ final class ProcessTrial implements AutoCloseable {
             Node.Launcher launcher = launcher(loop, launch.get(), disks);
             scheduleTick(loop);
 
-            Testbed testbed =
-                    new Testbed(options, loop, launcher, new WallClocks(), /* isSimulated= */ false, recorder);
+            Testbed testbed = new Testbed(options, loop, launcher, new WallClocks(), recorder);
             Consumer<Transport> client = transport -> sendRequests(transport, options);
             TestRun run = new TestRun(testbed.withoutTimeouts(), TestRun.Observer.NOBODY).drivenBy(client);
             recorder.runEnded(run.run());

@@ -86,7 +86,20 @@ public final class RpcClient {
         network.remove(id, this::afterwards);
     }
 
-    public void call(String node, ObjectNode request, long timeoutMillis, Consumer<Answer> onAnswer) {
+    /** Sends a request, and runs the event loop until the answer has come or the timeout is over. */
+    public Answer call(String node, ObjectNode request, long timeoutMillis) {
+        return loop.await(send(node, request, timeoutMillis));
+    }
+
+    /** Sends a request, and returns at once. {@link EventLoop#await} waits for the answer. */
+    public Future<Answer> send(String node, ObjectNode request, long timeoutMillis) {
+        CompletableFuture<Answer> answer = new CompletableFuture<>();
+        send(node, request, timeoutMillis, answer::complete);
+        return answer;
+    }
+
+    /** Sends a request, and returns at once. A later event calls {@code onAnswer}. */
+    public void send(String node, ObjectNode request, long timeoutMillis, Consumer<Answer> onAnswer) {
         if (waiting != null) {
             throw new IllegalStateException(id + " already waits for an answer");
         }

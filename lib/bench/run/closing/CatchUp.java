@@ -3,89 +3,79 @@ package bench.run.closing;
 import module java.base;
 import bench.check.Violation;
 import bench.net.EventLoop;
+import bench.run.client.Deadline;
 import bench.run.client.RpcClient;
 import bench.workload.ClientStep;
 import bench.workload.backlog.Backlog;
-import bench.workload.model.QuietClient;
 
 /**
  * Tells a node that lags from one that has lost values. After the test, it keeps asking each node for the values that
- * the node has yet to show (its {@link Backlog}), until the node has shown them all or the timeout is over. These
+ * the node has yet to show (its {@link Backlog}), until the node has shown them all or the deadline has expired. These
  * requests are not part of the history.
  */
 final class CatchUp {
 
     private final EventLoop loop;
-    private final long requestTimeoutMillis;
-    private final ProgressTimeout timeout;
-    private final List<Backlog> backlogs;
-    private final Consumer<List<Violation>> done;
-    private int unfinishedBacklogs;
+    private final long timeoutMillis;
+    private final Deadline deadline;
+
+    /** The smallest size that each backlog has had so far. Only a smaller one is progress. */
+    private final Map<Backlog, Integer> smallestSizes = new IdentityHashMap<>();
+
+    private final Map<Backlog, RpcClient> clientsByBacklog = new IdentityHashMap<>();
+    private final List<Backlog> unfinished;
+
+    private record Request(Backlog backlog, ClientStep.Ask ask, Future<RpcClient.Answer> answer) {}
 
     /**
-     * Prepares to wait for these backlogs, of which there must be at least one.
+     * Prepares to wait for these backlogs, with a new client for each.
      *
-     * @param requestTimeoutMillis the usual timeout of a single request
-     * @param timeout how long the nodes have to catch up
-     * @param done gets the violation of the first node that has not caught up, or an empty list if there is none
+     * @param timeoutMillis the usual timeout of a single request
      */
-    CatchUp(
-            EventLoop loop,
-            long requestTimeoutMillis,
-            ProgressTimeout timeout,
-            List<Backlog> backlogs,
-            Consumer<List<Violation>> done) {
+    CatchUp(EventLoop loop, Supplier<RpcClient> clients, long timeoutMillis, Deadline deadline, List<Backlog> all) {
         this.loop = loop;
-        this.requestTimeoutMillis = requestTimeoutMillis;
-        this.timeout = timeout;
-        this.backlogs = backlogs;
-        this.done = done;
-        this.unfinishedBacklogs = backlogs.size();
-    }
-
-    /** Asks all nodes at once, with a new client for each backlog. */
-    void start(Supplier<RpcClient> clients) {
-        for (Backlog backlog : backlogs) {
-            askForBacklog(clients.get(), backlog, backlog.size());
+        this.timeoutMillis = timeoutMillis;
+        this.deadline = deadline;
+        this.unfinished = new ArrayList<>(all);
+        for (Backlog backlog : all) {
+            smallestSizes.put(backlog, backlog.size());
+            clientsByBacklog.put(backlog, clients.get());
         }
     }
 
-    /**
-     * Asks a node for its missing values. Reading the reply updates the backlog.
-     *
-     * @param smallestSize the smallest size that the backlog has had so far
-     */
-    private void askForBacklog(RpcClient client, Backlog backlog, int smallestSize) {
-        send(client, backlog.node(), backlog.request(), () -> askAgainOrFinish(client, backlog, smallestSize));
+    /** Waits for the nodes. Returns the violation of the first node that has not caught up, if there is one. */
+    Optional<Violation> run() {
+        List<Backlog> left = deadline.retryUntil(List::isEmpty, this::askAllNodes);
+        return left.stream().flatMap(backlog -> backlog.violation(deadline.lengthNanos()).stream()).findFirst();
     }
 
-    private void askAgainOrFinish(RpcClient client, Backlog backlog, int smallestSize) {
-        if (backlog.size() == 0) {
-            timeout.noteProgress();
-            finishBacklog();
-        } else if (backlog.size() < smallestSize) {
-            // A poll may return only a few values. So the node is asked again at once, even if the time is up.
-            timeout.noteProgress();
-            askForBacklog(client, backlog, backlog.size());
-        } else if (timeout.hasExpired()) {
-            finishBacklog();
-        } else {
-            loop.after(QuietClient.MAX_RETRY.toNanos(), () -> askForBacklog(client, backlog, smallestSize));
+    /** Asks all lagging nodes at once, each for as long as it makes progress. Returns the backlogs that are left. */
+    private List<Backlog> askAllNodes() {
+        Queue<Request> inFlight = new ArrayDeque<>();
+        unfinished.forEach(backlog -> inFlight.add(send(backlog, backlog.request())));
+        while (!inFlight.isEmpty()) {
+            Request request = inFlight.remove();
+            Backlog backlog = request.backlog();
+            Optional<ClientStep.Ask> followUp = readAnswer(request.ask(), loop.await(request.answer()));
+            if (followUp.isPresent()) {
+                inFlight.add(send(backlog, followUp.get()));
+            } else if (backlog.size() == 0) {
+                deadline.noteProgress();
+                unfinished.remove(backlog);
+            } else if (backlog.size() < smallestSizes.get(backlog)) {
+                // A poll may return only a few values. So the node is asked again at once, even if the time is up.
+                deadline.noteProgress();
+                smallestSizes.put(backlog, backlog.size());
+                inFlight.add(send(backlog, backlog.request()));
+            }
         }
+        return unfinished;
     }
 
-    /** Sends a request and the requests that follow from its reply, up to the first that fails. Then calls next. */
-    private void send(RpcClient client, String node, ClientStep.Ask ask, Runnable next) {
-        Consumer<RpcClient.Answer> onAnswer =
-                answer -> {
-                    Optional<ClientStep.Ask> followUp = readAnswer(ask, answer);
-                    if (followUp.isPresent()) {
-                        send(client, node, followUp.get(), next);
-                    } else {
-                        next.run();
-                    }
-                };
-        client.call(node, ask.request(), timeout.nextRequestTimeoutMillis(requestTimeoutMillis), onAnswer);
+    private Request send(Backlog backlog, ClientStep.Ask ask) {
+        RpcClient client = clientsByBacklog.get(backlog);
+        long millis = deadline.requestTimeoutMillis(timeoutMillis);
+        return new Request(backlog, ask, client.send(backlog.node(), ask.request(), millis));
     }
 
     /** Lets the backlog read a reply, and returns the request that follows from it, if there is one. */
@@ -99,16 +89,5 @@ final class CatchUp {
         } catch (ClientStep.MalformedReply _) {
             return Optional.empty(); // like an error, a malformed reply shows none of the missing values
         }
-    }
-
-    private void finishBacklog() {
-        unfinishedBacklogs--;
-        if (unfinishedBacklogs == 0) {
-            done.accept(firstViolation().stream().toList());
-        }
-    }
-
-    private Optional<Violation> firstViolation() {
-        return backlogs.stream().flatMap(backlog -> backlog.violation(timeout.lengthNanos()).stream()).findFirst();
     }
 }

@@ -11,7 +11,7 @@ import bench.net.Message;
  * Records when nodes reply to operations whose clients have stopped waiting. Such an operation may take effect in the
  * middle of the closing audit, so that correct nodes give different answers. The audit ignores its keys.
  */
-public final class LateReplies implements Journal {
+final class LateReplies implements Journal {
 
     private final Map<String, String> lastRequestBodyByClient = new HashMap<>();
 
@@ -49,7 +49,7 @@ public final class LateReplies implements Journal {
     }
 
     /** Returns the abandoned operations that have got their replies at this time or later. */
-    public List<Op> since(long nanos) {
+    List<Op> since(long nanos) {
         return replyNanos.keySet().stream().filter(op -> replyNanos.get(op) >= nanos).toList();
     }
 }

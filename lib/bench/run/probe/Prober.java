@@ -7,6 +7,7 @@ import bench.history.Op;
 import bench.net.EventLoop;
 import bench.net.nemesis.Faults;
 import bench.run.Plan;
+import bench.run.client.Deadline;
 import bench.run.client.Interpreter;
 import bench.workload.generator.Invocation;
 
@@ -21,8 +22,6 @@ import bench.workload.generator.Invocation;
  * <p>A probe draws no random numbers. So a scenario needs only its first try to repeat all of them.
  */
 public final class Prober {
-
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final EventLoop loop;
     private final List<String> nodes;
@@ -44,9 +43,13 @@ public final class Prober {
         return hasFailed;
     }
 
-    /** Begins a probe now, and calls {@code done} when it is served or has failed. All clients must be idle. */
-    public void probe(String node, Invocation request, Runnable done) {
-        new Probe(reachableFrom(node), request.asProbe(), done).beginPass();
+    /** Begins a probe now, and returns when it is served or has failed. All clients must be idle. */
+    public void probe(String node, Invocation request) {
+        List<String> side = reachableFrom(node);
+        Iterator<Invocation> tries = Stream.iterate(request.asProbe(), Invocation::asRetry).iterator();
+        Deadline deadline = Deadline.fixed(loop, ProbeChecker.LIMIT_NANOS);
+        Op last = deadline.retryUntil(ProbeChecker::isServed, () -> askInTurn(side, tries));
+        hasFailed = !ProbeChecker.isServed(last);
     }
 
     /** Returns the nodes on this node's side of the partition, or all nodes if there is none. This node comes first. */
@@ -56,54 +59,23 @@ public final class Prober {
         return side;
     }
 
-    /** A probe that is in progress. */
-    private final class Probe {
-        private final List<String> side;
-        private final Runnable done;
-        private final long deadlineNanos = loop.now() + ProbeChecker.LIMIT_NANOS;
-        private Invocation nextTry;
-
-        /** The last pass begins after the deadline, so that a cluster which recovers just in time is still asked. */
-        private boolean isLastPass;
-
-        Probe(List<String> side, Invocation firstTry, Runnable done) {
-            this.side = side;
-            this.nextTry = firstTry;
-            this.done = done;
+    /** Makes one pass, and returns the end of its last try. */
+    private Op askInTurn(List<String> side, Iterator<Invocation> tries) {
+        Iterator<String> others = side.iterator();
+        Op end = ask(others.next(), tries.next());
+        if (ProbeChecker.isServed(end)) {
+            return end;
         }
-
-        void beginPass() {
-            isLastPass = loop.now() >= deadlineNanos;
-            ask(0);
+        boolean mayOthersServe = end.f().equals("write") || end.error().isUnavailable();
+        while (mayOthersServe && others.hasNext() && !ProbeChecker.isServed(end)) {
+            end = ask(others.next(), tries.next());
         }
+        return end;
+    }
 
-        /** Makes one try on the node at this position of the side. */
-        private void ask(int position) {
-            Plan.Call call = new Plan.Call(loop.now(), side.get(position), /* worker= */ 0, nextTry);
-            nextTry = nextTry.asRetry();
-            clients.play(List.of(call), () -> afterTry(position, history.lastOfClient()));
-        }
-
-        private void afterTry(int position, Op end) {
-            if (ProbeChecker.isServed(end)) {
-                done.run();
-            } else if (position + 1 < side.size() && mayOthersServe(position, end)) {
-                ask(position + 1);
-            } else if (isLastPass) {
-                hasFailed = true;
-                done.run();
-            } else {
-                loop.after(PAUSE_NANOS, this::beginPass);
-            }
-        }
-
-        /** Whether the pass goes on to the next node, after the try at this position has failed. */
-        private boolean mayOthersServe(int position, Op failed) {
-            if (failed.f().equals("write")) {
-                return true;
-            }
-            // A read gets beyond position 0 only if the probed node has refused it.
-            return position > 0 || failed.error().isUnavailable();
-        }
+    /** Makes one try, and returns the entry of the history that ends it. */
+    private Op ask(String node, Invocation request) {
+        clients.play(List.of(new Plan.Call(loop.now(), node, /* worker= */ 0, request)));
+        return history.lastOfClient();
     }
 }

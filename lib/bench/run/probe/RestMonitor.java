@@ -44,51 +44,36 @@ public final class RestMonitor {
         this.warnings = warnings;
     }
 
-    /** Measures the traffic of a cluster that is idle and has had no fault, and then calls {@code done}. */
-    public void calibrate(Runnable done) {
-        measure(messagesPerSecond -> {
-            baselinePerSecond = messagesPerSecond;
-            done.run();
-        });
+    /** Measures the traffic of a cluster that is idle and has had no fault. */
+    public void calibrate() {
+        baselinePerSecond = measure();
     }
 
     /**
-     * Calls {@code done} when the traffic is at rest, or when the time for that is over. The first measurement begins
-     * one window from now, because nodes that have no leader yet send little.
+     * Waits until the traffic is at rest, or the time for that is over. The first measurement begins one window from
+     * now, because nodes that have no leader yet send little.
      */
-    public void awaitRest(Runnable done) {
+    public void awaitRest() {
         long idleSinceNanos = loop.now();
-        loop.after(windowNanos, () -> measureUntilAtRest(idleSinceNanos, done));
-    }
-
-    private void measureUntilAtRest(long idleSinceNanos, Runnable done) {
-        measure(messagesPerSecond -> {
-            double allowedPerSecond = MAX_FACTOR * (baselinePerSecond + EXTRA_MESSAGES_PER_SECOND);
-            boolean isAtRest = messagesPerSecond <= allowedPerSecond;
-            boolean isTimeOver = loop.now() - idleSinceNanos >= TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
-            if (isAtRest) {
+        loop.sleep(windowNanos);
+        do {
+            double messagesPerSecond = measure();
+            if (messagesPerSecond <= MAX_FACTOR * (baselinePerSecond + EXTRA_MESSAGES_PER_SECOND)) {
                 baselinePerSecond = messagesPerSecond;
-                done.run();
-            } else if (hasWarned) { // a run has one warning, so another long wait would only cost time
-                done.run();
-            } else if (isTimeOver) {
-                warn(idleSinceNanos, messagesPerSecond);
-                done.run();
-            } else {
-                measureUntilAtRest(idleSinceNanos, done);
+                return;
             }
-        });
+            boolean isTimeOver = loop.now() - idleSinceNanos >= TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
+            if (isTimeOver && !hasWarned) {
+                warn(idleSinceNanos, messagesPerSecond);
+            }
+        } while (!hasWarned); // a run has one warning, so another long wait would only cost time
     }
 
-    /** Counts the messages of the next window, and passes on their number per second. */
-    private void measure(DoubleConsumer done) {
+    /** Counts the messages of the next window, and returns their number per second. */
+    private double measure() {
         long sentBefore = network.stats().sent();
-        loop.after(
-                windowNanos,
-                () -> {
-                    long messages = network.stats().sent() - sentBefore;
-                    done.accept(messages * NANOS_PER_SECOND / windowNanos);
-                });
+        loop.sleep(windowNanos);
+        return (network.stats().sent() - sentBefore) * NANOS_PER_SECOND / windowNanos;
     }
 
     private void warn(long idleSinceNanos, double messagesPerSecond) {

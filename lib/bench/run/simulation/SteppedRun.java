@@ -78,21 +78,21 @@ public final class SteppedRun implements AutoCloseable {
         launcher = new SimulatedLauncher(options, nodes, disks::of, events, stuckTimeout, invariants);
         loop = launcher.loop;
         journal = Journal.all(List.of(events, launcher.budget, launcher.invariants));
-        bed = new Testbed(options, loop, launcher, launcher.wallClocks, /* isSimulated= */ true, journal);
+        bed = new Testbed(options, loop, launcher, launcher.wallClocks, journal);
         idleClients.push(newClient());
     }
 
     /** Launches the nodes, and waits until they have answered {@code init}. */
     public void start() {
-        runUntilStopped(() -> {
+        step(() -> {
             bed.watch(() -> {});
-            bed.startNodes(loop::stop);
+            bed.startNodes();
         });
     }
 
     /** Lets this much virtual time pass. */
     public void advance(Duration time) {
-        runUntilStopped(() -> loop.after(time.toNanos(), loop::stop));
+        step(() -> loop.sleep(time.toNanos()));
     }
 
     // ---- requests ----
@@ -101,7 +101,7 @@ public final class SteppedRun implements AutoCloseable {
     public CompletableFuture<RpcClient.Answer> send(String node, ObjectNode body, Duration timeout) {
         String type = body.path("type").asString();
         CompletableFuture<RpcClient.Answer> result = new CompletableFuture<>();
-        runNow(() -> {
+        step(() -> {
             Client client = idleClients.isEmpty() ? newClient() : idleClients.pop();
             call(new Request(client, node, type, body), timeout, result);
         });
@@ -110,7 +110,7 @@ public final class SteppedRun implements AutoCloseable {
 
     /** Lets time pass until a request has its answer, or has timed out. */
     public RpcClient.Answer await(CompletableFuture<RpcClient.Answer> answer) {
-        runUntilStopped(() -> answer.thenRun(loop::stop));
+        step(() -> loop.await(answer));
         return answer.resultNow();
     }
 
@@ -122,7 +122,7 @@ public final class SteppedRun implements AutoCloseable {
                     result.complete(answer);
                 };
         record(request, Op.Type.INVOKE, request.body(), /* error= */ null);
-        request.client().rpc().call(request.node(), request.body(), timeout.toMillis(), onAnswer);
+        request.client().rpc().send(request.node(), request.body(), timeout.toMillis(), onAnswer);
     }
 
     private Client newClient() {
@@ -156,7 +156,7 @@ public final class SteppedRun implements AutoCloseable {
 
     /** Holds back the messages from {@code src} to {@code dest}, until {@link #release}. */
     public void hold(String src, String dest) {
-        runNow(() -> {
+        step(() -> {
             if (!bed.network.isHeld(src, dest)) {
                 bed.network.hold(src, dest);
                 bed.recordFault(holdFault(src, dest, /* begins= */ true));
@@ -169,7 +169,7 @@ public final class SteppedRun implements AutoCloseable {
         if (!bed.network.isHeld(src, dest)) {
             throw new IllegalStateException("the messages from " + src + " to " + dest + " are not held");
         }
-        runNow(() -> {
+        step(() -> {
             bed.recordFault(holdFault(src, dest, /* begins= */ false));
             bed.network.release(src, dest);
         });
@@ -183,7 +183,7 @@ public final class SteppedRun implements AutoCloseable {
 
     /** Drops the messages of this type between servers, until {@link #stopDropping}. */
     public void drop(String type) {
-        runNow(() -> {
+        step(() -> {
             if (!bed.network.isDropping()) {
                 noteFaultBegins(FaultType.DROP, FaultTarget.ALL);
             }
@@ -194,7 +194,7 @@ public final class SteppedRun implements AutoCloseable {
     /** Ends {@link #drop} for all types of message. */
     public void stopDropping() {
         if (bed.network.isDropping()) {
-            runNow(() -> {
+            step(() -> {
                 bed.network.stopDropping();
                 noteFaultEnds(FaultType.DROP);
             });
@@ -208,7 +208,7 @@ public final class SteppedRun implements AutoCloseable {
      * history follows Jepsen, which has one partition at a time: the old one stops, and the sum starts.
      */
     public void partition(Partition added) {
-        runNow(() -> {
+        step(() -> {
             if (!activePartition.isEmpty()) {
                 bed.recordFaultInHistory(new Event.Fault(FaultType.PARTITION, /* begins= */ false, FaultTarget.ALL));
             }
@@ -223,7 +223,7 @@ public final class SteppedRun implements AutoCloseable {
 
     /** Ends all partitions. */
     public void heal() {
-        runNow(() -> {
+        step(() -> {
             if (!activePartition.isEmpty()) {
                 bed.network.heal();
                 noteFaultEnds(FaultType.PARTITION);
@@ -234,7 +234,7 @@ public final class SteppedRun implements AutoCloseable {
 
     /** Kills a node, unless it is already down. */
     public void kill(String node) {
-        runNow(() -> {
+        step(() -> {
             boolean wasRunning = killedNodes.add(node);
             if (wasRunning) {
                 bed.cluster.kill(node);
@@ -246,9 +246,9 @@ public final class SteppedRun implements AutoCloseable {
     /** Starts a node again. If the node is running, it is killed first. */
     public void restart(String node) {
         kill(node);
-        runNow(() -> {
+        step(() -> {
             killedNodes.remove(node);
-            bed.restart(node);
+            bed.launchWithInit(node);
             if (killedNodes.isEmpty()) { // in a history, a kill ends only for all nodes together
                 noteFaultEnds(FaultType.KILL);
             }
@@ -277,24 +277,15 @@ public final class SteppedRun implements AutoCloseable {
 
     // ---- the event loop ----
 
-    /** Runs an action on the event loop, without letting time pass. */
-    private void runNow(Runnable action) {
-        runUntilStopped(() -> {
-            action.run();
-            loop.stop();
-        });
-    }
-
-    /** Runs the event loop under the simulator's watchdog, from this event until some event stops the loop. */
-    private void runUntilStopped(Runnable firstEvent) {
-        if (bed.failure().isEmpty()) {
-            Runnable simulation =
-                    () -> {
-                        loop.soon(firstEvent);
-                        bed.runLoop();
-                    };
-            Simulator.watch(launcher, TestRun.Observer.NOBODY, Executors.callable(simulation), this::abandon);
-        }
+    /** Runs the events that are due, and then an action, under the simulator's watchdog. */
+    private void step(Runnable action) {
+        Runnable steps =
+                () -> {
+                    loop.sleep(0);
+                    action.run();
+                };
+        Callable<Object> simulation = Executors.callable(() -> bed.runUnlessBroken(steps));
+        Simulator.watch(launcher, TestRun.Observer.NOBODY, simulation, this::abandon);
 
         Optional<Violation> violation = brokenInvariant();
         if (violation.isPresent()) {

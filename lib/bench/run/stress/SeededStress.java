@@ -84,7 +84,7 @@ record SeededStress(TestOptions options) implements Stress {
 
     /** Sends the setup up to 300 ms after {@code init}, as when Maelstrom waits for a slow node. */
     @Override
-    public void scheduleSetup(EventLoop loop, Runnable setup) {
+    public void delaySetup(EventLoop loop) {
         long startNanos = StartTimes.lastNanos(options);
         long steps;
         if (options.hasPlan()) {
@@ -94,7 +94,7 @@ record SeededStress(TestOptions options) implements Stress {
         } else {
             steps = new SplittableRandom(options.seed()).nextInt(MAX_SETUP_STEPS + 1);
         }
-        loop.at(startNanos + Math.clamp(steps, 0, MAX_SETUP_STEPS) * SETUP_STEP_NANOS, setup);
+        loop.sleepUntil(startNanos + Math.clamp(steps, 0, MAX_SETUP_STEPS) * SETUP_STEP_NANOS);
     }
 
     /** True in few runs, so a search picks some seeds with single-use keys on purpose. */

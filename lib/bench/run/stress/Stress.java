@@ -41,10 +41,8 @@ public interface Stress {
         return false;
     }
 
-    /** Runs the workload's setup, such as the topology, after all nodes have answered {@code init}. */
-    default void scheduleSetup(EventLoop loop, Runnable setup) {
-        setup.run();
-    }
+    /** Lets time pass between the last answer to {@code init} and the workload's setup, such as the topology. */
+    default void delaySetup(EventLoop loop) {}
 
     // ---- clients ----
 
