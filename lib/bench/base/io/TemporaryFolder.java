@@ -20,8 +20,8 @@ public final class TemporaryFolder implements AutoCloseable {
 
     private final Path path;
 
-    /** Keeps the creation of the folder from racing with the shutdown hook. */
-    private final Lock creationLock = new ReentrantLock();
+    /** Keeps the folder's owner from racing with the shutdown hook. */
+    private final Lock lock = new ReentrantLock();
 
     private final ShutdownHook hook;
 
@@ -38,7 +38,7 @@ public final class TemporaryFolder implements AutoCloseable {
     /** Creates a folder in {@code parent}. Its name is the prefix and a random part of fixed length. */
     public static TemporaryFolder create(Path parent, String prefix) throws IOException {
         TemporaryFolder folder = new TemporaryFolder(parent.resolve(prefix + UUID.randomUUID()));
-        folder.creationLock.lock();
+        folder.lock.lock();
         try {
             Platform.createPrivateFolder(folder.path);
             return folder;
@@ -46,7 +46,7 @@ public final class TemporaryFolder implements AutoCloseable {
             folder.hook.close();
             throw e;
         } finally {
-            folder.creationLock.unlock();
+            folder.lock.unlock();
         }
     }
 
@@ -59,7 +59,7 @@ public final class TemporaryFolder implements AutoCloseable {
      * to write their files. So an empty file takes the folder's name until the JVM has ended.
      */
     private void deleteAtExit() {
-        creationLock.lock(); // never unlocked: if the folder does not exist yet, it must not be created any more
+        lock.lock(); // never unlocked: if the folder does not exist yet, it must not be created any more
         path.toFile().deleteOnExit(); // removes the empty file, after all shutdown hooks have finished
         try {
             for (int attempt = 0; attempt < MAX_DELETIONS; attempt++) {
@@ -76,7 +76,14 @@ public final class TemporaryFolder implements AutoCloseable {
 
     @Override
     public void close() {
-        FileTree.delete(path);
-        hook.close();
+        if (!lock.tryLock()) {
+            return; // the shutdown hook deletes the folder, and the file that then blocks its name must stay
+        }
+        try {
+            FileTree.delete(path);
+            hook.close();
+        } finally {
+            lock.unlock();
+        }
     }
 }

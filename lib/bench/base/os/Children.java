@@ -19,6 +19,9 @@ public final class Children {
     /** A process that is asked to end may first end those that it has started. */
     private static final Duration FAREWELL = Duration.ofSeconds(5);
 
+    /** A worker may itself wait {@link #FAREWELL} for its nodes, and deletes its files only after that. */
+    private static final Duration WORKER_FAREWELL = FAREWELL.multipliedBy(4);
+
     /** The mark of each child that has been neither killed nor awaited. */
     private static final Map<Process, String> MARKS = new ConcurrentHashMap<>();
     private static final Set<Process> WORKERS = ConcurrentHashMap.newKeySet();
@@ -40,15 +43,15 @@ public final class Children {
         if (!running.isEmpty()) {
             List<Process> workers = running.stream().filter(WORKERS::contains).toList();
             workers.forEach(worker -> worker.toHandle().destroy());
-            awaitBriefly(workers);
+            awaitAll(workers, WORKER_FAREWELL);
             kill(running, BENCH);
-            awaitBriefly(running);
+            awaitAll(running, FAREWELL);
         }
     }
 
-    private static void awaitBriefly(List<Process> processes) {
+    private static void awaitAll(List<Process> processes, Duration timeout) {
         CompletableFuture.allOf(processes.stream().map(Process::onExit).toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, FAREWELL.toMillis(), TimeUnit.MILLISECONDS).join();
+                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     /** A shutdown hook that runs only when all children are dead, and no new one can start. */

@@ -5,6 +5,7 @@ import module java.base;
 import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
+import bench.base.os.ShutdownHook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,31 @@ class TemporaryFolderTest {
         process.destroy();
         process.waitFor();
         assertEquals(List.of(), FileTree.children(parent).toList());
+    }
+
+    @Test
+    void aFolderThatIsClosedWhileTheJvmEndsCannotComeBack() throws Exception {
+        Process process = new ProcessBuilder(Shell.java(LateOwner.class.getName())).directory(parent.toFile()).start();
+        assertEquals("created again: false", process.inputReader().readLine());
+        process.waitFor();
+        assertEquals(List.of(), FileTree.children(parent).toList());
+    }
+
+    /** Closes its folder after the shutdown hook has deleted it, and then writes to it, as a background task may. */
+    static final class LateOwner {
+
+        private LateOwner() {}
+
+        static void main(String... args) throws IOException {
+            TemporaryFolder folder = TemporaryFolder.create(Path.of("").toAbsolutePath(), "late-");
+            ShutdownHook.of(() -> {
+                while (!Files.isRegularFile(folder.path())) {
+                    Thread.yield();
+                }
+                folder.close();
+                IO.println("created again: " + folder.path().resolve("store").toFile().mkdirs());
+            });
+        }
     }
 
     static final class Busy {
