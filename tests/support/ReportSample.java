@@ -2,7 +2,6 @@ import module java.base;
 import bench.history.Event;
 import bench.history.Event.Loss;
 import bench.history.Event.State;
-import bench.history.FaultTarget;
 import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.Op;
@@ -84,7 +83,7 @@ final class ReportSample {
 
     private void tell(String text) {
         NODES.forEach(node -> at(0, new Event.NodeChange(node, State.STARTED, null)));
-        at(100, new Event.Fault(FaultType.PARTITION, true,
+        at(100, Event.Fault.beginOf(FaultType.PARTITION,
                 Partition.of(List.of("one", Map.of("n2", List.of("n0", "n1"))))));
         broadcast(200, 7);
         arrive(203, "n0", "n1", "{\"type\":\"gossip\",\"message\":7}");
@@ -93,7 +92,7 @@ final class ReportSample {
         String hostile = JsonMapper.shared().writeValueAsString(text);
         arrive(400, "n0", "n1", "{\"type\":" + hostile + ",\"say\":" + hostile + "," + hostile + ":[" + hostile + "]}");
         at(401, new Event.Log("n0", text));
-        at(500, new Event.Fault(FaultType.PARTITION, false, FaultTarget.ALL));
+        at(500, Event.Fault.endOf(FaultType.PARTITION));
         read(600, 1, List.of(7));
         read(700, 2, List.of());
         send(799, "n1", "n0", "{\"type\":\"gossip\"}");

@@ -96,8 +96,13 @@ public sealed interface Event {
      */
     record Fault(FaultType type, String name, boolean begins, FaultTarget target) implements Event {
 
-        public Fault(FaultType type, boolean begins, FaultTarget target) {
-            this(type, type.toString(), begins, target);
+        public static Fault beginOf(FaultType type, FaultTarget target) {
+            return new Fault(type, type.toString(), true, target);
+        }
+
+        /** Returns the end of all faults of this type. */
+        public static Fault endOf(FaultType type) {
+            return new Fault(type, type.toString(), false, FaultTarget.ALL);
         }
 
         /** Reads a fault of a journal or a history; empty if the bench has none of this name. */

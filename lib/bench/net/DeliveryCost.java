@@ -11,7 +11,7 @@ import bench.history.Op;
  * <p>The normal cost is too high for the bulk traffic of the <em>final operations</em>, with which clients read
  * everything once more at the end of a run. Kafka's final polls ask for whole logs, and some nodes read each message
  * from a store: upstream Maelstrom answers 21,000 such reads in little more than a second. So during the final
- * operations, {@link FinalTraffic} counts the requests to services such as lin-kv. Messages to and from services become
+ * operations, this class counts the requests to services such as lin-kv. Messages to and from services become
  * cheaper once the count is very high, or once it is fairly high and a final operation has failed.
  *
  * <p>The cost depends only on the events of the run. A replay has the same events, and therefore the same times.
@@ -43,8 +43,19 @@ public final class DeliveryCost implements Journal {
     private static final int LONG_INBOX_MESSAGES = 100;
 
     private final long normalNanos;
-    private final FinalTraffic finalTraffic;
+    private final Predicate<Op> beginsFinalPhase;
     private boolean drainsLongInboxes;
+
+    /** Whether an operation has matched {@link #beginsFinalPhase}, so that all later ones count as final. */
+    private boolean hasFinalPhaseBegun;
+
+    private boolean isLatestOperationFinal;
+
+    /** How many messages went to services during the current final operations, or 0 outside of them. */
+    private long serviceRequests;
+
+    /** Whether one of the current final operations has ended with an error. */
+    private boolean hasFailure;
 
     /**
      * @param normalNanos      the normal cost; 0 for real processes, which take their own time
@@ -52,12 +63,28 @@ public final class DeliveryCost implements Journal {
      */
     public DeliveryCost(long normalNanos, Predicate<Op> beginsFinalPhase) {
         this.normalNanos = normalNanos;
-        this.finalTraffic = new FinalTraffic(beginsFinalPhase);
+        this.beginsFinalPhase = beginsFinalPhase;
     }
 
     @Override
     public void record(long nanos, Event event) {
-        finalTraffic.add(event);
+        if (event instanceof Event.Operation(Op op, _, _)) {
+            noteOperation(op);
+        } else if (isLatestOperationFinal && event instanceof Event.Send send && isService(send.dest())) {
+            serviceRequests++;
+        }
+    }
+
+    /** A run may have several rounds, each with final operations of its own. So an ordinary one resets the count. */
+    private void noteOperation(Op op) {
+        hasFinalPhaseBegun |= beginsFinalPhase.test(op);
+        isLatestOperationFinal = hasFinalPhaseBegun || op.isFinal();
+        if (!isLatestOperationFinal) {
+            serviceRequests = 0;
+            hasFailure = false;
+        } else if (op.error() != null) {
+            hasFailure = true;
+        }
     }
 
     /**
@@ -65,7 +92,7 @@ public final class DeliveryCost implements Journal {
      * the failure.
      */
     public boolean mayHaveCausedFailure() {
-        return finalTraffic.hasFailure() && finalTraffic.serviceRequests() > MANY_REQUESTS && normalNanos > 0;
+        return hasFailure && serviceRequests > MANY_REQUESTS && normalNanos > 0;
     }
 
     /**
@@ -95,7 +122,7 @@ public final class DeliveryCost implements Journal {
 
     /** Returns how many times faster than normal the messages to and from services are at the moment. */
     private int serviceSpeedup() {
-        if (finalTraffic.serviceRequests() > MAX_REQUESTS_AT_NORMAL_COST) {
+        if (serviceRequests > MAX_REQUESTS_AT_NORMAL_COST) {
             return CATCH_UP_SPEEDUP;
         }
         return mayHaveCausedFailure() ? UPSTREAM_SPEEDUP : 1;

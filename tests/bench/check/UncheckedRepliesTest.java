@@ -84,7 +84,7 @@ class UncheckedRepliesTest {
             String[] words = event.split(" ");
             long nanos = Long.parseLong(words[0]) * SECOND;
             if (words[1].equals("fault")) {
-                checker.record(nanos, new Event.Fault(FaultType.KILL, true, FaultTarget.of("n0")));
+                checker.record(nanos, Event.Fault.beginOf(FaultType.KILL, FaultTarget.of("n0")));
                 continue;
             }
             String offsets = ",\"offsets\":" + (words[3].equals("none") ? "{}" : "{\"k\":" + words[3] + "}");

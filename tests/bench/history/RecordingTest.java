@@ -19,7 +19,7 @@ class RecordingTest {
 
     private static final List<Event> EVENTS = List.of(
             new Event.NodeChange("n0", Event.State.STARTED, null),
-            new Event.Fault(FaultType.PARTITION, true, Partition.parse("n0 | n1")),
+            Event.Fault.beginOf(FaultType.PARTITION, Partition.parse("n0 | n1")),
             new Event.Operation(new Op(0, 2, Op.Type.INVOKE, 3, "read", null, null, List.of("final?")), "n0", "c7"),
             new Event.Operation(new Op(1, 3, Op.Type.OK, 3, "read", List.of(HUGE, 5L, 0.5, Double.POSITIVE_INFINITY),
                     null, List.of()), "n0", "c7"),

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.KeyAccess;
+import bench.check.Phrases;
 import bench.check.Violation;
 import bench.history.History;
 import bench.history.Op;
@@ -13,9 +14,9 @@ import bench.history.OpError;
  * Finds nodes that keep failing requests although no fault hinders them. Upstream Maelstrom asks only that each kind of
  * operation succeeds once in the whole cluster.
  *
- * <p>The checker first sets aside the requests that have {@link Excuses}. In the rest it looks for three things: a node
- * that fails one kind of request too often, a node that stops serving until the end of the run (an <i>outage</i>), and
- * a failed final read ({@link FinalReadChecker}). A request is <i>silent</i> if the client timed out without any reply.
+ * <p>The checker first sets aside the requests that a fault or an election excuses. In the rest it looks for three
+ * things: a node that fails one kind of request too often, a node that stops serving until the end of the run (an
+ * <i>outage</i>), and a failed final read. A request is <i>silent</i> if the client timed out without any reply.
  */
 public final class LivenessChecker {
 
@@ -49,6 +50,12 @@ public final class LivenessChecker {
     /** How many silent requests make an outage. A single timeout may be a stall of the machine, but two are not. */
     private static final int MIN_TIMEOUTS = 2;
 
+    /**
+     * How many reads in a row must fail before an error in a final read counts in a randomized run. A search has
+     * thousands of final reads, so a rare error hits some of them, but not this many in a row.
+     */
+    private static final int MIN_FAILED_READS = 3;
+
     private final Coordination coordination;
     private final boolean hasRecoveryPhase;
     private final List<FaultPeriod> faults;
@@ -70,7 +77,7 @@ public final class LivenessChecker {
         this.coordination = coordination;
         this.faults = FaultPeriod.allIn(history);
         this.attempts = Attempt.allIn(history, nodeOf);
-        this.unexcused = new Excuses(history, faults, coordination).unexcusedAmong(attempts);
+        this.unexcused = findUnexcused(history);
     }
 
     /**
@@ -84,7 +91,7 @@ public final class LivenessChecker {
             findFrequentFailures(group, isStressed).or(() -> findOutage(group)).ifPresent(violations::add);
         }
         if (violations.isEmpty()) {
-            return new FinalReadChecker(coordination, isStressed).findViolation(attempts, unexcused);
+            return findFailedFinalRead(isStressed);
         }
         return violations.stream().min(Comparator.comparingInt(violation -> violation.operations().getFirst().index()));
     }
@@ -128,6 +135,55 @@ public final class LivenessChecker {
     private boolean overlapsFault(Attempt attempt) {
         return faults.stream().anyMatch(fault -> fault.overlaps(attempt.begin().time(), attempt.end().time()));
     }
+
+    // ---- excuses ----
+
+    /**
+     * Returns the attempts, served or not, that have no excuse. A correct node may fail a request if a fault hindered
+     * it. Where nodes elect a leader, it may also fail one during the first election, or refuse one as a follower.
+     */
+    private List<Attempt> findUnexcused(History history) {
+        List<Attempt> unhindered = attempts.stream().filter(attempt -> !isHinderedByFault(attempt)).toList();
+        if (coordination != Coordination.CONSENSUS || unhindered.isEmpty()) {
+            return unhindered;
+        }
+        Map<String, Map<String, Long>> lastServedNanos = lastServedNanos();
+        long firstElectionEndNanos = history.ops().getFirst().time() + RECOVERY_NANOS;
+        return unhindered.stream()
+                .filter(attempt -> attempt.begin().time() >= firstElectionEndNanos)
+                .filter(attempt -> !isRefusalOfFollower(attempt, lastServedNanos))
+                .toList();
+    }
+
+    private boolean isHinderedByFault(Attempt attempt) {
+        return faults.stream().anyMatch(fault -> fault.hinders(attempt.begin(), attempt.end()));
+    }
+
+    /** Returns, by kind of request and then by node, when the node last served such a request. */
+    private Map<String, Map<String, Long>> lastServedNanos() {
+        Map<String, Map<String, Long>> byKind = new HashMap<>();
+        for (Attempt attempt : attempts) {
+            if (attempt.isServed()) {
+                Map<String, Long> byNode = byKind.computeIfAbsent(attempt.kind(), _ -> new HashMap<>());
+                byNode.put(attempt.node(), attempt.end().time());
+            }
+        }
+        return byKind;
+    }
+
+    /** Whether the node was unavailable, but another node served this kind of request shortly before, or later. */
+    private static boolean isRefusalOfFollower(Attempt attempt, Map<String, Map<String, Long>> lastServedNanos) {
+        if (!attempt.isUnavailable()) {
+            return false;
+        }
+        long shortlyBeforeNanos = attempt.begin().time() - OUTAGE_NANOS;
+        Map<String, Long> byNode = lastServedNanos.getOrDefault(attempt.kind(), Map.of());
+        return byNode.keySet().stream()
+                .filter(node -> !node.equals(attempt.node()))
+                .anyMatch(otherNode -> byNode.get(otherNode) > shortlyBeforeNanos);
+    }
+
+    // ---- frequent failures and outages ----
 
     /**
      * Finds that a node has too many errors which no conflict explains, or serves almost nothing for any reason.
@@ -200,5 +256,42 @@ public final class LivenessChecker {
 
     private static Violation violationFrom(Attempt firstFailure, String claim) {
         return firstFailure.toViolation(firstFailure.anomaly(), claim);
+    }
+
+    // ---- final reads ----
+
+    /** Returns a violation for the first node whose last read is a final read that should not have failed. */
+    private Optional<Violation> findFailedFinalRead(boolean isStressed) {
+        List<Attempt> finalAttempts = unexcused.stream().filter(attempt -> attempt.end().isFinal()).toList();
+        List<Attempt> reads = attempts.stream().filter(attempt -> attempt.end().f().equals("read")).toList();
+        for (List<Attempt> readsOfNode : Attempt.groupBy(reads, Attempt::node)) {
+            Attempt lastRead = readsOfNode.getLast();
+            boolean isFailedFinalRead = !lastRead.isServed() && finalAttempts.contains(lastRead);
+            if (isFailedFinalRead && !mayFailLast(readsOfNode, finalAttempts, isStressed)) {
+                Violation.Proof proof = _ -> List.of(describeFinalRead(lastRead));
+                return Optional.of(new Violation(lastRead.anomaly(), List.of(), List.of(lastRead.end()), proof));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a correct node may fail the last of these reads. */
+    private boolean mayFailLast(List<Attempt> readsOfNode, List<Attempt> finalAttempts, boolean isStressed) {
+        Attempt lastRead = readsOfNode.getLast();
+
+        // Final reads may conflict with each other, but then one must win.
+        if (lastRead.mayBeConflictUnder(coordination) && finalAttempts.stream().anyMatch(Attempt::isServed)) {
+            return true;
+        }
+        // A search tolerates a rare error reply. Outside a search, or without any reply, a single failure counts.
+        if (!isStressed || lastRead.isTimedOut()) {
+            return false;
+        }
+        return Attempt.trailingFailures(readsOfNode).size() < MIN_FAILED_READS;
+    }
+
+    private static String describeFinalRead(Attempt read) {
+        return "%s failed its final read at %s%s."
+                .formatted(read.node(), Times.seconds(read.begin().time()), Phrases.because(read.end()));
     }
 }

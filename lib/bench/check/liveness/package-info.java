@@ -10,7 +10,7 @@
  * 5 plus 10 % of its requests, where a timeout counts twice. It also fails if more than 95 % of its requests fail over
  * 5 s, even with errors that are otherwise allowed. With {@code --bulk-input}, one timeout is enough, unless requests
  * can conflict.
- * <li><b>Do they answer the final reads?</b> {@link FinalReadChecker}, because the workload's checker needs those.
+ * <li><b>Do they answer the final reads?</b> {@link LivenessChecker}, because the workload's checker needs those.
  * In a randomized run, an error in a final read counts only if the two reads before it failed too.
  * <li><b>Does a node stop serving although there was no fault?</b> The outage rule of {@link LivenessChecker}: the
  * node's last 30 requests fail over 5 s, or it is silent for the last 10 s. The recovery phase alone would pass such a

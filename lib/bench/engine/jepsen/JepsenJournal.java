@@ -104,13 +104,13 @@ public final class JepsenJournal {
         FaultTarget target = FaultTarget.read(op.value());
         Set<String> stopped = activeFaults.computeIfAbsent(type, _ -> new TreeSet<>());
         if (!type.has(Property.STOPS_NODE)) {
-            recordAt(op, new Event.Fault(type, true, target));
+            recordAt(op, Event.Fault.beginOf(type, target));
             return;
         }
         Event.State state = type.has(Property.LOSES_MEMORY) ? Event.State.KILLED : Event.State.PAUSED;
         for (String node : target.nodes()) {
             if (stopped.add(node)) {
-                recordAt(op, new Event.Fault(type, true, FaultTarget.of(node)));
+                recordAt(op, Event.Fault.beginOf(type, FaultTarget.of(node)));
                 recordAt(next, new Event.NodeChange(node, state, null));
             }
         }
@@ -119,7 +119,7 @@ public final class JepsenJournal {
     private void endFault(FaultType type, Op op, Op previous) {
         Event.State state = type.has(Property.LOSES_MEMORY) ? Event.State.STARTED : Event.State.RESUMED;
         activeFaults.remove(type).forEach(node -> recordAt(previous, new Event.NodeChange(node, state, null)));
-        recordAt(op, new Event.Fault(type, false, FaultTarget.ALL));
+        recordAt(op, Event.Fault.endOf(type));
     }
 
     private void recordAt(Op op, Event event) {

@@ -147,13 +147,13 @@ public final class Faults {
         active.computeIfAbsent(fault, _ -> new LinkedHashSet<>())
                 .add(target instanceof KillPoint point ? FaultTarget.of(point.node()) : target);
         injectors.get(fault).begin().accept(target);
-        log.accept(new Event.Fault(fault, true, target));
+        log.accept(Event.Fault.beginOf(fault, target));
     }
 
     public void end(FaultType fault) {
         if (active.containsKey(fault)) {
             active.remove(fault).forEach(injectors.get(fault).end());
-            log.accept(new Event.Fault(fault, false, FaultTarget.ALL));
+            log.accept(Event.Fault.endOf(fault));
         }
     }
 

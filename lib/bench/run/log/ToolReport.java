@@ -37,9 +37,9 @@ final class ToolReport {
     /** Whether the next frame of the program is the first one of its stack, and so belongs in the result. */
     private boolean wantsPlace;
 
-    private ToolReport(String title, boolean wantsPlace) {
+    private ToolReport(String title) {
         this.title = title;
-        this.wantsPlace = wantsPlace;
+        this.wantsPlace = !title.equals(GO_RACE); // Go's stacks begin below the heading of an access
     }
 
     /** Returns a new report if this line of a log begins one. */
@@ -47,9 +47,9 @@ final class ToolReport {
         Matcher valgrind = VALGRIND_ERROR.matcher(line);
         if (valgrind.matches()) {
             String withoutAddress = valgrind.group("title").replaceFirst(" at 0x.*", "");
-            return Optional.of(new ToolReport(withoutAddress, /* wantsPlace= */ true));
+            return Optional.of(new ToolReport(withoutAddress));
         }
-        return line.equals(GO_RACE) ? Optional.of(new ToolReport(GO_RACE, /* wantsPlace= */ false)) : Optional.empty();
+        return line.equals(GO_RACE) ? Optional.of(new ToolReport(GO_RACE)) : Optional.empty();
     }
 
     /** Takes the next line of the log. Returns the condensed report once it is complete, and empty until then. */

@@ -185,7 +185,7 @@ public final class SteppedRun implements AutoCloseable {
     public void drop(String type) {
         step(() -> {
             if (!bed.network.isDropping()) {
-                noteFaultBegins(FaultType.DROP, FaultTarget.ALL);
+                bed.recordFault(Event.Fault.beginOf(FaultType.DROP, FaultTarget.ALL));
             }
             bed.network.drop(type);
         });
@@ -196,7 +196,7 @@ public final class SteppedRun implements AutoCloseable {
         if (bed.network.isDropping()) {
             step(() -> {
                 bed.network.stopDropping();
-                noteFaultEnds(FaultType.DROP);
+                bed.recordFault(Event.Fault.endOf(FaultType.DROP));
             });
         }
     }
@@ -210,13 +210,13 @@ public final class SteppedRun implements AutoCloseable {
     public void partition(Partition added) {
         step(() -> {
             if (!activePartition.isEmpty()) {
-                bed.recordFaultInHistory(new Event.Fault(FaultType.PARTITION, /* begins= */ false, FaultTarget.ALL));
+                bed.recordFaultInHistory(Event.Fault.endOf(FaultType.PARTITION));
             }
             activePartition = activePartition.plus(added);
             if (!activePartition.isEmpty()) {
                 bed.network.cut(added);
-                bed.recordFaultInHistory(new Event.Fault(FaultType.PARTITION, /* begins= */ true, activePartition));
-                bed.recordFaultInJournal(new Event.Fault(FaultType.PARTITION, /* begins= */ true, added));
+                bed.recordFaultInHistory(Event.Fault.beginOf(FaultType.PARTITION, activePartition));
+                bed.recordFaultInJournal(Event.Fault.beginOf(FaultType.PARTITION, added));
             }
         });
     }
@@ -226,7 +226,7 @@ public final class SteppedRun implements AutoCloseable {
         step(() -> {
             if (!activePartition.isEmpty()) {
                 bed.network.heal();
-                noteFaultEnds(FaultType.PARTITION);
+                bed.recordFault(Event.Fault.endOf(FaultType.PARTITION));
             }
             activePartition = Partition.NONE;
         });
@@ -238,7 +238,7 @@ public final class SteppedRun implements AutoCloseable {
             boolean wasRunning = killedNodes.add(node);
             if (wasRunning) {
                 bed.cluster.kill(node);
-                noteFaultBegins(FaultType.KILL, FaultTarget.of(node));
+                bed.recordFault(Event.Fault.beginOf(FaultType.KILL, FaultTarget.of(node)));
             }
         });
     }
@@ -250,17 +250,9 @@ public final class SteppedRun implements AutoCloseable {
             killedNodes.remove(node);
             bed.launchWithInit(node);
             if (killedNodes.isEmpty()) { // in a history, a kill ends only for all nodes together
-                noteFaultEnds(FaultType.KILL);
+                bed.recordFault(Event.Fault.endOf(FaultType.KILL));
             }
         });
-    }
-
-    private void noteFaultBegins(FaultType type, FaultTarget target) {
-        bed.recordFault(new Event.Fault(type, /* begins= */ true, target));
-    }
-
-    private void noteFaultEnds(FaultType type) {
-        bed.recordFault(new Event.Fault(type, /* begins= */ false, FaultTarget.ALL));
     }
 
     // ---- results ----

@@ -156,12 +156,12 @@ class ReportTest {
             for (String node : List.of("n0", "n1", "n2")) {
                 journal.record(0, new Event.NodeChange(node, Event.State.STARTED, null));
             }
-            journal.record(0, new Event.Fault(FaultType.PARTITION, true, Partition.parse("n0 | n1 n2")));
-            journal.record(0, new Event.Fault(FaultType.PARTITION, false, FaultTarget.ALL));
-            journal.record(0, new Event.Fault(FaultType.PARTITION, true,
+            journal.record(0, Event.Fault.beginOf(FaultType.PARTITION, Partition.parse("n0 | n1 n2")));
+            journal.record(0, Event.Fault.endOf(FaultType.PARTITION));
+            journal.record(0, Event.Fault.beginOf(FaultType.PARTITION,
                     Partition.of(List.of("ring", Map.of("n0", List.of("n1"))))));
-            journal.record(0, new Event.Fault(FaultType.CLOCK, true, new Skew("n2", 300, 107)));
-            journal.record(0, new Event.Fault(FaultType.KILL, true, FaultTarget.of("n1")));
+            journal.record(0, Event.Fault.beginOf(FaultType.CLOCK, new Skew("n2", 300, 107)));
+            journal.record(0, Event.Fault.beginOf(FaultType.KILL, FaultTarget.of("n1")));
         }
         JsonNode head = headOf(page(ReportSample.run("0 is lost").write(Optional.empty(), folder)));
         assertEquals(List.of("partition: n0 | n1 n2 [\"n0\"]", "partition: ring (each node hears only some others) []",

@@ -24,7 +24,7 @@ class RunIndexTest {
     private static final Event ARRIVAL = new Event.Recv(0, "n0", "n1");
     private static final Event DROP = new Event.Lost(0, "n0", "n1", Event.Loss.LOSS);
     private static final Event DEAD = new Event.Lost(0, "n0", "n1", Event.Loss.DEAD);
-    private static final Event KILL = new Event.Fault(FaultType.KILL, true, FaultTarget.of("n1"));
+    private static final Event KILL = Event.Fault.beginOf(FaultType.KILL, FaultTarget.of("n1"));
     private static final Event RESTART = new Event.NodeChange("n1", Event.State.STARTED, null);
 
     /** Returns the index of a run in which the nth event happens at n nanoseconds. */
@@ -72,9 +72,9 @@ class RunIndexTest {
 
     @Test
     void overlappingPartitionsLastUntilTheyAreHealed() {
-        Event.Fault first = new Event.Fault(FaultType.PARTITION, true, Partition.parse("n0 | n1"));
-        Event.Fault second = new Event.Fault(FaultType.PARTITION, true, Partition.parse("n0 | n2"));
-        Event.Fault heal = new Event.Fault(FaultType.PARTITION, false, FaultTarget.ALL);
+        Event.Fault first = Event.Fault.beginOf(FaultType.PARTITION, Partition.parse("n0 | n1"));
+        Event.Fault second = Event.Fault.beginOf(FaultType.PARTITION, Partition.parse("n0 | n2"));
+        Event.Fault heal = Event.Fault.endOf(FaultType.PARTITION);
 
         List<RunIndex.Fault> expected =
                 List.of(
@@ -86,9 +86,9 @@ class RunIndexTest {
 
     @Test
     void theReportDrawsTheSumOfOverlappingPartitions() {
-        Event first = new Event.Fault(FaultType.PARTITION, true, Partition.parse("{\"n1\" [\"n0\"]}"));
-        Event second = new Event.Fault(FaultType.PARTITION, true, Partition.parse("{\"n0\" [\"n1\"]}"));
-        Event heal = new Event.Fault(FaultType.PARTITION, false, FaultTarget.ALL);
+        Event first = Event.Fault.beginOf(FaultType.PARTITION, Partition.parse("{\"n1\" [\"n0\"]}"));
+        Event second = Event.Fault.beginOf(FaultType.PARTITION, Partition.parse("{\"n0\" [\"n1\"]}"));
+        Event heal = Event.Fault.endOf(FaultType.PARTITION);
         Event start = new Event.NodeChange("n0", Event.State.STARTED, null);
 
         List<Map<Keyword, Object>> shown = FaultSummary.shown(indexOf(start, RESTART, first, second, heal, second));
