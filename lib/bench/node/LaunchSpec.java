@@ -91,8 +91,8 @@ public record LaunchSpec(List<String> commandLine, Path folder, Map<String, Stri
     /** Returns a builder for the process of a simulated node. Under {@code --power-loss}, it reports its syncs. */
     public ProcessBuilder builder(NodeContext context) {
         ProcessBuilder builder = builder(context.disk().get());
-        if (context.lossyDisk().isPresent()) {
-            Path reports = context.lossyDisk().get().syncReportFolder();
+        if (context.faults().lossyDisk().isPresent()) {
+            Path reports = context.faults().lossyDisk().get().syncReportFolder();
             builder.environment().put(LossyDisk.REPORTS_VARIABLE, reports.toString());
         }
         return builder;

@@ -77,6 +77,13 @@ public final class NodeDisks implements AutoCloseable {
         return ROOT_NAME.matcher(file.getPath()).find();
     }
 
+    /** Returns all regular files on a disk, in the order of the file system. */
+    public static List<Path> regularFiles(Path disk) throws IOException {
+        try (Stream<Path> paths = Files.walk(disk)) {
+            return paths.filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)).toList();
+        }
+    }
+
     /** Returns the disk of a node, creating it if necessary. */
     public Path of(String node) {
         lock.lock();

@@ -68,6 +68,15 @@ public record NodeFailure(
         this(crashOrProtocol(exit), node, error, false, Optional.empty(), exit, Optional.empty());
     }
 
+    /**
+     * Returns the failure of a node that has escaped virtual time.
+     *
+     * @param why what the node has done, as the rest of a sentence that begins with its name
+     */
+    public static NodeFailure notSimulatable(String node, String why) {
+        return new NodeFailure(Kind.NOT_SIMULATABLE, node, NodeError.Type.LEFT_VIRTUAL_TIME.with(why));
+    }
+
     private static Kind crashOrProtocol(Optional<Exit> exit) {
         return exit.isPresent() ? Kind.CRASH : Kind.PROTOCOL;
     }

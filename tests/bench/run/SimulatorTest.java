@@ -18,6 +18,7 @@ import bench.net.Exit;
 import bench.net.Message;
 import bench.net.nemesis.Fates.Dice;
 import bench.node.NodeContext;
+import bench.node.NodeContext.LocalFaults;
 import bench.node.SimulatedNode;
 import bench.node.jvm.JavaOptions;
 import bench.node.jvm.Purity;
@@ -513,8 +514,8 @@ class SimulatorTest {
         List<String> said = new ArrayList<>();
         Script script = new Script(List.of(folder), "pausing", List.of());
         SimulatedNode node = script.create(
-                new NodeContext(loop, "n0", _ -> { }, said::add, Dice.of(1, "n0"), () -> folder, () -> 0, false,
-                Duration.ofSeconds(10)));
+                new NodeContext(loop, "n0", _ -> { }, said::add, Dice.of(1, "n0"), () -> folder,
+                new LocalFaults(false, false, () -> 0, Optional.empty()), Duration.ofSeconds(10), Optional.empty()));
         node.start();
         node.receive(message("""
                 {"type": "init", "msg_id": 1, "node_id": "n0", "node_ids": ["n0"]}"""));

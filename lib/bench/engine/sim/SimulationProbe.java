@@ -145,7 +145,7 @@ public final class SimulationProbe {
         NodeFactory ordinary = factories.apply(false);
         Supplier<NodeFactory> reporting = new Lazy<>(() -> factories.apply(true));
         return ordinary.madeBy(nodeContext -> {
-            NodeFactory factory = nodeContext.lossyDisk().isPresent() ? reporting.get() : ordinary;
+            NodeFactory factory = nodeContext.faults().lossyDisk().isPresent() ? reporting.get() : ordinary;
             return factory.create(nodeContext);
         });
     }

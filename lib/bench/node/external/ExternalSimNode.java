@@ -273,7 +273,7 @@ public final class ExternalSimNode extends SimulatedNode {
 
     /** Forwards what the process has done in its turn. Returns when it needs the next one, by the node's clock. */
     private long finishTurn() throws IOException {
-        context.lossyDisk().ifPresent(this::readSyncs);
+        context.faults().lossyDisk().ifPresent(this::readSyncs);
         if (trace.isPresent()) {
             trace.get().reportExecutedLines();
         }
@@ -365,8 +365,7 @@ public final class ExternalSimNode extends SimulatedNode {
     }
 
     private SimulationAbortedException notSimulatable(String reason) {
-        LaunchSpec unknownReader = null;
-        return new SimulationAbortedException(context.id(), reason, unknownReader);
+        return new SimulationAbortedException(context.id(), reason);
     }
 
     /**

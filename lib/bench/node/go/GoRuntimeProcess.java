@@ -96,8 +96,8 @@ public final class GoRuntimeProcess implements SteppedProcess {
             throws IOException {
         nodeId = context.id();
         GoAnswer.Stalls stalls = director.isPresent() ? GoAnswer.Stalls.DIRECTED : GoAnswer.Stalls.SEEDED;
-        nextAnswer = new GoAnswer(MAX_PAYLOAD_BYTES, context.allowsStalls() ? stalls : GoAnswer.Stalls.NONE);
-        wallLag = context.wallClockLagNanos();
+        nextAnswer = new GoAnswer(MAX_PAYLOAD_BYTES, context.faults().allowsStalls() ? stalls : GoAnswer.Stalls.NONE);
+        wallLag = context.faults().wallClockLagNanos();
         loopTime = context.loop()::now;
 
         ProcessBuilder builder = launch.builder(context);
@@ -249,8 +249,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
     }
 
     private SimulationAbortedException notSimulatable(String reason) {
-        LaunchSpec unknownReader = null;
-        return new SimulationAbortedException(nodeId, reason, unknownReader);
+        return new SimulationAbortedException(nodeId, reason);
     }
 
     /** Waits for the exit of a program whose stdout has ended. */

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.os.Capability;
 import bench.node.LossyDisk;
 import bench.node.NodeContext;
+import bench.node.NodeDisks;
 
 /**
  * Prepares the disk of an in-process node, so that a restarted node does not find its files still open or locked.
@@ -26,25 +27,19 @@ public final class SharedJvmDisk {
             throw new UncheckedIOException(e);
         }
         // The copies are new files, which would count as unsynced.
-        context.lossyDisk().ifPresent(LossyDisk::markAllDurable);
+        context.faults().lossyDisk().ifPresent(LossyDisk::markAllDurable);
         return disk;
     }
 
     /** Returns a list of paths for each regular file. A file has several paths if it has hard links. */
     private static Collection<List<Path>> groupHardLinks(Path disk) throws IOException {
         Map<Object, List<Path>> pathsByFile = new LinkedHashMap<>();
-        for (Path path : regularFiles(disk)) {
+        for (Path path : NodeDisks.regularFiles(disk)) {
             Object inode = Files.readAttributes(path, BasicFileAttributes.class).fileKey(); // null on Windows
             Object identity = Objects.requireNonNullElse(inode, path);
             pathsByFile.computeIfAbsent(identity, _ -> new ArrayList<>()).add(path);
         }
         return pathsByFile.values();
-    }
-
-    private static List<Path> regularFiles(Path disk) throws IOException {
-        try (Stream<Path> paths = Files.walk(disk)) {
-            return paths.filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)).toList();
-        }
     }
 
     /** Copies one file, and points all its hard links to the copy. */

@@ -50,7 +50,7 @@ public abstract class SimulatedMachine extends Machine {
         this.salt = hashGenerator.nextInt();
         this.properties = options.newProperties();
         this.leftovers = leftovers;
-        this.syncs = context.lossyDisk().map(SyncTracker::new);
+        this.syncs = context.faults().lossyDisk().map(SyncTracker::new);
     }
 
     @Override
@@ -65,7 +65,8 @@ public abstract class SimulatedMachine extends Machine {
 
     @Override
     protected Instant wallTime() {
-        long nanosSince1970 = NodeClock.WALL_EPOCH_NANOS + nanoTime() - context.wallClockLagNanos().getAsLong();
+        long nanosSince1970 =
+                NodeClock.WALL_EPOCH_NANOS + nanoTime() - context.faults().wallClockLagNanos().getAsLong();
         return Instant.EPOCH.plusNanos(nanosSince1970);
     }
 

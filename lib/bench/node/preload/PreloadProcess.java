@@ -105,7 +105,7 @@ public final class PreloadProcess implements SteppedProcess {
             throws IOException {
         this.nodeId = context.id();
         this.startNanos = startNanos;
-        this.wallLag = context.wallClockLagNanos();
+        this.wallLag = context.faults().wallClockLagNanos();
         this.startWallLagNanos = wallLag.getAsLong();
         ShimSocket socket = ShimSocket.open();
         registration = socket.register(this::accept);
@@ -344,8 +344,7 @@ public final class PreloadProcess implements SteppedProcess {
     }
 
     private SimulationAbortedException notSimulatable(String reason) {
-        LaunchSpec unknownReader = null;
-        return new SimulationAbortedException(nodeId, reason, unknownReader);
+        return new SimulationAbortedException(nodeId, reason);
     }
 
     @Override

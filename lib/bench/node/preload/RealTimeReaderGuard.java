@@ -3,6 +3,7 @@ package bench.node.preload;
 import module java.base;
 import bench.base.os.CpuActivityProbe;
 import bench.node.LaunchSpec;
+import bench.node.NodeFailure;
 import bench.node.SimulationAbortedException;
 
 /**
@@ -70,12 +71,12 @@ final class RealTimeReaderGuard {
             }
             throw notSimulatable(reason); // the bench may not inspect the reader
         }
-        throw new SimulationAbortedException(nodeId, reason, reader);
+        NodeFailure failure = NodeFailure.notSimulatable(nodeId, reason);
+        throw new SimulationAbortedException(failure.withReader(Optional.ofNullable(reader)));
     }
 
     private SimulationAbortedException notSimulatable(String reason) {
-        LaunchSpec unknownReader = null;
-        return new SimulationAbortedException(nodeId, reason, unknownReader);
+        return new SimulationAbortedException(nodeId, reason);
     }
 
     /** Whether a process sleeps without having loaded the shim. A running process may still be about to load it. */

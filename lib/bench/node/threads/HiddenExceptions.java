@@ -30,7 +30,6 @@ public final class HiddenExceptions {
     private static final int MAX_CAUSES = 20;
 
     private final ThreadedNode node;
-    private final LinkageErrors linkageErrors;
 
     /** The exceptions that are already in the log. One exception may pass through many futures and catch blocks. */
     private final Set<Throwable> logged = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -40,7 +39,6 @@ public final class HiddenExceptions {
 
     HiddenExceptions(ThreadedNode node) {
         this.node = node;
-        this.linkageErrors = new LinkageErrors(node);
     }
 
     /** Handles an exception that has ended a task, and that an executor or a future now stores. */
@@ -90,7 +88,8 @@ public final class HiddenExceptions {
 
     /** Ends the simulation if the simulator's rewriting of classes, and not the program, may be at fault. */
     private void checkLinkage(Throwable exception) {
-        linkageErrors.refuseIfCausedByRewriting(exception, rootCauseOf(exception));
+        Optional<String> reason = LinkageErrors.describeIfCausedByRewriting(exception, rootCauseOf(exception));
+        reason.ifPresent(node.scheduler::abortWithoutBlocking);
     }
 
     /** Remembers an exception for {@link #lastFatal()}, if it has passed through the program's code. */

@@ -22,9 +22,6 @@ public final class ProcessState {
     /** A made-up process id, derived from the node's seed. */
     public final long pid;
 
-    /** The node's own instances of what shared classes keep in static fields, such as the common pool. */
-    public final NodeSingletons singletons = new NodeSingletons();
-
     private final Map<String, String> environmentWithoutDisk;
 
     /**
@@ -32,6 +29,9 @@ public final class ProcessState {
      * only a node that asks for its disk gets one.
      */
     private final Supplier<Map<String, String>> environment;
+
+    /** Maps each shared object to this node's instance. */
+    private final Map<Object, Object> ownInstances = new IdentityHashMap<>();
 
     /** What the program has passed to {@code Thread.Builder.OfPlatform.daemon}. A builder has no getter for that. */
     private final Map<Thread.Builder, Boolean> daemonSettings = new IdentityHashMap<>();
@@ -109,5 +109,41 @@ public final class ProcessState {
     /** Replaces {@code ThreadLocalRandom.nextSecondarySeed}. */
     public int nextSecondarySeed() {
         return secondarySeeds.nextInt();
+    }
+
+    /**
+     * Returns this node's own instance of an object that a shared class keeps in a static field. Creates the instance
+     * on first use.
+     *
+     * <p>For example, all nodes share the class {@code ForkJoinPool}, but each needs its own common pool. Otherwise a
+     * task of n1 could run on a thread of n2. No node uses the original object, so that stays in its initial state.
+     */
+    public Object ownInstanceOf(Object shared) {
+        if (!ownInstances.containsKey(shared)) {
+            ownInstances.put(shared, newInstanceLike(shared));
+        }
+        return ownInstances.get(shared);
+    }
+
+    /** Creates an object in the same initial state as the shared one, or aborts the simulation if it cannot. */
+    private static Object newInstanceLike(Object shared) {
+        try {
+            return switch (shared) {
+                case AtomicInteger counter -> new AtomicInteger(counter.get());
+                case Executor _ -> newCommonPool(shared.getClass());
+                default -> shared.getClass().getConstructor().newInstance();
+            };
+        } catch (ReflectiveOperationException e) {
+            throw ThreadedNode.current()
+                    .scheduler
+                    .abortAsUnsupported("uses a shared " + shared.getClass().getSimpleName());
+        }
+    }
+
+    /** Calls the private constructor that ForkJoinPool has for its common pool. Its parameter is a dummy. */
+    private static Object newCommonPool(Class<?> poolClass) throws ReflectiveOperationException {
+        Constructor<?> constructor = poolClass.getDeclaredConstructor(byte.class);
+        constructor.setAccessible(true);
+        return constructor.newInstance((byte) 0);
     }
 }

@@ -12,6 +12,7 @@ import bench.net.EventLoop.Clock;
 import bench.net.nemesis.Fates.Dice;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
+import bench.node.NodeContext.LocalFaults;
 import bench.node.external.SteppedProcess.Question;
 import bench.node.go.GoRuntimeProcess;
 import bench.node.go.PatchedGoBuild;
@@ -110,9 +111,9 @@ class GoTraceTest implements StackListener {
                 null,
                 Dice.of(1, "n0"),
                 () -> folder,
-                () -> 0,
-                stalls,
-                null);
+                new LocalFaults(stalls, /* hasBulkInput= */ false, () -> 0, Optional.empty()),
+                null,
+                Optional.empty());
     }
 
     private static GoRuntimeProcess start(LaunchSpec program, String task, NodeContext context) throws Exception {

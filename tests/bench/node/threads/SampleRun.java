@@ -6,6 +6,7 @@ import bench.net.EventLoop;
 import bench.net.Message;
 import bench.net.nemesis.Fates.Dice;
 import bench.node.NodeContext;
+import bench.node.NodeContext.LocalFaults;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
 import bench.node.stack.LineListener;
@@ -70,12 +71,9 @@ final class SampleRun {
                                 log::add,
                                 Dice.of(seed, "n0"),
                                 disk::orElseThrow,
-                                () -> 0,
-                                seed % 4 != 0,
-                                /* hasBulkInput= */ false,
+                                new LocalFaults(seed % 4 != 0, /* hasBulkInput= */ false, () -> 0, Optional.empty()),
                                 PATIENCE,
-                                replay,
-                                Optional.empty()));
+                                replay));
         node.start();
         node.receive(message(sample));
         return node;

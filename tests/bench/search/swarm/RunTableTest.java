@@ -141,7 +141,7 @@ class RunTableTest {
                 new Player(
                         working.nodes()
                                 .madeBy(around -> {
-                                    throw new SimulationAbortedException(around.id(), "cannot be simulated", null);
+                                    throw new SimulationAbortedException(around.id(), "cannot be simulated");
                                 }),
                         working.patience());
         SwarmSearch search = SwarmSearch.of(official, givingUp, CostModel.IN_JVM);

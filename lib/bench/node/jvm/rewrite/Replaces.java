@@ -7,7 +7,7 @@ import module java.base;
  *
  * <p>To replace an instance method, take its receiver as the first parameter: {@code threadId(Thread thread)} replaces
  * {@code thread.threadId()}. A method that takes {@code Object...} also replaces the overloads that take two or more
- * objects, such as {@code Set.of(a, b)}. The marked method's class must be listed in {@code SubstituteTable}.
+ * objects, such as {@code Set.of(a, b)}. The marked method's class must be listed in {@code Redirects}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -6,7 +6,7 @@ import module java.base;
  * Substitutes for the JDK's ways to sync a file, which report the sync instead of waiting for the real disk.
  *
  * <p>The randomized runs of one test make some 100,000 writes, and really syncing each of them would take minutes. No
- * node can tell the difference, because what a simulated power failure loses depends only on the {@link SyncReports}. A
+ * node can tell the difference, because what a simulated power failure loses depends only on the {@link SyncTracker}. A
  * call that would fail, such as a sync of a closed file, still fails.
  */
 public final class SyncSubstitutes {
@@ -22,7 +22,7 @@ public final class SyncSubstitutes {
         boolean isJdkChannel = channel.getClass().getModule() == FileChannel.class.getModule();
         if (isJdkChannel) {
             channel.size(); // fails as force does, if the channel is closed or the thread is interrupted
-            SyncReports.sync(channel, "FileChannel.force");
+            SyncTracker.sync(channel, "FileChannel.force");
         } else {
             channel.force(withMetadata); // a library's own channel may first have to write its buffer
         }
@@ -30,7 +30,7 @@ public final class SyncSubstitutes {
 
     @Replaces(MappedByteBuffer.class)
     public static MappedByteBuffer force(MappedByteBuffer buffer) {
-        SyncReports.sync(Objects.requireNonNull(buffer), "MappedByteBuffer.force");
+        SyncTracker.sync(Objects.requireNonNull(buffer), "MappedByteBuffer.force");
         return buffer;
     }
 
@@ -46,7 +46,7 @@ public final class SyncSubstitutes {
     @Replaces(MemorySegment.class)
     public static void force(MemorySegment segment) {
         segment.asSlice(0, 0).force(); // An empty slice has nothing to write, but still gets the JDK's checks.
-        SyncReports.sync(segment, "MemorySegment.force");
+        SyncTracker.sync(segment, "MemorySegment.force");
     }
 
     @Replaces(FileDescriptor.class)
@@ -54,7 +54,7 @@ public final class SyncSubstitutes {
         if (!descriptor.valid() || STANDARD_STREAMS.contains(descriptor)) {
             descriptor.sync(); // fails if the descriptor is closed
         } else {
-            SyncReports.sync(descriptor, "FileDescriptor.sync");
+            SyncTracker.sync(descriptor, "FileDescriptor.sync");
         }
     }
 
@@ -67,7 +67,7 @@ public final class SyncSubstitutes {
         if (!syncsEachWrite) {
             return mode;
         }
-        SyncReports.beforeOpenWithSync(file);
+        SyncTracker.beforeOpenWithSync(file);
         return "rw";
     }
 
@@ -93,7 +93,7 @@ public final class SyncSubstitutes {
         if (!syncsEachWrite || !isRealFile) {
             return option;
         }
-        SyncReports.beforeOpenWithSync(file);
+        SyncTracker.beforeOpenWithSync(file);
         return StandardOpenOption.SPARSE;
     }
 }

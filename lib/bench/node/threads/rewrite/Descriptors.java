@@ -8,16 +8,6 @@ final class Descriptors {
 
     private Descriptors() {}
 
-    static ClassDesc describe(Class<?> type) {
-        return type.describeConstable().orElseThrow();
-    }
-
-    /** Returns the types of a method's parameters and result. The receiver is not among the parameters. */
-    static MethodTypeDesc typeOf(Method method) {
-        MethodType type = MethodType.methodType(method.getReturnType(), method.getParameterTypes());
-        return type.describeConstable().orElseThrow();
-    }
-
     /**
      * Returns the name by which {@code redirects.txt} refers to a method or a field, such as
      * {@code java.lang.Thread#join}. A member of a copied JDK class gets the name of the original.

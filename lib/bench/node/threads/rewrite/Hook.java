@@ -1,6 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.jvm.rewrite.bytecode.Bytecode;
 import bench.node.threads.substitute.Hooks;
 
 /** The methods of {@link Hooks} that rewritten code can call, each with its name, result type and parameter types. */
@@ -29,7 +30,7 @@ enum Hook {
     KEPT_IN_FUTURE("keptInFuture", void.class, Throwable.class),
     CAUGHT("caught", void.class, Throwable.class);
 
-    private static final ClassDesc HOOKS = Descriptors.describe(Hooks.class);
+    private static final ClassDesc HOOKS = Bytecode.describe(Hooks.class);
 
     private final String methodName;
     private final MethodTypeDesc type;

@@ -1,9 +1,13 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.jvm.rewrite.bytecode.Bytecode;
 import bench.node.threads.classpath.JdkCopyNames;
 import bench.node.threads.substitute.InheritedMethods;
 import java.lang.classfile.Attributes;
+import java.lang.classfile.attribute.StackMapFrameInfo.ObjectVerificationTypeInfo;
+import java.lang.classfile.attribute.StackMapFrameInfo.SimpleVerificationTypeInfo;
+import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
 import java.lang.constant.DirectMethodHandleDesc.Kind;
 
 /**
@@ -11,13 +15,30 @@ import java.lang.constant.DirectMethodHandleDesc.Kind;
  *
  * <p>With {@code class Worker extends Thread implements Job}, a call of {@code Job.join} may be {@code Thread.join},
  * and only the receiver shows that, at run time. So the call goes to a <em>dispatcher</em>: a new static method of the
- * calling class, which looks at the receiver. See {@link DispatcherBody} for its code.
+ * calling class, which looks at the receiver. For example:
+ *
+ * <pre>{@code
+ * private static void dispatch$0(Job job) {
+ *     if (InheritedMethods.inherits(job, indexOfThreadJoin)) {
+ *         ThreadSubstitutes.join((Thread) job);
+ *         return;
+ *     }
+ *     job.join();
+ * }
+ * }</pre>
  *
  * <p>This is the last pass of rewriting, so that dispatchers get no hooks and add no stall sites to a run.
  */
 final class InterfaceCalls implements ClassTransform {
-    private static final ClassDesc LAMBDA_FACTORY = Descriptors.describe(LambdaMetafactory.class);
+    private static final ClassDesc LAMBDA_FACTORY = Bytecode.describe(LambdaMetafactory.class);
     private static final int DISPATCHER_FLAGS = ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
+
+    /** A dispatcher's first parameter, and its first local variable, is the receiver of the original call. */
+    private static final int RECEIVER = 0;
+
+    private static final ClassDesc INHERITED_METHODS = Bytecode.describe(InheritedMethods.class);
+    private static final MethodTypeDesc INHERITS_TYPE =
+            MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Object, ConstantDescs.CD_int);
 
     // Indexes among the bootstrap arguments of a lambda; see LambdaMetafactory.altMetafactory.
     private static final int TARGET_ARGUMENT = 1;
@@ -36,12 +57,12 @@ final class InterfaceCalls implements ClassTransform {
 
     /** Returns the class file with its interface calls redirected, or the original if it has none to redirect. */
     static byte[] redirectAll(byte[] classFile, ThreadRedirector redirector) {
-        ClassModel model = CodeTransforms.CLASS_FILES.parse(classFile);
+        ClassModel model = Bytecode.CLASS_FILES.parse(classFile);
         InterfaceCalls transform = new InterfaceCalls(model, redirector);
         if (!transform.canAddDispatchers() || !transform.needsDispatchers()) {
             return classFile;
         }
-        return CodeTransforms.CLASS_FILES.transformClass(model, transform);
+        return Bytecode.CLASS_FILES.transformClass(model, transform);
     }
 
     /** Whether the class can get new methods with code. An interface from before Java 8 cannot. */
@@ -70,11 +91,11 @@ final class InterfaceCalls implements ClassTransform {
     }
 
     private Optional<Consumer<CodeBuilder>> refusalOf(Method method) {
-        return redirector.refusal(ownerOf(method), method.getName(), Descriptors.typeOf(method));
+        return redirector.refusal(ownerOf(method), method.getName(), Bytecode.typeOf(method));
     }
 
     private Optional<Consumer<CodeBuilder>> substituteOf(Method method) {
-        return redirector.find(ownerOf(method), method.getName(), Descriptors.typeOf(method));
+        return redirector.find(ownerOf(method), method.getName(), Bytecode.typeOf(method));
     }
 
     // ---- Making the existing methods call dispatchers ----
@@ -83,7 +104,7 @@ final class InterfaceCalls implements ClassTransform {
     public void accept(ClassBuilder type, ClassElement element) {
         if (element instanceof MethodModel method && method.code().isPresent()) {
             CodeAttribute original = method.findAttribute(Attributes.code()).orElseThrow();
-            CodeTransform transform = CodeTransforms.keepingFrames(original, this::redirect);
+            CodeTransform transform = Bytecode.keepingFrames(original, this::redirect);
             type.transformMethod(method, MethodTransform.transformingCode(transform));
         } else {
             type.with(element);
@@ -156,7 +177,7 @@ final class InterfaceCalls implements ClassTransform {
         Kind kind = isInterface() ? Kind.INTERFACE_STATIC : Kind.STATIC;
         String name = "dispatch$" + dispatchers.size();
         MethodTypeDesc calleeType = MethodTypeDesc.ofDescriptor(callee.type().stringValue());
-        MethodTypeDesc type = calleeType.insertParameterTypes(DispatcherBody.RECEIVER, callee.owner().asSymbol());
+        MethodTypeDesc type = calleeType.insertParameterTypes(RECEIVER, callee.owner().asSymbol());
         return MethodHandleDesc.ofMethod(kind, model.thisClass().asSymbol(), name, type);
     }
 
@@ -168,14 +189,63 @@ final class InterfaceCalls implements ClassTransform {
             MemberRefEntry callee = entry.getKey();
             String name = entry.getValue().methodName();
             MethodTypeDesc signature = entry.getValue().invocationType();
-            Method jdkMethod = jdkMethodBehind(callee).orElseThrow();
-            DispatcherBody body = new DispatcherBody(callee, jdkMethod, refusalOf(jdkMethod), substituteOf(jdkMethod));
-            type.withMethodBody(name, signature, DISPATCHER_FLAGS, code -> body.emit(code, signature));
+            type.withMethodBody(name, signature, DISPATCHER_FLAGS, code -> emitDispatcher(code, callee, signature));
         }
     }
 
+    /** Emits the code of the dispatcher for an interface method. */
+    private void emitDispatcher(CodeBuilder code, MemberRefEntry callee, MethodTypeDesc signature) {
+        Method jdkMethod = jdkMethodBehind(callee).orElseThrow();
+        TypeKind result = TypeKind.from(signature.returnType());
+        Label originalCall = code.newLabel();
+
+        code.aload(RECEIVER).loadConstant(InheritedMethods.indexOf(jdkMethod));
+        code.invokestatic(INHERITED_METHODS, "inherits", INHERITS_TYPE);
+        code.ifeq(originalCall);
+
+        // The receiver inherits the JDK's method, so do what a direct call of that method would do.
+        refusalOf(jdkMethod).ifPresent(refusal -> refusal.accept(code));
+        Optional<Consumer<CodeBuilder>> substitute = substituteOf(jdkMethod);
+        if (substitute.isPresent()) {
+            code.aload(RECEIVER).checkcast(ownerOf(jdkMethod));
+            loadArguments(code, signature);
+            substitute.get().accept(code);
+            code.return_(result);
+        }
+
+        code.labelBinding(originalCall);
+        code.aload(RECEIVER);
+        loadArguments(code, signature);
+        code.invoke(Opcode.INVOKEINTERFACE, callee);
+        code.return_(result);
+
+        // The target of the branch needs a stack map frame.
+        List<VerificationTypeInfo> locals =
+                signature.parameterList().stream().map(InterfaceCalls::verificationTypeOf).toList();
+        StackMapFrameInfo frame = StackMapFrameInfo.of(originalCall, locals, /* stack= */ List.of());
+        code.with(StackMapTableAttribute.of(List.of(frame)));
+    }
+
+    /** Pushes the parameters of a dispatcher that follow the receiver. */
+    private static void loadArguments(CodeBuilder code, MethodTypeDesc signature) {
+        for (int i = RECEIVER + 1; i < signature.parameterCount(); i++) {
+            code.loadLocal(TypeKind.from(signature.parameterType(i)), code.parameterSlot(i));
+        }
+    }
+
+    /** Returns how a stack map frame describes a value of this type. */
+    private static VerificationTypeInfo verificationTypeOf(ClassDesc type) {
+        return switch (TypeKind.from(type)) {
+            case REFERENCE -> ObjectVerificationTypeInfo.of(type);
+            case LONG -> SimpleVerificationTypeInfo.LONG;
+            case FLOAT -> SimpleVerificationTypeInfo.FLOAT;
+            case DOUBLE -> SimpleVerificationTypeInfo.DOUBLE;
+            default -> SimpleVerificationTypeInfo.INTEGER;
+        };
+    }
+
     private static ClassDesc ownerOf(Method method) {
-        return Descriptors.describe(method.getDeclaringClass());
+        return Bytecode.describe(method.getDeclaringClass());
     }
 
     private boolean isInterface() {

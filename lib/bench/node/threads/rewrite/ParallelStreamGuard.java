@@ -1,6 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.jvm.rewrite.bytecode.Bytecode;
 import bench.node.jvm.rewrite.bytecode.Operands;
 import bench.node.threads.substitute.ParallelStreams;
 
@@ -12,15 +13,15 @@ import bench.node.threads.substitute.ParallelStreams;
 final class ParallelStreamGuard {
     private static final Set<ClassDesc> STREAM_TYPES =
             Stream.of(BaseStream.class, Stream.class, IntStream.class, LongStream.class, DoubleStream.class)
-                    .map(Descriptors::describe)
+                    .map(Bytecode::describe)
                     .collect(Collectors.toSet());
 
     /** These methods look like terminal operations, because they return no stream, but they evaluate nothing. */
     private static final Set<String> NOT_TERMINAL = Set.of("isParallel", "close", "builder");
 
-    private static final ClassDesc PARALLEL_STREAMS = Descriptors.describe(ParallelStreams.class);
+    private static final ClassDesc PARALLEL_STREAMS = Bytecode.describe(ParallelStreams.class);
     private static final MethodTypeDesc TAKES_STREAM =
-            MethodTypeDesc.of(ConstantDescs.CD_void, Descriptors.describe(BaseStream.class));
+            MethodTypeDesc.of(ConstantDescs.CD_void, Bytecode.describe(BaseStream.class));
 
     private ParallelStreamGuard() {}
 

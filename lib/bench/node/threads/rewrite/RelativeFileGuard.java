@@ -1,6 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.jvm.rewrite.bytecode.Bytecode;
 import bench.node.jvm.rewrite.bytecode.Operands;
 import bench.node.threads.classpath.JdkCopyNames;
 import bench.node.threads.classpath.RedirectTable;
@@ -15,9 +16,9 @@ import bench.node.threads.substitute.RelativeFiles;
  */
 final class RelativeFileGuard {
     private static final Set<ClassDesc> FILE_TYPES =
-            Set.of(Descriptors.describe(Path.class), Descriptors.describe(File.class));
+            Set.of(Bytecode.describe(Path.class), Bytecode.describe(File.class));
 
-    private static final ClassDesc RELATIVE_FILES = Descriptors.describe(RelativeFiles.class);
+    private static final ClassDesc RELATIVE_FILES = Bytecode.describe(RelativeFiles.class);
     private static final MethodTypeDesc HOOK_TYPE = MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_Object);
 
     private RelativeFileGuard() {}

@@ -22,7 +22,9 @@ public final class SharedLibraries extends StaticStateLoader {
 
     private final List<Jar> jars;
     private final RewrittenClasses classes;
-    private final StaticCaches caches = new StaticCaches();
+
+    /** One action for each static cache in the libraries, which empties that cache. */
+    private final Queue<Runnable> cacheClearers = new ConcurrentLinkedQueue<>();
 
     /** Identifies one version of a jar file. */
     private record Jar(Path file, long modifiedMillis) {}
@@ -61,16 +63,53 @@ public final class SharedLibraries extends StaticStateLoader {
         }
     }
 
-    /** Returns the caches in the static fields of these libraries. */
-    public StaticCaches caches() {
-        return caches;
-    }
-
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         if (!RedirectTable.SHARED.includes(name)) {
             throw new ClassNotFoundException(name);
         }
         return define(name, classes.find(name));
+    }
+
+    // ---- The caches in static fields ----
+
+    /**
+     * Registers a new cache for {@link #clearCachesInBackground} if a static initializer of the libraries is creating
+     * it. Any other cache belongs to one node, and is garbage-collected with that node.
+     */
+    public void registerCacheIfStatic(Object cache) {
+        boolean isStatic = StackWalker.getInstance().walk(frames -> frames.anyMatch(SharedLibraries::isInitializer));
+        if (!isStatic) {
+            return;
+        }
+        for (Method method : cache.getClass().getMethods()) {
+            if (method.getName().equals("clear") || method.getName().equals("flush")) {
+                cacheClearers.add(() -> invoke(method, cache));
+            }
+        }
+    }
+
+    /** Whether a frame is the static initializer of a shared class. */
+    private static boolean isInitializer(StackWalker.StackFrame frame) {
+        return RedirectTable.SHARED.includes(frame.getClassName())
+                && frame.getMethodName().equals(ConstantDescs.CLASS_INIT_NAME);
+    }
+
+    private static void invoke(Method method, Object receiver) {
+        try {
+            method.invoke(receiver);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /**
+     * Starts to clear the static caches in the background. The caller must not wait for that: clearing takes locks, and
+     * a node that has overflowed its stack may have left one of them locked forever.
+     */
+    public void clearCachesInBackground() {
+        if (!cacheClearers.isEmpty()) {
+            Thread.startVirtualThread(() -> cacheClearers.forEach(Runnable::run));
+        }
     }
 }

@@ -1,6 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.jvm.rewrite.bytecode.Bytecode;
 import bench.node.threads.classpath.RedirectTable;
 
 /**
@@ -32,7 +33,7 @@ final class SharedLibraryRewriter {
         if (!isSerializer && !isCache) {
             return classFile;
         }
-        return CodeTransforms.transformEachMethod(classFile, NO_FLAGS, this::transformFor);
+        return Bytecode.transformEachMethod(classFile, NO_FLAGS, this::transformFor);
     }
 
     private CodeTransform transformFor(CodeAttribute original) {
@@ -47,7 +48,7 @@ final class SharedLibraryRewriter {
                     }
                     code.with(element);
                 };
-        return CodeTransforms.keepingFrames(original, insertHooks);
+        return Bytecode.keepingFrames(original, insertHooks);
     }
 
     /** Whether an instruction advances an iterator. */

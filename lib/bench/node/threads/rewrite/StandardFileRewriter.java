@@ -1,6 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.jvm.rewrite.bytecode.Bytecode;
 import bench.node.threads.substitute.StandardFiles;
 
 /**
@@ -17,8 +18,8 @@ import bench.node.threads.substitute.StandardFiles;
  * </pre>
  */
 final class StandardFileRewriter implements CodeTransform {
-    private static final ClassDesc FILE_DESCRIPTOR = Descriptors.describe(FileDescriptor.class);
-    private static final ClassDesc STANDARD_FILES = Descriptors.describe(StandardFiles.class);
+    private static final ClassDesc FILE_DESCRIPTOR = Bytecode.describe(FileDescriptor.class);
+    private static final ClassDesc STANDARD_FILES = Bytecode.describe(StandardFiles.class);
 
     /** The previous instruction if it loads a standard file descriptor, or else null. It has not been emitted yet. */
     private FieldInstruction pendingLoad;
@@ -30,7 +31,7 @@ final class StandardFileRewriter implements CodeTransform {
             pendingLoad = null;
 
             String name = load.name().stringValue(); // "in", "out" or "err"
-            ClassDesc stream = Descriptors.describe(name.equals("in") ? FileInputStream.class : FileOutputStream.class);
+            ClassDesc stream = Bytecode.describe(name.equals("in") ? FileInputStream.class : FileOutputStream.class);
             if (element instanceof InvokeInstruction constructor && constructor.owner().matches(stream)) {
                 code.pop2(); // the uninitialized stream and its duplicate
                 code.invokestatic(STANDARD_FILES, name, MethodTypeDesc.of(stream));

@@ -1,6 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.jvm.rewrite.bytecode.Bytecode;
 import bench.node.jvm.rewrite.bytecode.Operands;
 import bench.node.threads.classpath.RedirectTable;
 import bench.node.threads.substitute.StreamMonitors;
@@ -18,7 +19,7 @@ import bench.node.threads.substitute.StreamMonitors;
  * }</pre>
  */
 final class StreamMonitorGuard {
-    private static final ClassDesc STREAM_MONITORS = Descriptors.describe(StreamMonitors.class);
+    private static final ClassDesc STREAM_MONITORS = Bytecode.describe(StreamMonitors.class);
     private static final ClassDesc OBJECT = ConstantDescs.CD_Object;
     private static final MethodTypeDesc AWAIT_TYPE = MethodTypeDesc.of(ConstantDescs.CD_void, OBJECT);
     private static final MethodTypeDesc TEXT_TYPE = MethodTypeDesc.of(OBJECT, OBJECT, OBJECT);

@@ -1,6 +1,7 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.jvm.rewrite.bytecode.Bytecode;
 import bench.node.threads.substitute.JdkSubstitutes;
 import bench.node.threads.substitute.ParallelStreams;
 import bench.node.threads.substitute.SystemSubstitutes;
@@ -54,8 +55,8 @@ final class SubstituteFinder {
     }
 
     private static void call(CodeBuilder code, Method substitute, ClassDesc expectedResult) {
-        ClassDesc owner = Descriptors.describe(substitute.getDeclaringClass());
-        MethodTypeDesc type = Descriptors.typeOf(substitute);
+        ClassDesc owner = Bytecode.describe(substitute.getDeclaringClass());
+        MethodTypeDesc type = Bytecode.typeOf(substitute);
         code.invokestatic(owner, substitute.getName(), type);
         if (!type.returnType().equals(expectedResult)) {
             code.checkcast(expectedResult);
@@ -73,7 +74,7 @@ final class SubstituteFinder {
 
     /** Whether the types are the same, or the declared one is a type for which the verifier accepts any reference. */
     private static boolean fits(Class<?> declared, ClassDesc actual) {
-        if (Descriptors.describe(declared).equals(actual)) {
+        if (Bytecode.describe(declared).equals(actual)) {
             return true;
         }
         boolean acceptsAnyReference = declared == Object.class || declared.isInterface();

@@ -55,6 +55,15 @@ final class PctStrategy implements StallStrategy {
     private static final List<Long> SHORT_STALL_NANOS = List.of(1_000_000L, 2_000_000L, 3_000_000L);
 
     /**
+     * The maximum length of a long stall. A timer and a request rarely come close together, so for a race between them,
+     * one has to be held up until the other comes.
+     */
+    private static final long LONG_STALL_NANOS = 20_000_000;
+
+    /** One in this many stalls for a message lasts until the node's next timer has run. */
+    private static final int UNTIL_TIMER_ODDS = 3;
+
+    /**
      * The choices for the length of an <em>epoch</em>, a period in which all executions that begin get the same change
      * points. Shrinking rarely moves a request as far as 4 ms, so the request usually keeps its stalls.
      *
@@ -71,9 +80,12 @@ final class PctStrategy implements StallStrategy {
 
     private final ThreadedNode node;
     private final long seed;
-    private final FirstUseStalls firstUses;
-    private final StallLengths lengths;
+    private final int firstUseOdds;
+    private final long shortStallNanos;
     private final long epochNanos;
+
+    /** When each site that stalls at its first use was first used. */
+    private final Map<Integer, Long> firstUseNanos = new HashMap<>();
 
     // Messages and timers have separate accounts, or else the timers would use up all the time for stalls.
     private final Account messages;
@@ -82,7 +94,7 @@ final class PctStrategy implements StallStrategy {
     /** The statistics and the budget for one kind of execution. Each budget can delay the node by about 20 ms. */
     private static final class Account {
         private final int changePoints;
-        private final StallBudget budget = new StallBudget(StallLengths.LONG_STALL_NANOS);
+        private final StallBudget budget = new StallBudget(LONG_STALL_NANOS);
 
         /** The estimate of k: the most weighted steps in one execution so far. */
         private double maxSteps;
@@ -100,12 +112,9 @@ final class PctStrategy implements StallStrategy {
         this.node = node;
         this.seed = random.nextLong();
         this.messages = new Account(draw(MESSAGE_CHANGE_POINTS, random), MIN_MESSAGE_STEPS);
-        int firstUseOdds = draw(FIRST_USE_ODDS, random);
-        long shortStallNanos = draw(SHORT_STALL_NANOS, random);
+        this.firstUseOdds = draw(FIRST_USE_ODDS, random);
+        this.shortStallNanos = draw(SHORT_STALL_NANOS, random);
         this.epochNanos = draw(EPOCH_NANOS, random);
-
-        this.firstUses = new FirstUseStalls(seed, firstUseOdds, shortStallNanos);
-        this.lengths = new StallLengths(node, shortStallNanos);
     }
 
     private static <T> T draw(List<T> choices, RandomGenerator random) {
@@ -122,13 +131,7 @@ final class PctStrategy implements StallStrategy {
 
         int pass = fiber.progress().countPass(site);
         double weight = countStep(fiber, pass, account);
-        boolean stallsForFirstUse = false;
-        if (pass == 1 && firstUses.isSelected(site)) {
-            long nowNanos = node.now();
-            firstUses.recordUse(site, nowNanos);
-            stallsForFirstUse = firstUses.isFirstUseRecent(site, nowNanos);
-        }
-
+        boolean stallsForFirstUse = pass == 1 && stallsAsFirstUse(site);
         if (!stallsForFirstUse && !isChangePoint(fiber, site, pass, weight, account)) {
             return 0;
         }
@@ -137,7 +140,7 @@ final class PctStrategy implements StallStrategy {
         }
 
         long lengthHash = hash(site, node.now() / LENGTH_INTERVAL_NANOS);
-        long nanos = isTimer ? StallLengths.forTimer(lengthHash) : lengths.forMessage(fiber, lengthHash);
+        long nanos = isTimer ? nanosForTimer(lengthHash) : nanosForMessage(fiber, lengthHash);
         return account.budget.allows(node.now(), nanos) ? nanos : 0;
     }
 
@@ -147,6 +150,12 @@ final class PctStrategy implements StallStrategy {
         account.budget.charge(node.now(), nanos);
         account.stallCount++;
     }
+
+    private Account accountOf(Fiber fiber) {
+        return fiber.cause() == Cause.TIMER ? timers : messages;
+    }
+
+    // ---- Where to stall ----
 
     /**
      * Adds a step to the thread's execution, updates the estimate of k, and returns the step's weight. The nth pass of
@@ -171,11 +180,53 @@ final class PctStrategy implements StallStrategy {
         return uniform < probability * Long.MAX_VALUE;
     }
 
+    /**
+     * Records a use of a site, and returns whether it stalls as a first use. Some sites do that, to find races in lazy
+     * initialization. For example, two threads can both find {@code cache == null} only the first time that the code
+     * runs. As when a JVM loads a class, the threads that come right after the first one are held up, too.
+     */
+    private boolean stallsAsFirstUse(int site) {
+        boolean isSelected = SplitMix.mix(seed + site) % firstUseOdds == 0;
+        if (!isSelected) {
+            return false;
+        }
+        firstUseNanos.putIfAbsent(site, node.now());
+        return node.now() - firstUseNanos.get(site) <= shortStallNanos;
+    }
+
     private long hash(int site, long time) {
         return SplitMix.mix(SplitMix.mix(seed + site) + time);
     }
 
-    private Account accountOf(Fiber fiber) {
-        return fiber.cause() == Cause.TIMER ? timers : messages;
+    // ---- For how long to stall ----
+
+    /** Returns the length of a stall in a timer's work: between half and all of a long stall. */
+    private static long nanosForTimer(long lengthHash) {
+        return LONG_STALL_NANOS - lengthHash % (LONG_STALL_NANOS / 2);
+    }
+
+    /**
+     * Returns the length of a stall in the work for a message, or 0 if a stall would be useless. Most stalls are short.
+     * Some are extended until another thread, usually that of a timer, has had its turn.
+     */
+    private long nanosForMessage(Fiber fiber, long lengthHash) {
+        // The remainder and the quotient of the hash serve as two independent random numbers.
+        boolean wantsExtension = lengthHash % UNTIL_TIMER_ODDS == 0;
+        long shortNanos = 1 + (lengthHash / UNTIL_TIMER_ODDS) % shortStallNanos;
+
+        long nanosUntilOtherThread = Math.max(0, node.scheduler.nextTurnNanos() - node.now());
+        // No request comes in while the reader of stdin stalls, so only an extended stall lets another thread run.
+        if (node.streams.stdin.isLastReader(fiber)) {
+            return canExtend(shortNanos, nanosUntilOtherThread) ? nanosUntilOtherThread + shortNanos : 0;
+        }
+        if (wantsExtension && canExtend(shortNanos, nanosUntilOtherThread)) {
+            return nanosUntilOtherThread + shortNanos;
+        }
+        return shortNanos;
+    }
+
+    /** Whether the extended stall would be no longer than a long one, and no other thread is stalled already. */
+    private boolean canExtend(long shortNanos, long extensionNanos) {
+        return extensionNanos <= LONG_STALL_NANOS - shortNanos && !node.scheduler.hasStalledThread();
     }
 }

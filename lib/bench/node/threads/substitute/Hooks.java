@@ -73,14 +73,14 @@ public final class Hooks {
     /** Called when the constructor of a cache in a shared JSON library ends. */
     public static void createdCache(Object cache) {
         if (cache.getClass().getClassLoader() instanceof SharedLibraries libraries) {
-            libraries.caches().registerIfStatic(cache);
+            libraries.registerCacheIfStatic(cache);
         }
     }
 
     /** Returns the node's own instance in place of a singleton that all nodes would share, such as the common pool. */
     public static Object perNode(Object shared) {
         return ThreadedNode.currentIfSimulating() instanceof ThreadedNode node
-                ? node.process.singletons.ownInstanceOf(shared)
+                ? node.process.ownInstanceOf(shared)
                 : shared;
     }
 

@@ -1,6 +1,7 @@
 package bench.node.threads.substitute;
 
 import module java.base;
+import bench.node.jvm.rewrite.bytecode.Bytecode;
 
 /**
  * Finds out whether a call through one of the program's interfaces ends in a method of the JDK.
@@ -75,6 +76,6 @@ public final class InheritedMethods {
     }
 
     private static String descriptorOf(Method method) {
-        return MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString();
+        return Bytecode.typeOf(method).descriptorString();
     }
 }

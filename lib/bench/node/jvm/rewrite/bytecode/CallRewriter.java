@@ -17,13 +17,13 @@ import java.lang.constant.DirectMethodHandleDesc.Kind;
  */
 final class CallRewriter implements CodeTransform {
 
-    private static final ClassDesc KILL_HOOKS = Redirects.describe(KillHooks.class);
-    private static final ClassDesc LAMBDA_METAFACTORY = Redirects.describe(LambdaMetafactory.class);
+    private static final ClassDesc KILL_HOOKS = Bytecode.describe(KillHooks.class);
+    private static final ClassDesc LAMBDA_METAFACTORY = Bytecode.describe(LambdaMetafactory.class);
     private static final MethodTypeDesc TAKES_MONITOR =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
 
-    private static final ClassDesc LOGGING_SUBSTITUTES = Redirects.describe(LoggingSubstitutes.class);
-    private static final ClassDesc PRINT_STREAM = Redirects.describe(PrintStream.class);
+    private static final ClassDesc LOGGING_SUBSTITUTES = Bytecode.describe(LoggingSubstitutes.class);
+    private static final ClassDesc PRINT_STREAM = Bytecode.describe(PrintStream.class);
 
     /** The index of the referenced method among the bootstrap arguments of {@link LambdaMetafactory}. */
     private static final int IMPLEMENTATION_ARGUMENT = 1;

@@ -24,14 +24,11 @@ import java.lang.classfile.Attributes;
  */
 public final class ClassRewriter implements ClassTransform {
 
-    /** Does not compute stack maps: see {@link #copyStackMaps}. */
-    private static final ClassFile CLASS_FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
-
     private static final MethodTypeDesc HASH_CODE_TYPE = MethodTypeDesc.of(ConstantDescs.CD_int);
     private static final TypeRenamer RANDOM_RENAMER = TypeRenamer.of(ThreadLocalRandom.class, NodeLocalRandom.class);
 
     /** How much of a class is rewritten. */
-    private enum Scope {
+    public enum Scope {
         /** Only redirects calls. For the libraries of a script. */
         CALLS_ONLY,
         /** Redirects calls, counts loops, reports {@code synchronized} blocks, and replaces the default hash code. */
@@ -47,30 +44,17 @@ public final class ClassRewriter implements ClassTransform {
     private final boolean hasRedirectedCalls;
 
     private ClassRewriter(byte[] classFile, Redirector redirector, Scope scope) {
-        this.model = CLASS_FILES.parse(RANDOM_RENAMER.rename(classFile));
+        this.model = Bytecode.CLASS_FILES.parse(RANDOM_RENAMER.rename(classFile));
         this.redirector = redirector;
         this.scope = scope;
         this.calls = new CallRewriter(model, redirector);
         this.hasRedirectedCalls = calls.hasRedirectedCalls();
     }
 
-    /**
-     * Returns a class file in which calls are redirected, loops are counted, and the default hash code depends on the
-     * seed.
-     *
-     * @param hasProbes whether to add {@code LineProbes} and an {@code InitializerProbe}
-     */
-    public static byte[] with(Redirector redirector, byte[] classFile, boolean hasProbes) {
-        return new ClassRewriter(classFile, redirector, hasProbes ? Scope.FULL_WITH_PROBES : Scope.FULL).rewrite();
-    }
-
-    /** Returns the class file of a script's library, in which only calls are redirected. */
-    public static byte[] ofLibrary(byte[] classFile) {
-        return new ClassRewriter(classFile, Redirector.OF_MACHINE, Scope.CALLS_ONLY).rewrite();
-    }
-
-    private byte[] rewrite() {
-        return CLASS_FILES.transformClass(model, this);
+    /** Returns the rewritten class file. */
+    public static byte[] rewrite(byte[] classFile, Redirector redirector, Scope scope) {
+        ClassRewriter rewriter = new ClassRewriter(classFile, redirector, scope);
+        return Bytecode.CLASS_FILES.transformClass(rewriter.model, rewriter);
     }
 
     @Override
@@ -100,7 +84,7 @@ public final class ClassRewriter implements ClassTransform {
             return;
         }
 
-        CodeTransform transform = calls.andThen(CodeTransform.endHandler(builder -> copyStackMaps(code, builder)));
+        CodeTransform transform = Bytecode.keepingFrames(code, calls);
         if (probes.isPresent()) {
             transform = probes.get().andThen(transform);
         }
@@ -123,14 +107,6 @@ public final class ClassRewriter implements ClassTransform {
         }
         String file = Frame.fileOf(model.thisClass().asInternalName(), source.get().sourceFile().stringValue());
         return Optional.of(new LineProbeInserter(file, code));
-    }
-
-    /** Gives the new code the original stack maps. They refer to labels, which move with their instructions. */
-    private static void copyStackMaps(CodeAttribute original, CodeBuilder code) {
-        Optional<StackMapTableAttribute> table = original.findAttribute(Attributes.stackMapTable());
-        if (table.isPresent()) {
-            code.with(StackMapTableAttribute.of(table.get().entries()));
-        }
     }
 
     @Override
@@ -162,7 +138,7 @@ public final class ClassRewriter implements ClassTransform {
     private static void emitSeededHashCode(CodeBuilder code) {
         MethodTypeDesc type = MethodTypeDesc.of(ConstantDescs.CD_int, ConstantDescs.CD_Object);
         code.aload(0);
-        code.invokestatic(Redirects.describe(RandomSubstitutes.class), "identityHashCode", type);
+        code.invokestatic(Bytecode.describe(RandomSubstitutes.class), "identityHashCode", type);
         code.ireturn();
     }
 }

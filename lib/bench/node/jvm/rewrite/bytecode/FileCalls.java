@@ -3,7 +3,7 @@ package bench.node.jvm.rewrite.bytecode;
 import module java.base;
 import bench.node.jvm.rewrite.KillHooks;
 import bench.node.jvm.rewrite.MidCallKillHooks;
-import bench.node.jvm.rewrite.SyncReports;
+import bench.node.jvm.rewrite.SyncTracker;
 import bench.node.jvm.rewrite.SyncSubstitutes;
 
 /**
@@ -11,7 +11,7 @@ import bench.node.jvm.rewrite.SyncSubstitutes;
  *
  * <p>The hooks let a node be killed between its file operations ({@link KillHooks}) or inside one
  * ({@link MidCallKillHooks}). They also remove the options that would make each write wait for the real disk
- * ({@link SyncSubstitutes}), and track the open files for simulated power failures ({@link SyncReports}). For example,
+ * ({@link SyncSubstitutes}), and track the open files for simulated power failures ({@link SyncTracker}). For example,
  * {@code out.write(bytes)} becomes:
  *
  * <pre>{@code
@@ -62,9 +62,9 @@ final class FileCalls {
     /** Matches the types of parameters that can stand for a file. */
     private static final Pattern FILE_TYPE = anyOf("java\\.nio\\.file\\.Path", "java\\.io\\.File", STREAM, CHANNEL);
 
-    private static final ClassDesc KILL_HOOKS = Redirects.describe(KillHooks.class);
-    private static final ClassDesc MID_CALL_KILL_HOOKS = Redirects.describe(MidCallKillHooks.class);
-    private static final ClassDesc OPEN_OPTIONS = Redirects.describe(OpenOption[].class);
+    private static final ClassDesc KILL_HOOKS = Bytecode.describe(KillHooks.class);
+    private static final ClassDesc MID_CALL_KILL_HOOKS = Bytecode.describe(MidCallKillHooks.class);
+    private static final ClassDesc OPEN_OPTIONS = Bytecode.describe(OpenOption[].class);
 
     // The types of the hooks. They take a file as an Object, since it may be a path, a name, a stream or a channel.
     private static final MethodTypeDesc TAKES_FILE = hookType(ConstantDescs.CD_Object);
@@ -251,11 +251,11 @@ final class FileCalls {
         code.invokestatic(KILL_HOOKS, "reportChange", TAKES_FILE);
     }
 
-    /** Emits a call of {@link SyncReports#afterOpen} for the result on top of the stack, which stays there. */
+    /** Emits a call of {@link SyncTracker#afterOpen} for the result on top of the stack, which stays there. */
     private static void emitReportOfOpenedFile(CodeBuilder code, Operands arguments, int fileIndex) {
         code.dup();
         arguments.load(fileIndex);
-        code.invokestatic(Redirects.describe(SyncReports.class), "afterOpen", TAKES_RESULT_AND_FILE);
+        code.invokestatic(Bytecode.describe(SyncTracker.class), "afterOpen", TAKES_RESULT_AND_FILE);
     }
 
     /**
@@ -270,7 +270,7 @@ final class FileCalls {
                 MethodTypeDesc overload = MethodTypeDesc.of(parameter, ConstantDescs.CD_Object, parameter);
                 arguments.load(0);
                 arguments.load(index);
-                code.invokestatic(Redirects.describe(SyncSubstitutes.class), "withoutSync", overload);
+                code.invokestatic(Bytecode.describe(SyncSubstitutes.class), "withoutSync", overload);
                 arguments.store(index);
             }
         }

@@ -49,6 +49,6 @@ record InitializerProbeInserter(ClassModel type) implements CodeTransform {
 
     private void emitProbe(CodeBuilder code) {
         code.loadConstant(type.thisClass().asSymbol());
-        code.invokestatic(Redirects.describe(InitializerProbe.class), "initialized", TAKES_CLASS);
+        code.invokestatic(Bytecode.describe(InitializerProbe.class), "initialized", TAKES_CLASS);
     }
 }

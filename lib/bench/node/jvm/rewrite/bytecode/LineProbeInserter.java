@@ -11,13 +11,12 @@ import java.lang.classfile.Instruction;
  * and does not jump, so the stack maps stay valid.
  */
 final class LineProbeInserter implements CodeTransform {
-    private static final ClassDesc PROBES = Redirects.describe(LineProbes.class);
+    private static final ClassDesc PROBES = Bytecode.describe(LineProbes.class);
     private static final MethodTypeDesc TAKES_FILE_AND_LINE = MethodTypeDesc.ofDescriptor("(Ljava/lang/String;I)V");
     private static final MethodTypeDesc TAKES_EXCEPTION = MethodTypeDesc.ofDescriptor("(Ljava/lang/Throwable;)V");
 
     private final String file;
 
-    /** The labels at which {@code catch} blocks begin. Those of {@code finally} blocks are left out. */
     private final Set<Label> catchBlocks;
 
     /** The source lines at which loops begin. */
@@ -39,11 +38,7 @@ final class LineProbeInserter implements CodeTransform {
     /** @param file the source file that the probes name */
     LineProbeInserter(String file, CodeAttribute original) {
         this.file = file;
-        this.catchBlocks =
-                original.exceptionHandlers().stream()
-                        .filter(handler -> handler.catchType().isPresent())
-                        .map(ExceptionCatch::handler)
-                        .collect(Collectors.toSet());
+        this.catchBlocks = Bytecode.catchBlocks(original);
         this.loopHeads = BackwardJumps.loopHeads(original);
         this.isAtConstructorHead = original.parent().orElseThrow().methodName().equalsString(ConstantDescs.INIT_NAME);
     }

@@ -43,7 +43,7 @@ final class LoopCounterInserter implements CodeTransform {
         if (element instanceof BranchInstruction jump && jumps.isBackward(jump)) {
             code.iload(counterSlot);
             code.loadConstant(jumps.targetLine(jump));
-            code.invokestatic(Redirects.describe(LoopCounter.class), "count", COUNT_TYPE);
+            code.invokestatic(Bytecode.describe(LoopCounter.class), "count", COUNT_TYPE);
             code.istore(counterSlot);
         }
 

@@ -1,11 +1,11 @@
 package bench.node.jvm.rewrite.bytecode;
 
 import module java.base;
-import bench.node.jvm.rewrite.SyncReports;
+import bench.node.jvm.rewrite.SyncTracker;
 
 /**
  * Recognizes the calls through which a node could sync a file without the simulator noticing, and inserts a hook of
- * {@link SyncReports} before each of them.
+ * {@link SyncTracker} before each of them.
  *
  * <p>A direct call such as {@code channel.force(true)} is replaced by a substitute that reports the sync. The same call
  * through {@code Method.invoke} is not. Without the hook, a power failure would drop data that the node has synced.
@@ -30,7 +30,7 @@ final class UnreportedSyncGuard {
     private static final Pattern REFLECTIVE_CALL =
             Pattern.compile("java\\.lang\\.(reflect\\.Method#invoke|invoke\\.MethodHandle#invoke\\w*)");
 
-    private static final ClassDesc SYNC_REPORTS = Redirects.describe(SyncReports.class);
+    private static final ClassDesc SYNC_TRACKER = Bytecode.describe(SyncTracker.class);
     private static final MethodTypeDesc TAKES_CALLEE =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
 
@@ -46,7 +46,7 @@ final class UnreportedSyncGuard {
         }
         String member = owner.packageName() + "." + owner.displayName() + "#" + name;
         if (BYPASSING_CALL.matcher(member).matches()) {
-            return Optional.of(code -> code.invokestatic(SYNC_REPORTS, "beforeBypassingCall", ConstantDescs.MTD_void));
+            return Optional.of(code -> code.invokestatic(SYNC_TRACKER, "beforeBypassingCall", ConstantDescs.MTD_void));
         }
         if (REFLECTIVE_CALL.matcher(member).matches()) {
             return Optional.of(code -> emitReportOfReflection(code, type));
@@ -54,11 +54,11 @@ final class UnreportedSyncGuard {
         return Optional.empty();
     }
 
-    /** Emits a call of {@link SyncReports#beforeReflectiveCall} with the receiver, which lies below the arguments. */
+    /** Emits a call of {@link SyncTracker#beforeReflectiveCall} with the receiver, which lies below the arguments. */
     private static void emitReportOfReflection(CodeBuilder code, MethodTypeDesc type) {
         Operands arguments = Operands.popIntoLocals(code, type.parameterList());
         code.dup();
-        code.invokestatic(SYNC_REPORTS, "beforeReflectiveCall", TAKES_CALLEE);
+        code.invokestatic(SYNC_TRACKER, "beforeReflectiveCall", TAKES_CALLEE);
         arguments.loadAll();
     }
 }

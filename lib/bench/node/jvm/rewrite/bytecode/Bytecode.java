@@ -1,20 +1,39 @@
-package bench.node.threads.rewrite;
+package bench.node.jvm.rewrite.bytecode;
 
 import module java.base;
 import java.lang.classfile.Attributes;
 
 /**
- * Transforms the code of methods without computing new stack map frames.
+ * What all passes of rewriting share: ways to describe classes and methods, and to transform code without computing new
+ * stack map frames.
  *
  * <p>To compute frames, the class-file API would need every class that a method mentions, including the optional
  * dependencies of libraries. So it is told to drop them, and each transform copies the original frames. They stay valid
  * as long as inserted code does not branch, and leaves the types on the operand stack as they were.
  */
-final class CodeTransforms {
+public final class Bytecode {
     /** Parses and writes class files. It writes only those frames that a transform emits. */
-    static final ClassFile CLASS_FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
+    public static final ClassFile CLASS_FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
 
-    private CodeTransforms() {}
+    private Bytecode() {}
+
+    public static ClassDesc describe(Class<?> type) {
+        return type.describeConstable().orElseThrow();
+    }
+
+    /** Returns the types of a method's parameters and result. The receiver is not among the parameters. */
+    public static MethodTypeDesc typeOf(Method method) {
+        MethodType type = MethodType.methodType(method.getReturnType(), method.getParameterTypes());
+        return type.describeConstable().orElseThrow();
+    }
+
+    /** Returns the labels at which {@code catch} blocks begin. Those of {@code finally} blocks are left out. */
+    public static Set<Label> catchBlocks(CodeAttribute code) {
+        return code.exceptionHandlers().stream()
+                .filter(handler -> handler.catchType().isPresent())
+                .map(ExceptionCatch::handler)
+                .collect(Collectors.toSet());
+    }
 
     /**
      * Returns a class file in which the code of each method is transformed.
@@ -22,7 +41,7 @@ final class CodeTransforms {
      * @param droppedFlags a mask of the access flags to remove from every method
      * @param transformFor creates the transform for one method, given the method's original code
      */
-    static byte[] transformEachMethod(
+    public static byte[] transformEachMethod(
             byte[] classFile, int droppedFlags, Function<CodeAttribute, CodeTransform> transformFor) {
         MethodTransform transform =
                 (method, element) -> {
@@ -36,12 +55,12 @@ final class CodeTransforms {
     }
 
     /** Returns a transform that applies the given one, and then emits the frames of the original code. */
-    static CodeTransform keepingFrames(CodeAttribute original, CodeTransform transform) {
+    public static CodeTransform keepingFrames(CodeAttribute original, CodeTransform transform) {
         return transform.andThen(CodeTransform.endHandler(code -> emitFrames(code, original, List.of())));
     }
 
     /** Emits the frames of the original code, followed by those for code that was appended to the method. */
-    static void emitFrames(CodeBuilder code, CodeAttribute original, List<StackMapFrameInfo> appended) {
+    public static void emitFrames(CodeBuilder code, CodeAttribute original, List<StackMapFrameInfo> appended) {
         List<StackMapFrameInfo> frames = new ArrayList<>();
         original.findAttribute(Attributes.stackMapTable()).ifPresent(table -> frames.addAll(table.entries()));
         frames.addAll(appended);
