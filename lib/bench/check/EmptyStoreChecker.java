@@ -6,13 +6,12 @@ import bench.history.History;
 import bench.history.Op;
 
 /**
- * Finds a transactional store that acknowledges writes, but never shows them to another transaction. An instance checks
- * one history, once.
+ * Finds a transactional store that acknowledges writes, but never shows them to another transaction.
  *
  * <p>Under a weak consistency model, Maelstrom calls such a run valid, because no transaction saw a wrong value. A node
  * that stores nothing at all would pass.
  */
-final class EmptyStoreChecker {
+public final class EmptyStoreChecker {
 
     /**
      * A run fails only if it has at least this many {@link #misses}. A correct node may miss a value a few times in a
@@ -23,7 +22,9 @@ final class EmptyStoreChecker {
     private final History history;
     private final KeyAccess.Reader accesses;
 
-    private final RequestedWrites requestedWrites;
+    // What clients have asked for, as far as the history has been scanned; see wasRequested.
+    private final Set<KeyAccess> requestedAccesses = new HashSet<>();
+    private final Iterator<Op> unscannedInvocations;
 
     /** The index in the history at which each process first had a write to each key acknowledged. */
     private final Map<ProcessKey, Integer> firstWriteIndexes = new HashMap<>();
@@ -44,13 +45,17 @@ final class EmptyStoreChecker {
 
     private record ProcessKey(int process, Object key) {}
 
-    EmptyStoreChecker(History history, KeyAccess.Reader accesses) {
+    private EmptyStoreChecker(History history, KeyAccess.Reader accesses) {
         this.history = history;
         this.accesses = accesses;
-        this.requestedWrites = new RequestedWrites(history, accesses);
+        this.unscannedInvocations = history.invocations().iterator();
     }
 
-    Optional<Violation> check() {
+    public static Optional<Violation> in(History history, KeyAccess.Reader accesses) {
+        return new EmptyStoreChecker(history, accesses).check();
+    }
+
+    private Optional<Violation> check() {
         List<Op> successes = history.invocations().map(history::completionOf).filter(Op::isOk).toList();
         if (successes.stream().anyMatch(this::readsFromAnotherTransaction)) {
             return Optional.empty(); // the store keeps something
@@ -117,7 +122,18 @@ final class EmptyStoreChecker {
     private boolean hasUnrequestedValue(KeyAccess access) {
         Object value = access.value();
         boolean isRegisterValue = value != null && !(value instanceof List<?>);
-        return isRegisterValue && !requestedWrites.contains(access.key(), value);
+        return isRegisterValue && !wasRequested(KeyAccess.write(access.key(), value));
+    }
+
+    /**
+     * Whether any client asked for this write. The history is scanned only as far as the answer needs, because most
+     * runs ask only about a few early writes.
+     */
+    private boolean wasRequested(KeyAccess write) {
+        while (!requestedAccesses.contains(write) && unscannedInvocations.hasNext()) {
+            requestedAccesses.addAll(accesses.of(unscannedInvocations.next()));
+        }
+        return requestedAccesses.contains(write);
     }
 
     private String describeEmptyStore() {

@@ -125,12 +125,8 @@ public record ExpectedReplyChecker(Function<History, List<Op>> scenarioOrder) im
     /** Returns the body of the answer, or null if there was none. Of an error, the history has only code and text. */
     private static Object answerTo(History history, Op request) {
         Op end = history.completionOf(request);
-        if (end.error() instanceof OpError.Reply(int code, String text)) {
-            Map<String, Object> body = new LinkedHashMap<>();
-            body.put("type", "error");
-            body.put("code", code);
-            body.put("text", text);
-            return body;
+        if (end.error() instanceof OpError.Reply error) {
+            return error.body();
         }
         return end.isOk() ? end.value() : null;
     }

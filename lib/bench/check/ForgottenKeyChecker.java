@@ -10,11 +10,12 @@ import bench.history.format.Json;
 
 /**
  * Finds a register that existed, and was missing later. For example, a write to key 3 is acknowledged, and a read that
- * begins afterwards gets the error "key does not exist". An instance checks one history, once.
+ * begins afterwards gets the error "key does not exist". That is always a bug, as no workload deletes a key. Upstream
+ * Maelstrom misses it, because it ignores a read that fails.
  *
  * <p>A <i>witness</i> is the completion of an operation which shows that a key exists.
  */
-final class ForgottenKeyChecker {
+public final class ForgottenKeyChecker {
 
     private final History history;
 
@@ -43,12 +44,16 @@ final class ForgottenKeyChecker {
         }
     }
 
-    ForgottenKeyChecker(History history) {
+    private ForgottenKeyChecker(History history) {
         this.history = history;
     }
 
     /** Returns a violation that shows the first forgotten key, and names the others. */
-    Optional<Violation> check() {
+    public static Optional<Violation> in(History history) {
+        return new ForgottenKeyChecker(history).check();
+    }
+
+    private Optional<Violation> check() {
         history.clientOps().toList().forEach(this::add);
         if (disappearances.isEmpty()) {
             return Optional.empty();
@@ -93,7 +98,7 @@ final class ForgottenKeyChecker {
 
     /** Whether an operation on a register got the error "key does not exist", or read null. */
     private static boolean foundNothing(Op end) {
-        if (end.error() instanceof OpError.Reply(int code, _) && code == RegisterCall.NO_SUCH_KEY) {
+        if (end.hasError(OpError.KEY_DOES_NOT_EXIST)) {
             return true;
         }
         return end.isOk() && end.f().equals("read") && RegisterCall.of(end).found() == null;

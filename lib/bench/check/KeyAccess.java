@@ -25,6 +25,14 @@ public record KeyAccess(Object key, Object value, boolean isWrite) {
         List<KeyAccess> of(Op op);
     }
 
+    public static KeyAccess read(Object key, Object value) {
+        return new KeyAccess(key, value, false);
+    }
+
+    public static KeyAccess write(Object key, Object value) {
+        return new KeyAccess(key, value, true);
+    }
+
     /** Returns the single access of an operation that adds its value to a set or a counter. */
     public static List<KeyAccess> ofWrite(Op op) {
         return List.of(ofElement(op.value()));
@@ -32,12 +40,12 @@ public record KeyAccess(Object key, Object value, boolean isWrite) {
 
     /** Returns the addition of an element to a set. */
     public static KeyAccess ofElement(Object element) {
-        return new KeyAccess(ONLY_KEY, element, /* isWrite= */ true);
+        return write(ONLY_KEY, element);
     }
 
     /** Returns the single access of an operation that reads a set or a counter. */
     public static List<KeyAccess> ofRead(Op op) {
-        return List.of(new KeyAccess(ONLY_KEY, op.value(), /* isWrite= */ false));
+        return List.of(read(ONLY_KEY, op.value()));
     }
 
     /** Whether the operation named a key, which operations on a set or a counter do not. */

@@ -27,7 +27,7 @@ public record MissedWrite(Op operation, KeyAccess access, Reader reader) {
     public record Everybody() implements Reader {}
 
     public static MissedWrite neverRead(Op write, Object key, Object value) {
-        return new MissedWrite(write, new KeyAccess(key, value, /* isWrite= */ true), new Everybody());
+        return new MissedWrite(write, KeyAccess.write(key, value), new Everybody());
     }
 
     /** Returns the last addition of an element that a read of a set lacks. Empty if no client has added it. */
@@ -88,15 +88,14 @@ public record MissedWrite(Op operation, KeyAccess access, Reader reader) {
     /** Returns what an operation has read. A compare-and-set reads, too, and so does an error such as "no such key". */
     private static List<KeyAccess> readsOf(Op completion, KeyAccess.Reader accesses) {
         if (RegisterCall.isNegativeAnswer(completion)) {
-            Object nothingFound = null;
-            return List.of(new KeyAccess(RegisterCall.of(completion).key(), nothingFound, /* isWrite= */ false));
+            return List.of(KeyAccess.read(RegisterCall.of(completion).key(), null));
         }
         if (!completion.isOk()) {
             return List.of();
         }
         if (completion.f().equals("cas")) {
             RegisterCall cas = RegisterCall.of(completion);
-            return List.of(new KeyAccess(cas.key(), cas.found(), /* isWrite= */ false));
+            return List.of(KeyAccess.read(cas.key(), cas.found()));
         }
         return accesses.of(completion).stream().filter(access -> !access.isWrite()).toList();
     }

@@ -73,7 +73,7 @@ public final class ReadChecker {
             for (Object element : read.elements()) {
                 Integer added = timesAdded.get(element);
                 if (added == null) {
-                    continue; // UnwrittenValues reports elements that nobody added
+                    continue; // UnwrittenValueChecker reports elements that nobody added
                 }
                 int seen = timesSeen.merge(element, 1, Integer::sum);
                 if (seen > added) {

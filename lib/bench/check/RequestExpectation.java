@@ -22,6 +22,10 @@ public record RequestExpectation(Object body, List<?> expected, boolean isInAnyO
     private static final String EXPECTED = "expected";
     private static final String IN_ANY_ORDER = "in-any-order";
 
+    public static RequestExpectation withAnyAnswer(Object body) {
+        return new RequestExpectation(body, List.of(), false);
+    }
+
     /** Parses the value of an invocation. This is the inverse of {@link #value}. */
     public static RequestExpectation of(Object value) {
         Map<?, ?> fields = (Map<?, ?>) value;

@@ -68,11 +68,8 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
 
         /** The body of the error that ended an operation, without its ids. A history has only code and text. */
         default Map<?, ?> errorReply(Op end) {
-            OpError.Reply error = (OpError.Reply) end.error();
-            Map<String, Object> body = new LinkedHashMap<>(Map.of("type", "error"));
-            body.put("code", error.code());
-            body.put("text", error.text());
-            body.remove("code", OpError.UNKNOWN_CODE);
+            Map<String, Object> body = ((OpError.Reply) end.error()).body();
+            body.remove("code", (long) OpError.UNKNOWN_CODE);
             body.remove("text", "");
             return body;
         }

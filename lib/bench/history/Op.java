@@ -58,6 +58,11 @@ public record Op(int index, long time, Type type, int process, String f, Object 
         return type == Type.INFO;
     }
 
+    /** Whether the node has replied with this error code. */
+    public boolean hasError(int code) {
+        return error instanceof OpError.Reply reply && reply.code() == code;
+    }
+
     public boolean isClient() {
         return process != NEMESIS;
     }

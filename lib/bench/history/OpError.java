@@ -11,14 +11,30 @@ public sealed interface OpError {
     /** Stands for an error code that upstream Maelstrom does not know, and therefore does not record. */
     int UNKNOWN_CODE = -1;
 
-    /** The error code with which a node itself reports a timeout, as the helper does. */
+    // Maelstrom's error codes, as far as the bench tells them apart.
+
+    /** The node itself reports a timeout, as the helper does. */
     int TIMED_OUT = 0;
 
-    /** The error code for a request for which the node has no handler, or none yet. */
+    /** The node has no handler for the request, or none yet. */
     int NOT_SUPPORTED = 10;
 
-    /** The error code with which a node says that it cannot serve a request now, as a Raft follower does. */
+    /** The node cannot serve the request now, as when it is a Raft follower. */
     int TEMPORARILY_UNAVAILABLE = 11;
+
+    int MALFORMED_REQUEST = 12;
+
+    /** Something unexpected has happened, as when a handler throws an exception. */
+    int CRASH = 13;
+
+    int ABORT = 14;
+    int KEY_DOES_NOT_EXIST = 20;
+    int KEY_ALREADY_EXISTS = 21;
+
+    /** A compare-and-set has found another value. */
+    int PRECONDITION_FAILED = 22;
+
+    int TXN_CONFLICT = 30;
 
     /** How a history names a {@link Timeout}. */
     String TIMEOUT = "net-timeout";
@@ -30,7 +46,16 @@ public sealed interface OpError {
     record Timeout() implements OpError {}
 
     /** The node replied with an error. */
-    record Reply(int code, String text) implements OpError {}
+    record Reply(int code, String text) implements OpError {
+        /** Returns the body of the reply, as far as a history knows it: its type, code and text. */
+        public Map<String, Object> body() {
+            Map<String, Object> body = new LinkedHashMap<>();
+            body.put("type", "error");
+            body.put("code", (long) code);
+            body.put("text", text);
+            return body;
+        }
+    }
 
     /** The node's reply violates the protocol, for this reason. */
     record Malformed(String reason) implements OpError {}

@@ -1,6 +1,7 @@
 package bench.history;
 
 import module java.base;
+import bench.history.format.Edn;
 import bench.history.format.Keyword;
 
 /**
@@ -21,6 +22,9 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
 
     /** Jepsen's name for the shape that separates one node from all others. */
     private static final String ISOLATING_SHAPE = "one";
+
+    /** The shape of a partition that a scenario spells out. */
+    private static final String SCENARIO_SHAPE = "cut";
 
     /** If more nodes than this miss messages, {@link #describe} shows only the first of them, as an example. */
     private static final int MAX_DESCRIBED_NODES = 6;
@@ -53,9 +57,22 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
         if (value instanceof List<?> parts && parts.getLast() instanceof Map<?, ?> drops) {
             Object shape = parts.getFirst();
             String shapeName = shape instanceof Keyword keyword ? keyword.name() : String.valueOf(shape);
-            return new Partition(shapeName, PartitionSyntax.readDrops(drops));
+            return new Partition(shapeName, readDrops(drops));
         }
         return NONE;
+    }
+
+    /** Reads the map {@link #drops} from its EDN value, in a history or a scenario. */
+    private static Map<String, Set<String>> readDrops(Map<?, ?> edn) {
+        Map<String, Set<String>> drops = new LinkedHashMap<>();
+        edn.forEach((receiver, senders) -> drops.put(String.valueOf(receiver), readNames(senders)));
+        return drops;
+    }
+
+    /** Reads a collection of node names, or a single name. */
+    private static Set<String> readNames(Object edn) {
+        Stream<?> names = edn instanceof Collection<?> several ? several.stream() : Stream.of(edn);
+        return names.map(String::valueOf).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     @Override
@@ -77,13 +94,57 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
      * @throws IllegalArgumentException if there are not two sides, or if they overlap
      */
     public static Partition parse(String text) {
-        return PartitionSyntax.parse(text);
+        if (text.startsWith("{")) {
+            return new Partition(SCENARIO_SHAPE, readDrops((Map<?, ?>) Edn.readWithinLimits(text)));
+        }
+
+        List<Set<String>> sides = Stream.of(text.split("\\|", -1)).map(Partition::parseSide).toList();
+        if (sides.size() != 2 || sides.stream().allMatch(Set::isEmpty)) {
+            throw new IllegalArgumentException("a partition needs two sides, as in \"cut n2 | n0 n1\"");
+        }
+        Set<String> left = sides.getFirst();
+        Set<String> right = sides.getLast();
+        if (!Collections.disjoint(left, right)) {
+            throw new IllegalArgumentException("a node can be on only one side of a partition");
+        }
+
+        Map<String, Set<String>> drops = new LinkedHashMap<>();
+        left.forEach(node -> drops.put(node, right));
+        right.forEach(node -> drops.put(node, left));
+        return new Partition(SCENARIO_SHAPE, drops);
+    }
+
+    private static Set<String> parseSide(String side) {
+        return Stream.of(side.split("[\\s,]+"))
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Returns the text that {@link #parse} reads: two sides if the partition has that form, and otherwise a map. */
     @Override
     public String write() {
-        return PartitionSyntax.write(drops);
+        // If there are two sides, the first node drops exactly the messages of the other side.
+        Set<String> right = drops.isEmpty() ? Set.of() : drops.values().iterator().next();
+        Set<String> left = new LinkedHashSet<>(drops.keySet());
+        left.removeAll(right);
+        if (!hasSides(left, right)) {
+            return Edn.write(drops);
+        }
+        return (String.join(" ", left) + " | " + String.join(" ", right)).strip();
+    }
+
+    /** Whether each node of these two sides drops the messages of the opposite side, and no others. */
+    private boolean hasSides(Set<String> left, Set<String> right) {
+        if (left.isEmpty() || !drops.keySet().containsAll(right)) {
+            return false;
+        }
+        for (Map.Entry<String, Set<String>> entry : drops.entrySet()) {
+            Set<String> oppositeSide = right.contains(entry.getKey()) ? left : right;
+            if (!entry.getValue().equals(oppositeSide)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns this partition for a cluster from which a node has been removed. */

@@ -1,6 +1,7 @@
 package bench.net;
 
 import module java.base;
+import bench.history.OpError;
 import bench.history.format.Edn;
 import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
@@ -164,9 +165,6 @@ public interface Service {
             }
         }
 
-        private static final int KEY_DOES_NOT_EXIST = 20;
-        private static final int PRECONDITION_FAILED = 22;
-
         static boolean knows(ObjectNode request) {
             return List.of("read", "write", "cas").contains(request.path("type").asString(""));
         }
@@ -192,7 +190,7 @@ public interface Service {
             }
             JsonNode expected = field(request, "from");
             if (current != null && !current.equals(expected)) {
-                return error(PRECONDITION_FAILED,
+                return error(OpError.PRECONDITION_FAILED,
                         "current value " + Edn.write(Json.read(current)) + " is not " + dialect.expected(expected));
             }
             return new Step(body("cas_ok"), field(request, "to"));
@@ -204,7 +202,7 @@ public interface Service {
         }
 
         private static Step noSuchKey() {
-            return error(KEY_DOES_NOT_EXIST, "key does not exist");
+            return error(OpError.KEY_DOES_NOT_EXIST, "key does not exist");
         }
 
         private static Step error(int code, String text) {

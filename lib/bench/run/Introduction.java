@@ -6,6 +6,7 @@ import bench.finding.NodeError;
 import bench.finding.NodeError.Type;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.history.OpError;
 import bench.history.Thrown;
 import bench.net.Cluster;
 import bench.net.EventLoop;
@@ -29,7 +30,6 @@ final class Introduction implements Journal {
     /** On a busy machine, a node that is still at work on init gets further seconds, up to a minute in all. */
     private static final long EXTENSION_MILLIS = 1_000;
     private static final int MAX_EXTENSIONS = 50;
-    private static final int NOT_SUPPORTED = 10;
     private static final Set<String> SETUP_REPLY_FIELDS = Set.of("type", "in_reply_to", "msg_id");
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -146,7 +146,7 @@ final class Introduction implements Journal {
             }
             case RpcClient.Reply(ObjectNode body) -> abort.accept(asked.id, Type.WRONG_TYPE.with(type, body));
             case RpcClient.Failure failure -> abort.accept(asked.id,
-                    (failure.code() == NOT_SUPPORTED ? Type.NOT_SUPPORTED : Type.ERROR_REPLY)
+                    (failure.code() == OpError.NOT_SUPPORTED ? Type.NOT_SUPPORTED : Type.ERROR_REPLY)
                             .with(type, failure.describe(JSON::writeValueAsString)));
             case RpcClient.Silence _ when cluster.node(asked.id) != asked.node -> { } // it was killed in the meantime
             case RpcClient.Silence _ when asked.node.exit().isPresent() -> { } // which will end the test

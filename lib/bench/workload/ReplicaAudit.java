@@ -199,7 +199,7 @@ public final class ReplicaAudit {
             return Optional.empty();
         }
         String lacking = values.keySet().stream().filter(node -> values.get(node).isNull()).findFirst().orElseThrow();
-        KeyAccess write = new KeyAccess(key, Json.read(held.getFirst()), /* isWrite= */ true);
+        KeyAccess write = KeyAccess.write(key, Json.read(held.getFirst()));
         return Optional.of(new MissedWrite(writers.getFirst(), write, new MissedWrite.Replica(lacking)));
     }
 

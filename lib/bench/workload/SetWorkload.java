@@ -1,10 +1,10 @@
 package bench.workload;
 
 import module java.base;
-import bench.check.DurabilityChecker;
 import bench.check.ReadChecker;
 import bench.check.SafetyChecker;
 import bench.check.SetFull;
+import bench.check.UnwrittenValueChecker;
 import bench.workload.backlog.SetBacklog;
 import bench.workload.generator.FinalPhase;
 import bench.workload.generator.Generator;
@@ -81,7 +81,7 @@ public abstract sealed class SetWorkload implements Workload permits Broadcast, 
 
     @Override
     public Checkers checkers() {
-        SafetyChecker safety = SafetyChecker.of(history -> DurabilityChecker.unwritten(history, this::accesses));
+        SafetyChecker safety = SafetyChecker.of(history -> UnwrittenValueChecker.unwritten(history, this::accesses));
         return Checkers.of(new SetFull(addType), safety).withOddReply(ReadChecker::findRepeatedElement);
     }
 

@@ -1,9 +1,10 @@
 package bench.workload;
 
 import module java.base;
-import bench.check.DurabilityChecker;
+import bench.check.EmptyStoreChecker;
 import bench.check.KeyAccess;
 import bench.check.SafetyChecker;
+import bench.check.UnwrittenValueChecker;
 import bench.check.Violation;
 import bench.check.elle.ListAppend;
 import bench.check.elle.Mop;
@@ -130,7 +131,7 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
 
     @Override
     public Checkers checkers() {
-        SafetyChecker safety = (history, audited) -> DurabilityChecker.unwritten(history, Mop::accesses)
+        SafetyChecker safety = (history, audited) -> UnwrittenValueChecker.unwritten(history, Mop::accesses)
                 .or(() -> audited.isEmpty() ? nothingRead(history) : Optional.empty()).stream().toList();
         if (ofLists) {
             return Checkers.of(new ListAppend(settings.consistencyModels()), safety);
@@ -145,7 +146,7 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
         List<Op> ops = history.ops();
         boolean isLong = !ops.isEmpty()
                 && ops.getLast().time() - ops.getFirst().time() >= LivenessChecker.RECOVERY_NANOS;
-        return isLong ? DurabilityChecker.nothingRead(history, Mop::accesses) : Optional.empty();
+        return isLong ? EmptyStoreChecker.in(history, Mop::accesses) : Optional.empty();
     }
 
     /** Each key comes with the kind of its step, because a lock may keep out only the writers. */
@@ -200,11 +201,11 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
                 int index = randomIndex();
                 long key = keys.get(index);
                 if (!write) {
-                    return new KeyAccess(key, null, false);
+                    return KeyAccess.read(key, null);
                 }
                 long value = writes.merge(key, 1L, Long::sum);
                 if (value <= maxWritesPerKey) {
-                    return new KeyAccess(key, value, true);
+                    return KeyAccess.write(key, value);
                 }
                 writes.remove(key);
                 keys.set(index, nextKey++);

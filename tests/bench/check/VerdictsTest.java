@@ -1,9 +1,11 @@
 import module java.base;
 import bench.check.Checker;
-import bench.check.DurabilityChecker;
+import bench.check.EmptyStoreChecker;
+import bench.check.ForgottenKeyChecker;
 import bench.check.KeyAccess;
 import bench.check.SetFull;
 import bench.check.Stats;
+import bench.check.UnwrittenValueChecker;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.elle.CausalConsistency;
@@ -97,9 +99,9 @@ class VerdictsTest {
         return Verdict.of(
                 Map.of(),
                 Stream.of(
-                                DurabilityChecker.leftOver(history, accesses),
-                                DurabilityChecker.forgotten(history),
-                                DurabilityChecker.nothingRead(history, accesses).filter(_ -> hasTransactions))
+                                UnwrittenValueChecker.leftOver(history, accesses),
+                                ForgottenKeyChecker.in(history),
+                                EmptyStoreChecker.in(history, accesses).filter(_ -> hasTransactions))
                         .flatMap(Optional::stream)
                         .toList());
     }

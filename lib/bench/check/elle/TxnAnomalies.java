@@ -4,24 +4,131 @@ import module java.base;
 import bench.check.Violation;
 import bench.check.elle.Txn.Version;
 import bench.history.Op;
+import bench.history.format.Json;
 
 /**
- * The entry point to what the checkers for registers ({@link RwRegister}) and for lists ({@link ListAppend}) have in
- * common. A <i>version</i> is one value of one key.
+ * Finds the anomalies that look the same in registers ({@link RwRegister}) and in lists ({@link ListAppend}), and that
+ * need no dependency graph. A <i>version</i> is one value of one key.
  */
 final class TxnAnomalies {
 
+    /** The explanation of a lost update lists at most this many transactions, to stay short. */
+    private static final int MAX_LISTED_TXNS = 4;
+
     private TxnAnomalies() {}
 
-    /** Adds the {@link LostUpdates} among these transactions to the findings. */
+    // ---- Lost updates ----
+
+    /**
+     * Adds a finding for each lost update: several successful transactions read the same version, and then each wrote
+     * to that key. For example, T1 and T2 both read x = 1, and then T1 writes x = 2 and T2 writes x = 3. Whichever ran
+     * second should have read the other's write.
+     *
+     * <p>This works even if the history does not reveal the dependency cycle between the transactions.
+     */
     static void findLostUpdates(List<Txn> txns, Findings findings) {
-        LostUpdates.find(txns, findings);
+        Map<Version, List<Txn>> updatersByVersion = new LinkedHashMap<>();
+        for (Txn txn : txns) {
+            if (txn.isOk()) {
+                for (Version version : versionsUpdatedBy(txn)) {
+                    updatersByVersion.computeIfAbsent(version, _ -> new ArrayList<>()).add(txn);
+                }
+            }
+        }
+
+        updatersByVersion.forEach((version, updaters) -> {
+            if (updaters.size() > 1) {
+                findings.add("lost-update", () -> lostUpdateExample(version, updaters));
+            }
+        });
     }
 
-    /** Returns the anomaly {@code other-steps} if there are {@link AlteredReplies}, and otherwise an empty list. */
-    static List<Violation> otherSteps(List<Txn> txns) {
-        return AlteredReplies.find(txns);
+    /** For each key that a transaction read and later wrote, returns the version that it read first. */
+    private static List<Version> versionsUpdatedBy(Txn txn) {
+        Map<Object, Version> firstReads = new LinkedHashMap<>();
+        Set<Object> updatedKeys = new HashSet<>();
+        List<Version> updated = new ArrayList<>();
+        for (Mop mop : txn.mops()) {
+            Object key = mop.key();
+            if (mop.isRead()) {
+                firstReads.putIfAbsent(key, mop.version());
+            } else if (firstReads.containsKey(key) && !updatedKeys.contains(key)) {
+                updatedKeys.add(key);
+                updated.add(firstReads.get(key));
+            }
+        }
+        return updated;
     }
+
+    private static Findings.Example lostUpdateExample(Version version, List<Txn> updaters) {
+        List<Op> ops = updaters.stream().map(Txn::completion).toList();
+        Violation.Proof proof = clients -> explainLostUpdate(version, updaters, clients);
+        // The arguments after the proof are names and values in turn, for results.edn.
+        return Findings.Example.of(ops, proof, "key", version.key(), "value", version.value(), "txns", ops);
+    }
+
+    private static List<String> explainLostUpdate(Version version, List<Txn> updaters, Violation.Clients clients) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "Each of %d transactions read key %s = %s and then wrote to it, as if the others had not."
+                        .formatted(updaters.size(), Json.write(version.key()), Json.write(version.value())));
+        if (!clients.areTraced()) {
+            updaters.stream().limit(MAX_LISTED_TXNS).forEach(txn -> lines.add(txn.describe(clients)));
+        }
+        return lines;
+    }
+
+    // ---- Altered replies ----
+
+    /**
+     * Finds transactions whose reply has other steps (micro-operations) than their request. For example, a client asks
+     * for {@code [[:w 1 7] [:r 2 nil]]}, and the node leaves out the write and answers {@code [[:r 2 5]]}.
+     *
+     * <p>Maelstrom does not compare the two, so this changes no verdict. But Maelstrom's conclusions from such replies
+     * are hard to understand without knowing about them.
+     *
+     * @return one violation, which shows the first altered reply and counts the rest, or else an empty list
+     */
+    static List<Violation> otherSteps(List<Txn> txns) {
+        List<Txn> altered = txns.stream().filter(Txn::isOk).filter(txn -> !hasRequestedSteps(txn)).toList();
+        if (altered.isEmpty()) {
+            return List.of();
+        }
+
+        Txn first = altered.getFirst();
+        Violation.Proof proof = clients -> explainAlteredReply(first, clients);
+        var others = new Violation.Others(altered.size() - 1, "case of changed micro-operations", List.of());
+        return List.of(new Violation("other-steps", List.of(), List.of(first.completion()), proof, others));
+    }
+
+    private static List<String> explainAlteredReply(Txn txn, Violation.Clients clients) {
+        return List.of(
+                "A reply's micro-operations differ from its request's. Maelstrom uses both and does not compare them.",
+                "%s asked for %s".formatted(clients.at(txn.invocation()), Txn.brief(txn.asked())),
+                "and was answered with %s.".formatted(Txn.brief(txn.mops())));
+    }
+
+    /** Whether a reply repeats the steps of its request, apart from the values that the node filled in for reads. */
+    private static boolean hasRequestedSteps(Txn txn) {
+        if (txn.asked().size() != txn.mops().size()) {
+            return false;
+        }
+        for (int i = 0; i < txn.mops().size(); i++) {
+            if (!isSameStep(txn.asked().get(i), txn.mops().get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isSameStep(Mop asked, Mop answered) {
+        if (asked.isRead()) {
+            return answered.isRead() && Objects.equals(asked.key(), answered.key());
+        }
+        return asked.equals(answered);
+    }
+
+    // ---- Reads of failed and intermediate writes ----
 
     /**
      * An index of who wrote each version. It also knows the versions that no other transaction may read: those of

@@ -1,12 +1,18 @@
 package bench.check.kafka;
 
+import static bench.check.kafka.OffsetRequest.COMMIT;
+import static bench.check.kafka.OffsetRequest.LIST;
+
 import module java.base;
-import bench.check.DurabilityChecker;
 import bench.check.SafetyChecker;
+import bench.check.UnwrittenValueChecker;
 import bench.check.Violation;
+import bench.check.kafka.Commits.Commit;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Op;
+import bench.history.format.Json;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares <i>listings</i>, the replies to {@code list_committed_offsets}, with what clients have committed. Upstream
@@ -20,8 +26,8 @@ import bench.history.Op;
  * <p>Clients list few keys, and none after their last commits. So an <i>audit</i> can follow the test, in which the
  * bench asks each node for all keys until the node has caught up; see {@link #beginAudit}.
  *
- * <p>{@link OffsetRequestTracker} finds the listings among the messages. This class checks them for uncommitted
- * offsets, and passes them on to {@link StaleListings} or, after the test, to the {@link CommitAudit}.
+ * <p>This class pairs the clients' requests with their replies, and checks each listing. Until the audit begins, it
+ * leaves the search for stale listings to {@link StaleListings}.
  */
 public final class CommittedOffsetsChecker implements SafetyChecker {
 
@@ -29,13 +35,21 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
 
     private static final String UNCOMMITTED_OFFSET = "uncommitted-offset";
 
+    private final Predicate<String> isClient;
     private final Commits commits = new Commits();
-    private final OffsetRequestTracker tracker;
     private final StaleListings staleListings = new StaleListings(commits);
-    private final CommitAudit audit = new CommitAudit(commits);
+
+    /** By client, the request that is waiting for its reply. */
+    private final Map<String, OffsetRequest> awaitingReply = new HashMap<>();
+
+    /** By client, the request that has succeeded, but whose operation has not ended yet. */
+    private final Map<String, OffsetRequest> awaitingCompletion = new HashMap<>();
 
     /** The listings that have an offset which nobody committed. */
     private final List<WrongListing> uncommitted = new ArrayList<>();
+
+    /** By node and key, the acknowledged commit that the latest listing of the audit misses. */
+    private final Map<String, Map<String, MissingCommit>> missingByNode = new HashMap<>();
 
     private boolean isAuditing;
 
@@ -65,19 +79,15 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
      * @param isClient whether a name in the network is that of a client; nodes may forward the same requests
      */
     public CommittedOffsetsChecker(Predicate<String> isClient) {
-        this.tracker = new OffsetRequestTracker(isClient, commits);
+        this.isClient = isClient;
     }
 
     @Override
     public void record(long nanos, Event event) {
         switch (event) {
-            case Event.Send send -> {
-                Optional<OffsetListing> listing = tracker.onSend(nanos, send);
-                if (listing.isPresent()) {
-                    check(listing.get());
-                }
-            }
-            case Event.Operation(Op op, _, String client) when !op.isInvoke() -> tracker.onCompletion(client, op);
+            case Event.Send send when isClient.test(send.src()) -> onRequest(nanos, send);
+            case Event.Send send when awaitingReply.containsKey(send.dest()) -> onReply(nanos, send);
+            case Event.Operation(Op op, _, String client) when !op.isInvoke() -> onCompletion(client, op);
             case Event.Fault _ -> hadFault = true;
             case Event.Late _ -> hadLateMessage = true;
             case Event.Lost lost when lost.why() == Event.Loss.LOSS -> hadFault = true;
@@ -85,11 +95,52 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
         }
     }
 
+    private void onRequest(long nanos, Event.Send send) {
+        awaitingReply.remove(send.src()); // a client that sends again has stopped waiting for its last request
+        if (!send.body().contains(COMMIT) && !send.body().contains(LIST)) {
+            return; // saves parsing all other requests
+        }
+
+        OffsetRequest request = new OffsetRequest(send, nanos);
+        awaitingReply.put(send.src(), request);
+        if (request.type().equals(COMMIT)) {
+            commits.add(request);
+        }
+    }
+
+    private void onReply(long nanos, Event.Send send) {
+        String client = send.dest();
+        OffsetRequest request = awaitingReply.get(client);
+        JsonNode reply = Json.tree(send.body());
+        // The message may be a late reply to an earlier request of this client.
+        if (!reply.path("in_reply_to").equals(request.body.path("msg_id"))) {
+            return;
+        }
+        awaitingReply.remove(client);
+
+        String replyType = reply.path("type").asString("");
+        if (request.type().equals(LIST) && replyType.equals(LIST + "_ok")) {
+            awaitingCompletion.put(client, request);
+            check(new OffsetListing(request, send, reply.path("offsets"), nanos));
+        } else if (request.type().equals(COMMIT) && replyType.equals(COMMIT + "_ok")) {
+            awaitingCompletion.put(client, request);
+            commits.acknowledge(request, nanos);
+        }
+    }
+
+    /** Links the client's last successful request to the operation that has just ended. */
+    private void onCompletion(String client, Op end) {
+        OffsetRequest request = awaitingCompletion.remove(client);
+        if (request != null) {
+            request.complete(end);
+        }
+    }
+
     private void check(OffsetListing listing) {
         staleListings.noteFirstListedOffset(listing);
         checkUncommitted(listing);
         if (isAuditing) {
-            audit.update(listing);
+            updateMissingCommits(listing);
         } else if (!hadFault && !hadLateMessage) {
             staleListings.check(listing);
         }
@@ -121,7 +172,41 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
 
     /** Returns, by key, the commits that a node's latest listings in the audit miss. The node may still catch up. */
     public Map<String, MissingCommit> missingCommitsOn(String node) {
-        return audit.missingCommitsOn(node);
+        return missingByNode.getOrDefault(node, Map.of());
+    }
+
+    /**
+     * Replaces what is known about the listed keys on the listing's node. For example, n1 has acknowledged a commit of
+     * offset 7, but lists 4. The commit is missing until n1 lists 7.
+     */
+    private void updateMissingCommits(OffsetListing listing) {
+        Map<String, MissingCommit> missing = missingByNode.computeIfAbsent(listing.node(), _ -> new HashMap<>());
+        for (String key : listing.keys()) {
+            MissingCommit earlier = missing.get(key);
+            Optional<MissingCommit> current = missingCommit(listing, key);
+            if (current.isEmpty()) {
+                missing.remove(key);
+            } else if (earlier == null || earlier.listed() != current.get().listed()) {
+                // A repeated offset keeps its first listing, so that a trace ends before the audit's retries.
+                missing.put(key, current.get());
+            }
+        }
+    }
+
+    /** Returns the commit that a listing misses for this key. An uncommitted offset is reported elsewhere. */
+    private Optional<MissingCommit> missingCommit(OffsetListing listing, String key) {
+        long offset = listing.offsetOf(key);
+        if (commits.isUncommitted(key, offset)) {
+            return Optional.empty();
+        }
+        Optional<Commit> lost = commits.firstLostCommit(listing.node(), key, offset);
+        if (lost.isEmpty()) {
+            return Optional.empty();
+        }
+        OffsetRequest commitRequest = lost.get().request();
+        String sentence = listing.describeMissed(lost.get());
+        List<Object> messages = List.of(commitRequest.message, listing.reply());
+        return Optional.of(new MissingCommit(offset, sentence, messages, commitRequest.completion()));
     }
 
     // ---- The result ----
@@ -132,7 +217,7 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
      */
     @Override
     public List<Violation> violations(History history, List<Violation> audited) {
-        Optional<Violation> unsentMessage = DurabilityChecker.unwritten(history, OpRecords::accesses);
+        Optional<Violation> unsentMessage = UnwrittenValueChecker.unwritten(history, OpRecords::accesses);
         if (unsentMessage.isPresent()) {
             return List.of(unsentMessage.get());
         }

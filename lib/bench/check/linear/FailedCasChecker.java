@@ -50,9 +50,9 @@ public final class FailedCasChecker {
 
     /** Whether this is a compare-and-set that reported a mismatch, but expected the value which the witness left. */
     private static boolean failsWrongly(Op end, RegisterCall call, Op witness) {
-        boolean isPreconditionFailed =
-                end.error() instanceof OpError.Reply(int code, _) && code == RegisterCall.PRECONDITION_FAILED;
-        return end.f().equals("cas") && isPreconditionFailed && call.canFollow(valueAfter(witness));
+        return end.f().equals("cas")
+                && end.hasError(OpError.PRECONDITION_FAILED)
+                && call.canFollow(valueAfter(witness));
     }
 
     private static Object valueAfter(Op witness) {

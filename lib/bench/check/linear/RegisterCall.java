@@ -16,12 +16,6 @@ import bench.history.OpError;
  */
 public record RegisterCall(String f, Object key, Object found, Object left) {
 
-    /** Maelstrom's error code {@code key-does-not-exist}. */
-    public static final int NO_SUCH_KEY = 20;
-
-    /** Maelstrom's error code {@code precondition-failed}: a compare-and-set found another value. */
-    public static final int PRECONDITION_FAILED = 22;
-
     private static final Set<String> KINDS = Set.of("read", "write", "cas");
 
     /** Whether this invokes an operation on a register. The invocation of a read of a set or counter has no key. */
@@ -39,8 +33,8 @@ public record RegisterCall(String f, Object key, Object found, Object left) {
     /** Whether this error code is a proper answer to a request of this type, rather than a failure to serve it. */
     public static boolean isNegativeAnswer(String type, int code) {
         return switch (code) {
-            case NO_SUCH_KEY -> !type.equals("write");
-            case PRECONDITION_FAILED -> type.equals("cas");
+            case OpError.KEY_DOES_NOT_EXIST -> !type.equals("write");
+            case OpError.PRECONDITION_FAILED -> type.equals("cas");
             default -> false;
         };
     }

@@ -20,17 +20,13 @@ import bench.history.OpError;
  */
 record Attempt(String node, Op begin, Op end) {
 
-    // Maelstrom's error codes. Nodes also send TIMEOUT for an abort whose outcome is unknown.
-    private static final int TIMEOUT = 0;
-    private static final int ABORT = 14;
-    private static final int KEY_ALREADY_EXISTS = 21;
-    private static final int TXN_CONFLICT = 30;
-
-    private static final Set<Integer> REFUSALS = Set.of(TIMEOUT, OpError.TEMPORARILY_UNAVAILABLE, ABORT, TXN_CONFLICT);
+    /** Includes the code for a timeout, which nodes also send for an abort whose outcome is unknown. */
+    private static final Set<Integer> REFUSALS =
+            Set.of(OpError.TIMED_OUT, OpError.TEMPORARILY_UNAVAILABLE, OpError.ABORT, OpError.TXN_CONFLICT);
 
     /** The errors of a key-value service, which nodes pass on to their clients. */
     private static final Set<Integer> KEY_ERRORS =
-            Set.of(RegisterCall.NO_SUCH_KEY, KEY_ALREADY_EXISTS, RegisterCall.PRECONDITION_FAILED);
+            Set.of(OpError.KEY_DOES_NOT_EXIST, OpError.KEY_ALREADY_EXISTS, OpError.PRECONDITION_FAILED);
 
     /**
      * Returns the attempts of a history, in the order of their completions. Skips the types of operation that never

@@ -2,6 +2,8 @@ package bench.check.raft;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.check.raft.RaftMessage.Request;
+import bench.history.Event.Send;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeType;
 
@@ -36,13 +38,37 @@ final class FieldCensus {
 
     private final Map<MessageKind, Sample> samples = new EnumMap<>(MessageKind.class);
 
+    /** For each type of message that the reader did not recognize, what the first such message seemed to be. */
+    private final Map<String, Optional<MessageKind>> guessedKindByType = new HashMap<>();
+
     /**
-     * Notes the fields of a message, or of a log entry.
+     * Notes the fields of a message, unless it seems to be none of Raft's. The kind of an unrecognized message is
+     * guessed, so that a warning can say which fields it lacks.
      *
-     * @param subject what a warning calls objects of this kind, such as the type of the message
+     * @param message the result of parsing the body; empty if it was not recognized
      */
-    void add(MessageKind kind, String subject, JsonNode object) {
-        samples.computeIfAbsent(kind, _ -> new Sample(subject)).add(object);
+    void add(Server sender, Send send, MessageReader.Body body, Optional<RaftMessage> message) {
+        Optional<MessageKind> kind =
+                message.isPresent() ? MessageKind.of(message.get()) : guessKind(sender, send, body);
+        if (kind.isEmpty()) {
+            return;
+        }
+        samples.computeIfAbsent(kind.get(), _ -> new Sample(body.type())).add(body.object);
+        JsonNode entries = body.get(Field.ENTRIES);
+        if (kind.get() == MessageKind.APPEND_ENTRIES && entries.isArray() && !entries.isEmpty()) {
+            JsonNode lastEntry = entries.get(entries.size() - 1);
+            samples.computeIfAbsent(MessageKind.ENTRY, _ -> new Sample("an entry")).add(lastEntry);
+        }
+    }
+
+    /** Guesses the kind of an unrecognized message. The first guess for a type holds for all later messages. */
+    private Optional<MessageKind> guessKind(Server sender, Send send, MessageReader.Body body) {
+        String type = body.type();
+        if (!guessedKindByType.containsKey(type)) {
+            Optional<Request> answered = sender.inbox.find(send.dest(), body.get(Field.IN_REPLY_TO));
+            guessedKindByType.put(type, MessageKind.guess(type, answered));
+        }
+        return guessedKindByType.get(type);
     }
 
     /** Returns a clause for each kind of message with unread fields, which names the fields it has and needs. */
@@ -85,6 +111,7 @@ final class FieldCensus {
     /** The fields that have occurred in any message of one kind. */
     private static final class Sample {
 
+        /** What a warning calls objects of this kind, such as the type of the message. */
         private final String subject;
 
         /** By field name, the first value that was not null. */

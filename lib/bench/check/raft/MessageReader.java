@@ -48,7 +48,7 @@ final class MessageReader {
     /** The fields of one JSON object that Raft uses. A null value counts as missing. */
     final class Body {
 
-        private final JsonNode object;
+        final JsonNode object;
         private final Map<Field, JsonNode> values = new EnumMap<>(Field.class);
 
         private Body(JsonNode object) {
@@ -66,6 +66,10 @@ final class MessageReader {
             return values.getOrDefault(field, MissingNode.getInstance());
         }
 
+        String type() {
+            return get(Field.TYPE).asString("");
+        }
+
         /**
          * Parses this object, or returns empty if it is none of Raft's messages. This also tells the reader which
          * fields were readable.
@@ -74,7 +78,7 @@ final class MessageReader {
          * messages. Its {@code append_entries} has {@code success}, too, and its replies have {@code prev_log_index}.
          */
         Optional<RaftMessage> parse() {
-            String type = Field.normalize(get(Field.TYPE).asString(""));
+            String type = Field.normalize(type());
             boolean isPreVote = type.contains("prevote") || get(Field.PRE_VOTE).booleanValue(false);
             return requestByType(type, isPreVote).or(() -> reply(type, isPreVote)).or(() -> requestByFields(isPreVote));
         }

@@ -18,7 +18,7 @@ import bench.history.Event.Send;
  * <li>n1 accepts a request of term 1. That breaks no promise.
  * </ol>
  *
- * <p>Such a request still must not replace entries that the later leader has sent; {@link FollowerRules} checks that.
+ * <p>Such a request still must not replace entries that the later leader has sent; {@link Replication} checks that.
  */
 final class Promises {
 

@@ -25,9 +25,9 @@ import tools.jackson.databind.JsonNode;
  * its receiver only once it is delivered. A reply that accepts a request confirms no more than the request asked for,
  * whatever else the reply says. And where the messages leave any doubt, the node is taken to be correct.
  *
- * <p>This class follows the messages, and keeps a {@link Server} for each node. Most rules are in {@link Elections},
- * {@link Replication} and {@link FollowerRules}. {@link ElectionLog}, {@link FieldCensus} and {@link IndexBaseDetector}
- * only gather facts for warnings and advice.
+ * <p>This class follows the messages, and keeps a {@link Server} for each node. Most rules are in {@link Elections} and
+ * {@link Replication}. {@link ElectionLog}, {@link FieldCensus} and {@link IndexBaseDetector} only gather facts for
+ * warnings and advice.
  */
 public final class RaftChecker implements Journal {
 
@@ -39,10 +39,8 @@ public final class RaftChecker implements Journal {
     private final IndexBaseDetector indexBase = new IndexBaseDetector();
     private final ElectionLog electionLog = new ElectionLog();
     private final FieldCensus census = new FieldCensus();
-    private final CensusTaker censusTaker = new CensusTaker(census);
     private final Elections elections;
     private final Replication replication;
-    private final FollowerRules followerRules = new FollowerRules(logs, bootstrap, breaches);
 
     /** By message id, what to do when the message arrives. Actions stay, because a message can be duplicated. */
     private final Map<Long, Runnable> onArrival = new HashMap<>();
@@ -202,10 +200,9 @@ public final class RaftChecker implements Journal {
 
     private void onSend(Server sender, Send send) {
         lastMessageId = send.id();
-        JsonNode json = Json.tree(send.body());
-        MessageReader.Body body = reader.read(json);
+        MessageReader.Body body = reader.read(Json.tree(send.body()));
         Optional<RaftMessage> message = body.parse();
-        censusTaker.add(sender, send, json, body, message);
+        census.add(sender, send, body, message);
 
         if (message.isPresent() && message.get() instanceof Request request) {
             onRequest(sender, send, request, body);
@@ -259,9 +256,8 @@ public final class RaftChecker implements Journal {
         boolean raisesCommitIndex = term.isEmpty() || request.leaderCommit() > term.get().leaderCommit();
         replication.checkAppendEntries(send, request, entries);
         if (raisesCommitIndex) {
-            replication
-                    .unconfirmedAcksBehind(request)
-                    .forEach((follower, ack) -> servers.get(follower).bindTo(ack, request.leaderCommit(), send));
+            Map<String, Term.Ack> acks = replication.unconfirmedAcksBehind(request);
+            acks.forEach((follower, ack) -> servers.get(follower).bindTo(ack, request.leaderCommit(), send));
         }
         leader.noteAppendEntries(request, send);
         electionLog.noteHeartbeatSent(request.term(), new TimedMessage(send, nowNanos));
@@ -299,7 +295,7 @@ public final class RaftChecker implements Journal {
             onAcceptance(sender, send, reply, delivery);
         } else {
             sender.noteTerm(reply.term());
-            followerRules.onRefusal(sender, send, reply, delivery);
+            replication.checkRefusal(sender, send, reply, delivery);
         }
     }
 
@@ -330,7 +326,7 @@ public final class RaftChecker implements Journal {
             elections.checkGrantedVote(sender, send, delivery);
             onArrival.put(send.id(), () -> onVoteArrival(send, delivery));
         } else {
-            followerRules.onAcceptance(sender, send, confirmed);
+            replication.checkAcceptance(sender, send, confirmed);
             Term.Ack ack = new Term.Ack(request, confirmed.request().end().index(), evidence);
             onArrival.put(send.id(), () -> replication.noteAckArrival(request.term(), sender.id, ack));
         }

@@ -15,6 +15,8 @@ final class Term {
     /** The first {@code append_entries} of this term. Its sender is the leader. */
     final Send firstAppendEntries;
 
+    private final int clusterSize;
+
     /** By index, the terms of the entries that the leader has named in its requests. */
     private final NavigableMap<Long, Long> termByIndex = new TreeMap<>();
 
@@ -46,9 +48,10 @@ final class Term {
         }
     }
 
-    Term(long number, Send firstAppendEntries) {
+    Term(long number, Send firstAppendEntries, int clusterSize) {
         this.number = number;
         this.firstAppendEntries = firstAppendEntries;
+        this.clusterSize = clusterSize;
     }
 
     String leader() {
@@ -104,42 +107,47 @@ final class Term {
     }
 
     /** Returns the highest index that the leader knows to be on a majority, or 0 if there is none. */
-    long highestIndexOnMajority(int clusterSize) {
-        return highestIndexOn(majorityOf(clusterSize), matchIndexes());
+    long highestIndexOnMajority() {
+        return highestIndexOnMajority(matchIndexes());
     }
 
     /** Returns the highest index that the leader may commit. */
-    long highestCommittableIndex(int clusterSize) {
-        return highestCommittableIndex(clusterSize, matchIndexes());
+    long highestCommittableIndex() {
+        return highestCommittableIndex(matchIndexes());
     }
 
     /**
      * Returns the acknowledgements, by follower, without whose unconfirmed part the leader could not commit this index.
      * For example, n1 accepts entries 1 to 3 with {@code match_index} 1, and the leader commits entry 3 on that alone.
      */
-    Map<String, Ack> unconfirmedAcksNeededFor(long index, int clusterSize) {
+    Map<String, Ack> unconfirmedAcksNeededFor(long index) {
         Map<String, Ack> needed = new TreeMap<>();
-        acks.forEach((follower, ack) -> {
-            long confirmedIndex = confirmedIndexes.get(follower);
-            if (confirmedIndex < index && index <= ack.index() && index <= highestCommittableIndex(clusterSize)) {
-                Map<String, Long> withConfirmedOnly = matchIndexes();
-                withConfirmedOnly.put(follower, confirmedIndex);
-                if (highestCommittableIndex(clusterSize, withConfirmedOnly) < index) {
-                    needed.put(follower, ack);
-                }
+        for (String follower : acks.keySet()) {
+            Ack ack = acks.get(follower);
+            boolean isUnconfirmed = confirmedIndexes.get(follower) < index && index <= ack.index();
+            if (isUnconfirmed && highestCommittableIndex(matchIndexesWithConfirmed(follower)) < index) {
+                needed.put(follower, ack);
             }
-        });
-        return needed;
-    }
-
-    private static int majorityOf(int clusterSize) {
-        return clusterSize / 2 + 1;
+        }
+        // If all acknowledgements together do not allow the commit, it depends on none of them.
+        return needed.isEmpty() || index <= highestCommittableIndex() ? needed : Map.of();
     }
 
     private Map<String, Long> matchIndexes() {
         Map<String, Long> indexes = new HashMap<>();
         acks.forEach((follower, ack) -> indexes.put(follower, ack.index()));
         return indexes;
+    }
+
+    /** Returns the match indexes, in which this follower has only the index that it has confirmed. */
+    private Map<String, Long> matchIndexesWithConfirmed(String follower) {
+        Map<String, Long> indexes = matchIndexes();
+        indexes.put(follower, confirmedIndexes.get(follower));
+        return indexes;
+    }
+
+    private long highestIndexOnMajority(Map<String, Long> matchIndexes) {
+        return highestIndexOn(clusterSize / 2 + 1, matchIndexes);
     }
 
     /** Returns the highest index that this many nodes, the leader included, are known to have, or else 0. */
@@ -154,8 +162,8 @@ final class Term {
      * Returns the highest index that these acknowledgements let the leader commit: an entry of its own term that is on
      * a majority, or, as section 5.4.2 allows, any entry that is on all nodes.
      */
-    private long highestCommittableIndex(int clusterSize, Map<String, Long> matchIndexes) {
-        long onMajority = highestIndexOn(majorityOf(clusterSize), matchIndexes);
+    private long highestCommittableIndex(Map<String, Long> matchIndexes) {
+        long onMajority = highestIndexOnMajority(matchIndexes);
         boolean isOfThisTerm = termByIndex.getOrDefault(onMajority, 0L) == number;
         return isOfThisTerm ? onMajority : highestIndexOn(clusterSize, matchIndexes);
     }

@@ -118,7 +118,7 @@ final class RunTimelines implements Journal {
 
     private void recordOperation(Op op, String node) {
         NodeTimeline timeline = timelines.get(node);
-        boolean gotTimeoutReply = op.error() instanceof OpError.Reply(int code, _) && code == OpError.TIMED_OUT;
+        boolean gotTimeoutReply = op.hasError(OpError.TIMED_OUT);
         if (op.error() instanceof OpError.Timeout || gotTimeoutReply) {
             timeline.markTimeout();
         }

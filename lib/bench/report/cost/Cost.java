@@ -1,6 +1,7 @@
 package bench.report.cost;
 
 import module java.base;
+import bench.history.OpError;
 import bench.report.cost.Profile.Latency;
 import bench.report.cost.Profile.Row;
 import bench.run.result.Figures;
@@ -13,7 +14,7 @@ import bench.run.result.Figures;
 public record Cost(Profile profile, Figures figures) {
 
     /** The error code of a compare-and-set that has found another value than it expected. */
-    private static final String PRECONDITION_FAILED = "22";
+    private static final String PRECONDITION_FAILED = Integer.toString(OpError.PRECONDITION_FAILED);
 
     /**
      * Returns the metrics by their names, which include their units. Less is better for each.

@@ -1,11 +1,10 @@
 package bench.report.explain;
 
 import module java.base;
-
 import bench.base.Lazy;
 import bench.base.text.Times;
-import bench.check.DurabilityChecker;
 import bench.check.KeyAccess;
+import bench.check.UnwrittenValueChecker;
 import bench.check.Violation;
 import bench.check.Violation.Clients;
 import bench.history.Event;
@@ -53,7 +52,7 @@ public final class Run {
                boolean isStopped) {
         this.isScenario = isScenario;
         this.history = history;
-        this.leftOver = new Lazy<>(() -> DurabilityChecker.leftOver(history, accesses));
+        this.leftOver = new Lazy<>(() -> UnwrittenValueChecker.leftOver(history, accesses));
         this.index = new RunIndex(events, log);
         this.replies = new Lazy<>(() -> index.replay(new LostReplies()));
         this.countedEnd = isStopped ? Long.MAX_VALUE : positionOfLastOperationOrCrash();
@@ -179,7 +178,7 @@ public final class Run {
 
     /** Whether the client has timed out, or the node has replied that it has. */
     public static boolean wasGivenUp(Op op) {
-        return timedOut(op) || op.error() instanceof OpError.Reply(int code, _) && code == OpError.TIMED_OUT;
+        return timedOut(op) || op.hasError(OpError.TIMED_OUT);
     }
 
     /** How old the request of an operation was when the helper dropped it; empty if it did not. */

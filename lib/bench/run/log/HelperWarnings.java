@@ -4,6 +4,7 @@ import module java.base;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
+import bench.history.OpError;
 import bench.history.Thrown;
 import bench.net.Message;
 import bench.run.log.Occurrence.Effect;
@@ -26,9 +27,9 @@ final class HelperWarnings {
             Pattern.compile("(?:.*? error \\d+: )?(?<refusal>(?<general>.*?)(?:(?:; it was| in \\{).*)?)");
 
     /** Maelstrom's error code for a type that has no handler at all. */
-    private static final String NOT_SUPPORTED = "10";
+    private static final String NOT_SUPPORTED = Integer.toString(OpError.NOT_SUPPORTED);
 
-    private static final String MALFORMED_REQUEST = "12";
+    private static final String MALFORMED_REQUEST = Integer.toString(OpError.MALFORMED_REQUEST);
 
     /** The error codes with which the helper refuses a message. */
     private static final Set<String> NO_HANDLER_CODES = Set.of(NOT_SUPPORTED, MALFORMED_REQUEST);

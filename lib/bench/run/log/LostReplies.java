@@ -24,9 +24,6 @@ import bench.run.log.ClientRequests.Request;
  */
 public final class LostReplies implements Journal {
 
-    /** Maelstrom's error code "crash", with which libraries answer a request whose handler has thrown. */
-    private static final int CRASH_CODE = 13;
-
     /** A process logs on another pipe than it replies on, so its line may be read this much later than the reply. */
     private static final long LOG_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -53,7 +50,7 @@ public final class LostReplies implements Journal {
         }
         Cause cause = completeAttribution(nanos, reply.src(), reply.attribution()).cause();
         boolean isCausedByItsRequest = new Cause.Arrival(reply.request().getAsLong()).equals(cause);
-        if (isCausedByItsRequest && Header.of(reply.body()).code().equals(Integer.toString(CRASH_CODE))) {
+        if (isCausedByItsRequest && Header.of(reply.body()).code().equals(Integer.toString(OpError.CRASH))) {
             crashedAtOnce.add(cause);
         }
     }
@@ -116,7 +113,7 @@ public final class LostReplies implements Journal {
         }
         boolean isOnSameNode = request.node().equals(exception.node());
         if (end.error() instanceof OpError.Reply(int code, String errorText)) {
-            return code == CRASH_CODE && (isOnSameNode || errorText.contains(text));
+            return code == OpError.CRASH && (isOnSameNode || errorText.contains(text));
         }
         return end.error() instanceof OpError.Timeout && isOnSameNode;
     }

@@ -36,10 +36,8 @@ record Symptoms(
         boolean isStuck) {
 
     // Maelstrom's error codes with which libraries report a failed handler.
-    private static final int NOT_SUPPORTED = 10;
-    private static final int MALFORMED_REQUEST = 12;
-    private static final int CRASH = 13;
-    private static final Set<Integer> HANDLER_ERROR_CODES = Set.of(NOT_SUPPORTED, MALFORMED_REQUEST, CRASH);
+    private static final Set<Integer> HANDLER_ERROR_CODES =
+            Set.of(OpError.NOT_SUPPORTED, OpError.MALFORMED_REQUEST, OpError.CRASH);
 
     /**
      * Returns a test of whether a run shows the same bug as this one: the checkers report the same anomaly, and the

@@ -4,7 +4,7 @@ import module java.base;
 import bench.history.Op;
 
 /** Passes on the operations of another generator, except those that {@code --without} excludes by name. */
-final class FilteredGenerator implements Generator {
+public final class FilteredGenerator implements Generator {
 
     /**
      * How many excluded operations are skipped in a row before a thread gets none. There must be a limit, because some
@@ -15,7 +15,7 @@ final class FilteredGenerator implements Generator {
     private final Set<String> excludedNames;
     private final Generator source;
 
-    FilteredGenerator(Set<String> excludedNames, Generator source) {
+    public FilteredGenerator(Set<String> excludedNames, Generator source) {
         this.excludedNames = excludedNames;
         this.source = source;
     }

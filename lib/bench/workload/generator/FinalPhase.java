@@ -27,7 +27,7 @@ public record FinalPhase(
      * @param makeStrict wraps the generator for a run under stress, and may add further reads
      */
     public static FinalPhase ofReads(Settings settings, Invocation read, UnaryOperator<Generator> makeStrict) {
-        Supplier<Generator> official = () -> Generator.deal(settings.concurrency(), List.of(read));
+        Supplier<Generator> official = () -> new DealtOperations(settings.concurrency(), List.of(read));
         Supplier<Generator> strict = () -> makeStrict.apply(official.get());
         UnaryOperator<List<Invocation>> ofScenario = _ -> List.of(Invocation.FINAL_READ);
         Predicate<Op> beginsWith = _ -> false; // no special operation begins this phase

@@ -35,24 +35,11 @@ public interface Generator {
         return (_, _) -> choices.get(random.nextInt(choices.size())).get();
     }
 
-    /** Returns a generator that has the operations of another, except those with these names. */
-    static Generator without(Set<String> excludedNames, Generator source) {
-        return new FilteredGenerator(excludedNames, source);
-    }
-
-    /**
-     * Returns a generator that deals these operations out to the first threads, round-robin. If there are fewer
-     * operations than threads, they are repeated until each thread has one.
-     */
-    static Generator deal(int threads, List<Invocation> operations) {
-        return new DealtOperations(threads, operations);
-    }
-
     /**
      * Returns a generator for the final reads of a run with {@code --writes}. It deals them out to the first client of
      * each node.
      */
     static Generator finalReads(Settings settings, List<Invocation> reads) {
-        return deal(settings.countNodesWithClients(), reads.stream().map(Invocation::asFinal).toList());
+        return new DealtOperations(settings.countNodesWithClients(), reads.stream().map(Invocation::asFinal).toList());
     }
 }

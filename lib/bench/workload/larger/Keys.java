@@ -79,8 +79,7 @@ public final class Keys {
     private KeyAccess writeTo(int key) {
         long value = lastValues.get(key) + 1;
         lastValues.set(key, value);
-        boolean isWrite = true;
-        return new KeyAccess((long) key, value, isWrite);
+        return KeyAccess.write((long) key, value);
     }
 
     /**

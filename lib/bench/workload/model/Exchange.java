@@ -7,7 +7,6 @@ import bench.check.MissedWrite;
 import bench.check.Phrases;
 import bench.check.RequestExpectation;
 import bench.check.Violation.Clients;
-import bench.check.linear.RegisterCall;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Json;
@@ -32,8 +31,8 @@ public record Exchange(Request request, Op end) {
 
     /** Returns the body of the reply, which may be an error. It is an empty map if no reply came in time. */
     Map<?, ?> reply() {
-        if (end.error() instanceof OpError.Reply(int code, String text)) {
-            return QuietClient.body("error", "code", (long) code, "text", text);
+        if (end.error() instanceof OpError.Reply error) {
+            return error.body();
         }
         return end.isOk() ? (Map<?, ?>) end.value() : Map.of();
     }
@@ -43,7 +42,7 @@ public record Exchange(Request request, Op end) {
      * exist, and that a compare-and-set has found another value.
      */
     public boolean isAnswered() {
-        return end.isOk() || hasError(RegisterCall.NO_SUCH_KEY) || hasError(RegisterCall.PRECONDITION_FAILED);
+        return end.isOk() || end.hasError(OpError.KEY_DOES_NOT_EXIST) || end.hasError(OpError.PRECONDITION_FAILED);
     }
 
     /** Whether the node has said that it is unavailable, as a follower does, or a node that waits for an election. */
@@ -54,10 +53,6 @@ public record Exchange(Request request, Op end) {
     /** Returns a write of this exchange as one that a later exchange has missed. */
     MissedWrite missedBy(Exchange read, KeyAccess write) {
         return new MissedWrite(end, write, new MissedWrite.Read(read.end));
-    }
-
-    private boolean hasError(long code) {
-        return end.error() instanceof OpError.Reply error && error.code() == code;
     }
 
     /** Returns a text such as {@code n1: add {"delta":3}}. */

@@ -131,9 +131,7 @@ public final class QuietClient {
 
     /** Waits for the pending pause, and sends a request once. */
     private Exchange send(String node, Map<String, Object> request) {
-        List<?> expectedReplies = List.of(); // the model checks the reply instead
-        boolean isInAnyOrder = false;
-        RequestExpectation anyReply = new RequestExpectation(request, expectedReplies, isInAnyOrder);
+        RequestExpectation anyReply = RequestExpectation.withAnyAnswer(request); // the model checks the reply instead
         Invocation invocation = new Invocation(RequestExpectation.REQUEST, anyReply.value());
 
         Exchange exchange = transport.perform(pendingPause, node, invocation).orElseThrow(StopException::new);

@@ -5,7 +5,7 @@ import static bench.workload.model.QuietClient.body;
 import module java.base;
 import bench.check.KeyAccess;
 import bench.check.MissedWrite;
-import bench.check.linear.RegisterCall;
+import bench.history.OpError;
 import bench.workload.model.Expected.Kind;
 
 /**
@@ -17,16 +17,16 @@ public final class RegisterModel implements Model {
     /** Beyond the small integers that Java and Python cache. A node that compares by identity then fails its CAS. */
     private static final int LARGE_VALUE = 1_000;
 
-    private static final Expected CAS_OF_OTHER_VALUE = Expected.error(Kind.CHANGE, RegisterCall.PRECONDITION_FAILED);
+    private static final Expected CAS_OF_OTHER_VALUE = Expected.error(Kind.CHANGE, OpError.PRECONDITION_FAILED);
 
     /** A CAS of a missing key must say that the key does not exist. "Precondition failed" gets only a warning. */
     private static final Expected CAS_OF_MISSING_KEY =
-            Expected.error(Kind.CHANGE, RegisterCall.NO_SUCH_KEY)
+            Expected.error(Kind.CHANGE, OpError.KEY_DOES_NOT_EXIST)
                     .tolerating(reply -> CAS_OF_OTHER_VALUE.accepts().test(reply.get("code")));
 
     /** A read of a missing key must say that the key does not exist. A successful read of null gets only a warning. */
     private static final Expected READ_OF_MISSING_KEY =
-            Expected.error(Kind.READ, RegisterCall.NO_SUCH_KEY).tolerating(body("read_ok", "value", null)::equals);
+            Expected.error(Kind.READ, OpError.KEY_DOES_NOT_EXIST).tolerating(body("read_ok", "value", null)::equals);
 
     private final Map<Object, Object> values = new HashMap<>();
 
@@ -132,6 +132,6 @@ public final class RegisterModel implements Model {
             return Optional.empty();
         }
         Object key = failed.request().get("key");
-        return Optional.of(writes.getLast().missedBy(failed, new KeyAccess(key, values.get(key), /* isWrite= */ true)));
+        return Optional.of(writes.getLast().missedBy(failed, KeyAccess.write(key, values.get(key))));
     }
 }

@@ -1,5 +1,7 @@
 package bench.workload.model;
 
+import static bench.workload.model.QuietClient.body;
+
 import module java.base;
 import bench.check.KeyAccess;
 import bench.check.MissedWrite;
@@ -14,12 +16,18 @@ import bench.workload.model.Expected.Kind;
  * have shown the key's last write in a read, and that write must be more than {@link #TIE_WINDOW} ago.
  *
  * <p>Checking ends without a failure at any other transaction that writes, and at a write of a value that its key has
- * had before. {@link TxnScript} sends neither, but a shrunk or edited scenario may.
+ * had before. {@link #exercise} sends neither, but a shrunk or edited scenario may.
  */
 public final class TxnModel implements Model {
 
     /** Two writes that are closer in time may get the same timestamp, and then either may win. */
-    static final Duration TIE_WINDOW = Duration.ofSeconds(1);
+    private static final Duration TIE_WINDOW = Duration.ofSeconds(1);
+
+    /** A little longer than the tie window, so that a replay whose writes take a little longer has no tie either. */
+    private static final Duration PAUSE_BETWEEN_WRITES = TIE_WINDOW.plusMillis(100);
+
+    /** Each round of the script uses two new keys, so even a single node is tested with several. */
+    private static final int MIN_ROUNDS = 4;
 
     /** A micro-operation is {@code [function, key, value]}. */
     private static final int MICRO_OP_LENGTH = 3;
@@ -61,20 +69,55 @@ public final class TxnModel implements Model {
         this.mayLag = mayLag;
     }
 
+    // ---- The script ----
+
+    /**
+     * Follows each writing transaction by a read on every node, and by a pause, so that the order of all writes is
+     * certain.
+     */
     @Override
     public void exercise(QuietClient client) {
-        new TxnScript(this, client).run();
+        int rounds = Math.max(MIN_ROUNDS, client.nodes().size());
+        for (int round = 0; round < rounds; round++) {
+            runRound(client, round);
+        }
+    }
+
+    /** Runs four writing transactions on two new keys: two on one node, and then two on the next. */
+    private void runRound(QuietClient client, int round) {
+        long x = 2L * round;
+        long y = x + 1;
+        String firstNode = client.nodeForTurn(round);
+        String secondNode = client.nodeForTurn(round + 1);
+        List<List<Object>> readBack = List.of(read(x), read(y), read(0)); // key 0 must outlast the later rounds
+
+        writeAndReadBack(client, firstNode, List.of(read(x), write(x, 5), read(x)), readBack);
+        writeAndReadBack(client, firstNode, List.of(write(y, 4), read(y), write(y, 3), read(y)), readBack);
+        writeAndReadBack(client, secondNode, List.of(write(x, 2), write(y, 6)), readBack);
+        writeAndReadBack(client, secondNode, List.of(write(x, 1), read(x)), readBack);
+    }
+
+    /** Runs a writing transaction on one node, and then a read-only transaction on every node. */
+    private static void writeAndReadBack(
+            QuietClient client, String writer, List<List<Object>> transaction, List<List<Object>> readBack) {
+        client.sendUntilAccepted(writer, body("txn", "txn", transaction));
+        for (String reader : client.nodes()) {
+            client.sendUntilAccepted(reader, body("txn", "txn", readBack));
+        }
+        client.delayNextRequest(PAUSE_BETWEEN_WRITES);
     }
 
     /** Returns the JSON form of a read without a result. */
-    static List<Object> read(long key) {
+    private static List<Object> read(long key) {
         return Arrays.asList("r", key, null);
     }
 
     /** Returns the JSON form of a write. */
-    List<Object> write(long key, long value) {
+    private List<Object> write(long key, long value) {
         return List.of(usesLists ? "append" : "w", key, value);
     }
+
+    // ---- The oracle ----
 
     @Override
     public Optional<Expected> expect(Request request) {
@@ -209,7 +252,7 @@ public final class TxnModel implements Model {
                                 .filter(change -> writesAnyOf(change.request(), Set.of(key)))
                                 .toList()
                                 .getLast();
-                KeyAccess write = new KeyAccess(key, valuesOf(key).getLast(), /* isWrite= */ true);
+                KeyAccess write = KeyAccess.write(key, valuesOf(key).getLast());
                 return Optional.of(writer.missedBy(failed, write));
             }
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SpreadTest {
     private static final Op INVOCATION = new Op(0, 0, Op.Type.INVOKE, 0, "write", 1L, null, List.of());
     private static final KeyAccess ELEMENT = KeyAccess.ofElement(1L);
-    private static final KeyAccess WRITE_TO_KEY_5 = new KeyAccess(5L, 1L, /* isWrite= */ true);
+    private static final KeyAccess WRITE_TO_KEY_5 = KeyAccess.write(5L, 1L);
 
     /** The nth event happens at n nanoseconds. */
     private final List<Event> events = new ArrayList<>();
@@ -113,7 +113,7 @@ class SpreadTest {
     void oneNumberIsNotBothKeyAndValue() {
         deliver("n0", "n2", "{'type':'gossip','round':1}");
 
-        assertEquals(Optional.empty(), spreadOf(new KeyAccess(1L, 1L, /* isWrite= */ true)).progress());
+        assertEquals(Optional.empty(), spreadOf(KeyAccess.write(1L, 1L)).progress());
     }
 
     @Test

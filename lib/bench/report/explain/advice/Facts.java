@@ -15,6 +15,7 @@ import bench.finding.NodeError;
 import bench.history.Event;
 import bench.history.FaultType.Property;
 import bench.history.Op;
+import bench.history.OpError;
 import bench.node.NodeFailure;
 import bench.node.threads.BulkRead;
 import bench.report.explain.Evidence;
@@ -56,7 +57,7 @@ public record Facts(
         boolean isRace) {
 
     /** The error code with which a store refuses a compare-and-set. */
-    private static final String PRECONDITION_FAILED = "22";
+    private static final String PRECONDITION_FAILED = Integer.toString(OpError.PRECONDITION_FAILED);
 
     /** The facts that hold, with their values. */
     private record Sheet(Map<String, Object> values) {

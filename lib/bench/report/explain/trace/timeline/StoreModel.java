@@ -2,6 +2,7 @@ package bench.report.explain.trace.timeline;
 
 import module java.base;
 import bench.history.Op;
+import bench.history.OpError;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -15,10 +16,6 @@ import tools.jackson.databind.node.MissingNode;
 public final class StoreModel {
 
     private static final String SEQ_KV = "seq-kv";
-
-    // The error codes of a store.
-    private static final int KEY_DOES_NOT_EXIST = 20;
-    private static final int PRECONDITION_FAILED = 22;
 
     private final Map<Key, Version> newestVersions = new HashMap<>();
 
@@ -122,8 +119,8 @@ public final class StoreModel {
             return from.equals(request.path("to")) && !newestValues.contains(from);
         }
         return switch (reply.path("code").asInt(0)) {
-            case KEY_DOES_NOT_EXIST -> true; // the key has been written, and no request deletes a key
-            case PRECONDITION_FAILED -> newestValues.equals(Set.of(from));
+            case OpError.KEY_DOES_NOT_EXIST -> true; // the key has been written, and no request deletes a key
+            case OpError.PRECONDITION_FAILED -> newestValues.equals(Set.of(from));
             default -> false;
         };
     }
