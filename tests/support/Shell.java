@@ -5,15 +5,13 @@ import bench.base.os.Platform;
 /** Runs commands as a user would. */
 record Shell(Path folder, Map<String, String> environment) {
 
-    /** As the launcher chooses them. With these, a JVM starts faster. */
+    /** As the launcher chooses it. With this, a JVM starts faster. */
     private static final List<String> HUGE_PAGES = Platform.hasHugePages()
             ? List.of("-XX:+UseTransparentHugePages") : List.of();
-    private static final List<String> IN_PLACE = Runtime.version().feature() == 25
-            ? List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0") : List.of();
 
     /** Starts a JVM that ends too soon for the optimizing compiler or a concurrent collector to pay off. */
     static final List<String> SHORT_LIVED_JAVA = Stream.of(List.of(System.getProperty("java.home") + "/bin/java",
-            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"), HUGE_PAGES, IN_PLACE)
+            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"), HUGE_PAGES)
             .flatMap(List::stream).toList();
 
     /** The variables of every command, wherever the tests were started. A test may override them. */

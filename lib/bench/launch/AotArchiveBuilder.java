@@ -115,9 +115,8 @@ public final class AotArchiveBuilder {
 
         // The training run has a cache of its own, so that it holds no lock for which a user's command would wait.
         Path trainingCache = work.resolve("cache");
-        Optional<Path> noArchive = Optional.empty();
         UserOptions user = new UserOptions(System.getenv()).with(UserOptions.BENCH_VARIABLE, TRAINING_OPTIONS);
-        BenchJvm jvm = new BenchJvm(home, Optional.of(build), trainingCache, noArchive, user);
+        BenchJvm jvm = new BenchJvm(home, Optional.of(build), trainingCache, Optional.empty(), user);
         ProcessBuilder training = jvm.process(BenchJvm.Lifetime.SHORT, List.of("train"));
         int status = training.directory(Files.createDirectory(work).toFile()).inheritIO().start().waitFor();
 

@@ -20,10 +20,6 @@ public record BenchJvm(Path home, Optional<Path> build, Path cache, Optional<Pat
                     // Simulated nodes take turns, so a second carrier of virtual threads would only cost time.
                     "-Djdk.virtualThreadScheduler.parallelism=1",
                     "-Djdk.trackAllThreads=false",
-                    // Compiles long loops early.
-                    "-XX:Tier3BackEdgeThreshold=5000",
-                    // What survives one garbage collection is mostly a run's history, so it is not copied again.
-                    "-XX:MaxTenuringThreshold=0",
                     "-XX:-UsePerfData",
                     "-XX:CompressedClassSpaceSize=256m",
                     // Detects a damaged start-up archive.
@@ -39,16 +35,8 @@ public record BenchJvm(Path home, Optional<Path> build, Path cache, Optional<Pat
 
     /** How long the JVM is expected to run, which decides how much work its JIT compilers should do. */
     public enum Lifetime {
-        /**
-         * For most commands, which end before the optimizing compiler (C2) has saved the time that it takes. Without
-         * C2 the code cache is small, and at the default sweeper threshold it would soon cause a full collection. Most
-         * methods of javac run too briefly even for the quick compiler (C1).
-         */
-        SHORT(
-                "-XX:TieredStopAtLevel=1",
-                "-XX:SweeperThreshold=60",
-                "-XX:CompileCommand=quiet",
-                "-XX:CompileCommand=CompileThresholdScaling,com/sun/tools/*.*,10.0"),
+        /** For most commands, which end before the optimizing compiler (C2) has saved the time that it takes. */
+        SHORT("-XX:TieredStopAtLevel=1"),
 
         /** For a scorecard or a watch session. C2 pays off if it compiles only the hottest code, and inlines little. */
         MEDIUM(
@@ -80,9 +68,10 @@ public record BenchJvm(Path home, Optional<Path> build, Path cache, Optional<Pat
     /** Returns everything that stands between {@code java} and the arguments of the bench. */
     List<String> options(Lifetime lifetime) {
         List<String> options = new ArrayList<>(lifetime.options);
-        options.addAll(mapArchiveInPlaceOptions());
-        options.addAll(hugePageOptions());
         options.addAll(COMMON_OPTIONS);
+        if (Platform.hasHugePages()) {
+            options.add("-XX:+UseTransparentHugePages"); // saves a level about 0.2 s of processor time
+        }
         if (Runtime.version().feature() >= 26) {
             // Avoids a warning when a node's library sets a final field, as Gson does.
             options.add("--enable-final-field-mutation=ALL-UNNAMED");
@@ -97,22 +86,6 @@ public record BenchJvm(Path home, Optional<Path> build, Path cache, Optional<Pat
 
         options.addAll(mainClassOptions());
         return options;
-    }
-
-    /** Returns the option for transparent huge pages, if this machine has them. It saves a tenth of the start time. */
-    static List<String> hugePageOptions() {
-        return Platform.hasHugePages() ? List.of("-XX:+UseTransparentHugePages") : List.of();
-    }
-
-    /**
-     * Returns the options that map a start-up archive at the address for which it was made. By default, Java relocates
-     * the archive, and must adjust each pointer in it. Versions other than Java 25 may not know these options.
-     */
-    private static List<String> mapArchiveInPlaceOptions() {
-        if (Runtime.version().feature() != 25) {
-            return List.of();
-        }
-        return List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
     }
 
     private List<String> archiveOptions() {

@@ -148,10 +148,7 @@ record BuildFolder(Path lib, Path folder) {
         SourceChecksums sources = SourceChecksums.of(lib);
         Path work = Files.createDirectory(folder.resolveSibling(TEMPORARY_PREFIX + ProcessHandle.current().pid()));
         try {
-            boolean isBuilt = false;
-            if (!mustBeFull) {
-                isBuilt = tryIncrementalBuild(sources, work, notes);
-            }
+            boolean isBuilt = !mustBeFull && tryIncrementalBuild(sources, work, notes);
             if (!isBuilt) {
                 notes.accept("maelstrom: building the bench (once; it can take a minute)");
                 FileTree.delete(work);
@@ -193,7 +190,6 @@ record BuildFolder(Path lib, Path folder) {
 
         List<String> arguments = new ArrayList<>(user.collectorOption("Parallel"));
         arguments.addAll(COMPILER_JVM_OPTIONS);
-        arguments.addAll(BenchJvm.hugePageOptions());
         arguments.add(lib.resolve("bench/BenchJar.java").toString());
         arguments.addAll(List.of(lib.toString(), work.toString(), repository));
         ProcessBuilder compiler = user.javaProcess(arguments);

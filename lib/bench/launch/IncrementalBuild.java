@@ -1,8 +1,6 @@
 package bench.launch;
 
 import module java.base;
-import module java.compiler;
-import javax.tools.ToolProvider;
 
 /**
  * Rebuilds the bench quickly after an edit. It compiles only the edited files, against the jar of an earlier build, and
@@ -56,18 +54,15 @@ record IncrementalBuild(Path lib, Path earlier, List<String> edited) {
     }
 
     private void compileTo(Path classes) throws IOException {
-        List<String> options = new ArrayList<>(List.of("-g", "-parameters", "-proc:none", "-nowarn")); // as in BenchJar
-        options.addAll(List.of("-cp", earlier.resolve("bench.jar").toString(), "-d", classes.toString()));
-        List<Path> sources = edited.stream().map(lib::resolve).toList();
+        // The same options as in BenchJar.
+        List<String> arguments = new ArrayList<>(List.of("-g", "-parameters", "-proc:none", "-nowarn"));
+        arguments.addAll(List.of("-cp", earlier.resolve("bench.jar").toString(), "-d", classes.toString()));
+        edited.forEach(source -> arguments.add(lib.resolve(source).toString()));
 
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-            Iterable<? extends JavaFileObject> units = files.getJavaFileObjectsFromPaths(sources);
-            // The nulls choose javac's defaults: errors go to stderr, and no classes get annotation processing.
-            boolean hasCompiled = compiler.getTask(null, files, null, options, null, units).call();
-            if (!hasCompiled) {
-                throw new IOException("cannot build the bench");
-            }
+        ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
+        int status = javac.run(System.err, System.err, arguments.toArray(String[]::new));
+        if (status != 0) {
+            throw new IOException("cannot build the bench");
         }
     }
 
