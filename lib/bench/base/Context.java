@@ -86,7 +86,8 @@ public record Context(
     /** Returns the context of this process. */
     public static Context ofProcess() {
         Map<String, String> environment = readEnvironment();
-        boolean isTerminal = prepareTerminal();
+        boolean hasTerminal = System.console() != null && System.console().isTerminal();
+        boolean isTerminal = hasTerminal && Tty.prepareOutput();
         TerminalStream out = TerminalStream.of(System.out, isTerminal, environment);
         TerminalStream err = out.redirectedTo(System.err);
         Installation installation = readInstallation(environment);
@@ -109,14 +110,6 @@ public record Context(
             }
         }
         return environment;
-    }
-
-    /** Prepares this process's terminal for output. Returns false if there is none, or if it ignores escape codes. */
-    private static boolean prepareTerminal() {
-        if (System.console() == null || !System.console().isTerminal()) {
-            return false;
-        }
-        return Tty.OF_PROCESS.prepareOutput();
     }
 
     private static Installation readInstallation(Map<String, String> environment) {

@@ -6,7 +6,6 @@ import bench.base.os.ShutdownHook;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Attributes.ControlChar;
 import org.jline.terminal.Attributes.LocalFlag;
-import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.terminal.impl.AbstractWindowsTerminal;
@@ -108,13 +107,6 @@ public final class Keys implements AutoCloseable {
     /** Whether the keys come from a terminal, and not from a pipe or a file. */
     public boolean isTerminal() {
         return terminal != null;
-    }
-
-    /** Returns the size of the terminal's window. Empty if the terminal does not know it. */
-    Optional<Tty.Size> windowSize() {
-        Size size = terminal.getSize();
-        boolean isKnown = size.getRows() > 0 && size.getColumns() > 0;
-        return isKnown ? Optional.of(new Tty.Size(size.getRows(), size.getColumns())) : Optional.empty();
     }
 
     /** Calls the listener whenever the window is resized. */

@@ -26,6 +26,15 @@ public final class Screen implements AutoCloseable {
     private static final String LEAVE_ALTERNATE_SCREEN = "\033[?25h\033[?1049l";
     private static final String GO_TO_ROW = "\033[%d;1H";
     private static final String CLEAR_BELOW = "\033[J";
+    private static final String CLEAR_ROW = "\033[2K";
+    private static final String REVERSE_VIDEO = "\033[7m";
+    private static final String RESET_STYLE = "\033[0m";
+
+    /**
+     * The columns of a bar that hold no text: a space before each of its two texts, and the last column. Writing to the
+     * last column would make some terminals scroll.
+     */
+    private static final int BAR_MARGINS = 3;
 
     // The terminal counts its rows from 1.
     private static final int TOP_BAR_ROW = 1;
@@ -35,7 +44,6 @@ public final class Screen implements AutoCloseable {
     private static final Tty.Size DEFAULT_SIZE = new Tty.Size(24, 80);
 
     private final TerminalStream out;
-    private final Keys keys;
     private final ShutdownHook onExit = ShutdownHook.of(this::restoreNormalScreen);
 
     private Tty.Size size;
@@ -78,7 +86,6 @@ public final class Screen implements AutoCloseable {
     /** Switches the terminal to the alternate screen, until {@link #close} or the end of the process. */
     public Screen(TerminalStream out, Keys keys) {
         this.out = out;
-        this.keys = keys;
         write(ENTER_ALTERNATE_SCREEN);
         resize();
         keys.onResize(this::resize);
@@ -91,8 +98,9 @@ public final class Screen implements AutoCloseable {
         write(renderBars());
     }
 
+    /** Whether a text fits into a bar if it is the only one. */
     public synchronized boolean fitsInBar(String line) {
-        return new StatusBar(size.columns()).fits(line);
+        return Printable.width(line) <= size.columns() - BAR_MARGINS;
     }
 
     /**
@@ -148,7 +156,7 @@ public final class Screen implements AutoCloseable {
     }
 
     private synchronized void resize() {
-        size = keys.windowSize().orElse(DEFAULT_SIZE);
+        size = Tty.currentSize().filter(window -> window.rows() > 0).orElse(DEFAULT_SIZE);
         rows = layOut();
         drawFrom(offset);
     }
@@ -194,10 +202,18 @@ public final class Screen implements AutoCloseable {
     }
 
     private String renderBars() {
-        StatusBar bar = new StatusBar(size.columns());
-        String top = GO_TO_ROW.formatted(TOP_BAR_ROW) + bar.render(topText, "");
-        String bottom = GO_TO_ROW.formatted(size.rows()) + bar.render(bottomText, describeScrollPosition());
+        String top = GO_TO_ROW.formatted(TOP_BAR_ROW) + renderBar(topText, "");
+        String bottom = GO_TO_ROW.formatted(size.rows()) + renderBar(bottomText, describeScrollPosition());
         return top + bottom;
+    }
+
+    /** Returns the codes that draw a bar in the cursor's row. The left text is shortened if both do not fit. */
+    private String renderBar(String left, String right) {
+        int leftWidth = Math.max(1, size.columns() - right.length() - BAR_MARGINS);
+        String fittedLeft = Printable.fitted(Printable.text(left), leftWidth);
+        String padding = " ".repeat(leftWidth - Printable.width(fittedLeft));
+        String line = Printable.fitted(" " + fittedLeft + padding + " " + right, size.columns());
+        return CLEAR_ROW + REVERSE_VIDEO + line + RESET_STYLE;
     }
 
     /** Returns how many rows are above and below the window, as in {@code ↑ 5  ↓ 18 more lines}. */

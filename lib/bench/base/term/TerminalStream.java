@@ -53,7 +53,7 @@ public final class TerminalStream extends PrintStream {
     public static TerminalStream of(OutputStream out, boolean isTerminal, Map<String, String> environment) {
         boolean isSmartTerminal = isTerminal && !"dumb".equals(environment.get("TERM"));
         boolean hasColours = isSmartTerminal && environment.getOrDefault("NO_COLOR", "").isEmpty();
-        Supplier<Optional<Tty.Size>> windowSize = () -> isSmartTerminal ? Tty.OF_PROCESS.size() : Optional.empty();
+        Supplier<Optional<Tty.Size>> windowSize = () -> isSmartTerminal ? Tty.recentSize() : Optional.empty();
         return new TerminalStream(out, isSmartTerminal, hasColours, windowSize, System.nanoTime());
     }
 

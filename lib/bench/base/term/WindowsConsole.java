@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.os.ShutdownHook;
 
 /** The terminal on Windows. It calls the console functions of Kernel32 through Java's foreign function API. */
-final class WindowsConsole implements Tty {
+final class WindowsConsole {
 
     // Constants of the Windows API.
     private static final long STD_OUTPUT_HANDLE = -11;
@@ -20,8 +20,10 @@ final class WindowsConsole implements Tty {
     private static final int WINDOW_RIGHT = 7;
     private static final int WINDOW_BOTTOM = 8;
 
-    @Override
-    public boolean prepareOutput() {
+    private WindowsConsole() {}
+
+    /** Sets the console up to show UTF-8, and returns whether it obeys ANSI escape codes. */
+    static boolean prepareOutput() {
         useUtf8UntilExit();
         return enableEscapeCodes();
     }
@@ -45,8 +47,7 @@ final class WindowsConsole implements Tty {
         }
     }
 
-    @Override
-    public Optional<Size> size() {
+    static Optional<Tty.Size> size() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment bufferInfo = arena.allocate(ValueLayout.JAVA_SHORT, BUFFER_INFO_SHORTS);
             boolean hasInfo = callOnStdout("GetConsoleScreenBufferInfo", bufferInfo.address());
@@ -57,7 +58,7 @@ final class WindowsConsole implements Tty {
             short[] fields = bufferInfo.toArray(ValueLayout.JAVA_SHORT);
             int rows = fields[WINDOW_BOTTOM] - fields[WINDOW_TOP] + 1;
             int columns = fields[WINDOW_RIGHT] - fields[WINDOW_LEFT] + 1;
-            return Optional.of(new Size(rows, columns));
+            return Optional.of(new Tty.Size(rows, columns));
         }
     }
 
