@@ -9,6 +9,7 @@
 //DEPS org.fressian:fressian:0.6.8
 //DEPS io.github.java-diff-utils:java-diff-utils:4.18
 //DEPS com.github.albfernandez:juniversalchardet:2.5.2
+//DEPS net.fornwall:jelf:0.12.0
 //DEPS org.jline:jline-terminal-ffm:4.7.1
 //DEPS org.webjars.npm:d3:7.9.2@fatjar
 //DEPS org.webjars.npm:uplot:1.6.30

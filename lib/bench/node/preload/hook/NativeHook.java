@@ -63,9 +63,9 @@ final class NativeHook extends StackHook {
      * way, and those of an interpreter say nothing about the script that it runs.
      */
     static boolean supports(LaunchSpec launch) {
-        List<String> elfSections = ElfFile.sectionNames(executableOf(launch));
-        boolean hasLineNumbers = elfSections.contains(".debug_line");
-        boolean isGo = elfSections.contains(".go.buildinfo");
+        Path executable = executableOf(launch);
+        boolean hasLineNumbers = ElfFile.hasSection(executable, ".debug_line");
+        boolean isGo = ElfFile.hasSection(executable, ".go.buildinfo");
         boolean isInterpreter = launch.commandLine().stream().skip(1).anyMatch(INTERPRETED_FILE.asMatchPredicate());
         return hasLineNumbers && !isGo && !isInterpreter;
     }
