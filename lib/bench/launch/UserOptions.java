@@ -32,6 +32,11 @@ public record UserOptions(Map<String, String> environment) {
         return Stream.of(environment.getOrDefault(variable, "").split("\\s+")).filter(option -> !option.isEmpty());
     }
 
+    /** Returns the options that every JVM gets, including those of nodes. */
+    public Stream<String> ofEveryJvm() {
+        return VARIABLES.stream().flatMap(this::in);
+    }
+
     /** Returns the options in all variables, including {@link #BENCH_VARIABLE}. */
     Stream<String> all() {
         return allVariables().flatMap(this::in);
@@ -50,7 +55,7 @@ public record UserOptions(Map<String, String> environment) {
         return mayHaveChosen ? List.of() : List.of("-XX:+Use" + name + "GC");
     }
 
-    private static boolean mayChooseCollector(String option) {
+    public static boolean mayChooseCollector(String option) {
         return COLLECTOR_CHOICES.stream().anyMatch(option::contains);
     }
 

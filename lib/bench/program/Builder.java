@@ -138,13 +138,13 @@ public final class Builder {
 
     /** What starts a node of this build as fast as its launcher does. */
     public List<String> preparedCommand(Build build) {
-        return cache.exclusively(() -> new FastStart(context, build, cache).command(true));
+        return cache.exclusively(() -> new FastStart(context, build, cache).preparedCommand());
     }
 
     /** What starts a node of this build. It takes no preparation, so the node may start slowly. */
     public List<String> command(Build build) {
         try {
-            return new FastStart(context, build, cache).command(false);
+            return new FastStart(context, build, cache).command();
         } catch (IOException e) {
             throw new BuildException("cannot use the cache folder " + cache.folder() + ": " + e.getMessage());
         }
@@ -164,7 +164,7 @@ public final class Builder {
             List<Path> jackson = ownJackson();
             if (!jackson.isEmpty()) {
                 return Optional.of(new JBang.Info(null, jackson, Build.Jdk.current().home(),
-                        List.of("-g", "-parameters"), List.of()));
+                        Compiler.DEFAULT_OPTIONS, List.of()));
             }
         }
         Path answer = cache.place("answers", sources.directivesKey() + ".json");
@@ -205,7 +205,7 @@ public final class Builder {
         String key = sources.key(info.identity(), FastStart.OPTIONS);
         return publish(key, sources, info, jar -> {
             try {
-                Compiler.compile(context, sources, info.resolvedDependencies(), info.compileOptions(), jar);
+                new Compiler(context, sources, info.resolvedDependencies(), info.compileOptions()).compileToJar(jar);
             } catch (BuildException e) {
                 throw new BuildException(explained(e.getMessage(), sources, info));
             }

@@ -56,6 +56,11 @@ public record FileHead(String text) {
         return text.startsWith("#!");
     }
 
+    /** Whether the file has a shebang line, even one that does not work, because it is empty or follows a BOM. */
+    public boolean hasShebang() {
+        return startsWithShebang() || shebangCommand().isPresent();
+    }
+
     /** Whether the first line starts an interpreter, either as a shebang line or as a command for the shell. */
     boolean isSelfStartingScript() {
         return SELF_STARTING.matcher(text).matches();

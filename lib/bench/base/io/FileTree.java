@@ -69,11 +69,30 @@ public final class FileTree {
 
     /** Returns the entries of a folder, without macOS's metadata files. Empty if the folder cannot be read. */
     public static Stream<Path> children(Path folder) {
-        File[] entries = folder.toFile().listFiles();
-        if (entries == null) {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.filter(file -> !isFinderFile(file)).toList().stream();
+        } catch (IOException | UncheckedIOException e) {
             return Stream.empty();
         }
-        return Stream.of(entries).map(File::toPath).filter(file -> !isFinderFile(file));
+    }
+
+    /**
+     * Returns the files in and below a folder, depth first and sorted by name. A link counts as a file. The stream is
+     * lazy, so a limit on its length also ends the search.
+     *
+     * @param maxDepth   1 for only the files in the folder itself
+     * @param isSearched selects the subfolders to enter
+     */
+    public static Stream<Path> filesBelow(Path folder, int maxDepth, Predicate<Path> isSearched) {
+        return children(folder)
+                .sorted()
+                .flatMap(entry -> {
+                    if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                        return Stream.of(entry);
+                    }
+                    boolean isEntered = maxDepth > 1 && isSearched.test(entry);
+                    return isEntered ? filesBelow(entry, maxDepth - 1, isSearched) : Stream.empty();
+                });
     }
 
     /** Whether this is a metadata file of macOS: Finder's settings for a folder, or the attributes of another file. */

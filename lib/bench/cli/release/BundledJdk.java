@@ -16,7 +16,14 @@ public final class BundledJdk {
      * last one lets a debugger attach.
      */
     private static final List<String> MODULES =
-            List.of("java.se", "jdk.compiler", "jdk.httpserver", "jdk.management", "jdk.unsupported", "jdk.jdwp.agent");
+            List.of(
+                    "java.se",
+                    "jdk.compiler",
+                    "jdk.jartool",
+                    "jdk.httpserver",
+                    "jdk.management",
+                    "jdk.unsupported",
+                    "jdk.jdwp.agent");
 
     /**
      * {@code zip-0} turns compression off: the package's archive is then smaller, and Java starts faster. {@code

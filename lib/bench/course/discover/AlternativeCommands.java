@@ -6,7 +6,7 @@ import bench.program.ExecDiagnostics;
 import bench.program.ShellWords;
 import bench.program.discover.FoundProgram;
 import bench.program.discover.NodeRecognizer;
-import bench.program.discover.PythonPath;
+import bench.program.discover.PythonEnvironment;
 import bench.program.java.Build;
 
 /**
@@ -36,7 +36,7 @@ record AlternativeCommands(Context context, ToolBuilds toolBuilds) {
         }
 
         if (file.endsWith(".py")) {
-            Optional<List<String>> asModule = PythonPath.asModule(program.file(), context);
+            Optional<List<String>> asModule = PythonEnvironment.asModule(program.file(), context);
             if (asModule.isPresent()) {
                 return asModule;
             }

@@ -114,8 +114,7 @@ public final class NodeRecognizer {
         Path file = program.file();
         FileHead head = FileHead.of(file);
         boolean commandHasInterpreter = program.commandLine().size() > 1;
-        boolean hasInterpreter =
-                commandHasInterpreter || head.shebangCommand().isPresent() || program.name().endsWith(".java");
+        boolean hasInterpreter = commandHasInterpreter || head.hasShebang() || program.name().endsWith(".java");
         if (!hasInterpreter || head.isShellScript()) {
             return false;
         }

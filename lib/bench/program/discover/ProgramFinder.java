@@ -24,6 +24,39 @@ public final class ProgramFinder {
                             + "|pubspec\\.yaml|shard\\.yml|Project\\.toml"
                             + "|.*\\.(csproj|fsproj|sln|slnx|cabal|nimble|rockspec|opam)");
 
+    /** Folders with parts of programs, dependencies, intermediate build files, tests, tools, or results of runs. */
+    private static final Set<String> SKIPPED_FOLDERS =
+            Set.of(
+                    "store",
+                    "lib",
+                    "node_modules",
+                    "vendor",
+                    "venv",
+                    "env",
+                    "deps",
+                    "site-packages",
+                    "__pycache__",
+                    "__MACOSX",
+                    "incremental",
+                    "CMakeFiles",
+                    "obj",
+                    "test",
+                    "tests",
+                    "spec",
+                    "doc",
+                    "docs",
+                    "examples",
+                    "benches",
+                    "scripts",
+                    "tools");
+
+    /** The only hidden folder that is searched, because Swift builds its programs there. */
+    private static final String SWIFT_OUTPUT = ".build";
+
+    // These limits bound the time of a walk through a huge folder, such as a home folder.
+    private static final int MAX_DEPTH = 12;
+    private static final int MAX_FILES = 20_000;
+
     private ProgramFinder() {}
 
     /** Whether a folder is the top of one project, as opposed to a folder with the submissions of many students. */
@@ -50,9 +83,7 @@ public final class ProgramFinder {
         if (!Files.isRegularFile(file)) {
             return false;
         }
-        return file.toString().endsWith(".java")
-                || Files.isExecutable(file)
-                || FileHead.of(file).shebangCommand().isPresent();
+        return file.toString().endsWith(".java") || Files.isExecutable(file) || FileHead.of(file).hasShebang();
     }
 
     /**
@@ -62,13 +93,13 @@ public final class ProgramFinder {
      * @param isDeep whether to search subfolders, too
      */
     public static List<FoundProgram> findInRepository(Path top, boolean isDeep, Context context) throws IOException {
-        List<Path> files = isDeep ? ProjectWalker.filesBelow(top) : ProjectWalker.entriesOf(top);
+        List<Path> files = isDeep ? filesBelow(top) : FileTree.children(top).toList();
         return find(top, top, files, context);
     }
 
     /** Returns the programs in and below one folder of a repository, even if a search usually skips that folder. */
     public static List<FoundProgram> findInSubfolder(Path top, Path folder, Context context) throws IOException {
-        return find(top, folder, ProjectWalker.filesBelow(folder), context);
+        return find(top, folder, filesBelow(folder), context);
     }
 
     /**
@@ -94,15 +125,39 @@ public final class ProgramFinder {
 
         return Stream.concat(programsByFile.values().stream(), declared.stream())
                 .map(program -> PythonEnvironment.applyTo(program, top, context))
-                .map(program -> PythonPath.addIfNeeded(program, top, context))
                 .toList();
     }
 
     /** Returns the files in and below a folder that may belong to a project. A folder's files precede deeper ones. */
     public static List<Path> projectFiles(Path top) throws IOException {
-        return ProjectWalker.filesBelow(top).stream()
+        return filesBelow(top).stream()
                 .sorted(Comparator.comparing(Path::getParent).thenComparing(Path::getFileName))
                 .toList();
+    }
+
+    /** Returns the files in and below a folder, except in subfolders that are unlikely to hold the user's programs. */
+    private static List<Path> filesBelow(Path top) {
+        return FileTree.filesBelow(top, MAX_DEPTH, folder -> !isSkipped(folder)).limit(MAX_FILES).toList();
+    }
+
+    private static boolean isSkipped(Path folder) {
+        String name = folder.getFileName().toString();
+        boolean isHidden = name.startsWith(".") && !name.equals(SWIFT_OUTPUT);
+        return isHidden || SKIPPED_FOLDERS.contains(name) || isPartOfUpstream(folder) || isCargoBuildScripts(folder);
+    }
+
+    /** Whether a folder is a copy of upstream Maelstrom, or holds the demo nodes or the source code of such a copy. */
+    private static boolean isPartOfUpstream(Path folder) {
+        return isUpstreamMaelstrom(folder)
+                || upstreamDemos(folder.getParent()).equals(Optional.of(folder))
+                || Files.exists(folder.resolve("workload/echo.clj"));
+    }
+
+    /** Whether this is the folder in which Cargo keeps compiled build scripts, which are executables. */
+    private static boolean isCargoBuildScripts(Path folder) {
+        boolean isNamedBuild = folder.getFileName().toString().equals("build");
+        Path parent = folder.getParent();
+        return isNamedBuild && (parent.endsWith("debug") || parent.endsWith("release"));
     }
 
     /**

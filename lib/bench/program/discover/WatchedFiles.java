@@ -40,6 +40,13 @@ public final class WatchedFiles {
                     ".*\\.(?:py|rb|pl|php|lua|jl|[cm]?[jt]sx?|exs?|erl|gleam|go|clj[cs]?|rs|java|kts?|scala|cs|fsx?"
                             + "|[ch]|cc|[ch]pp|hs|zig|swift|mli?|nim|cr|dart|lisp|scm|rkt|sh|toml)");
 
+    /** Matches {@code import}, {@code from}, {@code require_relative} and the like, and a shell's {@code source}. */
+    private static final Pattern IMPORT_STATEMENT =
+            Pattern.compile("(?m)(?:\\b(?:import|from|require\\w*)\\b|^\\h*(?:source|\\.) )(?<rest>.*)");
+
+    /** Matches a word that may name a module, such as {@code net.rpc} or {@code ../util.js}. */
+    private static final Pattern MODULE_NAME = Pattern.compile("[./]*\\w[\\w./-]*");
+
     // These limits bound the time of a search through a huge folder, such as a home folder.
     private static final int MAX_FILES = 500;
     private static final int MAX_DEPTH = 8;
@@ -79,7 +86,7 @@ public final class WatchedFiles {
                             .filter(other -> isGoFile(other) && !other.getParent().equals(file.getParent()));
             return Stream.concat(Stream.of(file), otherPackages);
         }
-        return isSource(file) ? LocalImports.of(workingFolder.resolve(file), workingFolder).stream() : Stream.of(file);
+        return isSource(file) ? withLocalImports(workingFolder.resolve(file), workingFolder).stream() : Stream.of(file);
     }
 
     private static boolean isGoFile(Path file) {
@@ -90,7 +97,7 @@ public final class WatchedFiles {
         return Files.exists(folder.resolve("go.mod")) || Files.exists(folder.resolve("go.work"));
     }
 
-    static boolean isSource(Path file) {
+    private static boolean isSource(Path file) {
         return Files.isRegularFile(file) && SOURCE_NAME.matcher(file.toString()).matches();
     }
 
@@ -101,25 +108,87 @@ public final class WatchedFiles {
 
     /** Returns up to {@link #MAX_FILES} source files in and below a folder. Symbolic links are left out. */
     public static List<Path> sourcesIn(Path folder) {
-        List<Path> sources = new ArrayList<>();
-        addSources(folder, 1, sources);
-        return List.copyOf(sources);
+        return FileTree.filesBelow(folder, MAX_DEPTH, WatchedFiles::isSearched)
+                .filter(file -> isSource(file) && !Files.isSymbolicLink(file))
+                .limit(MAX_FILES)
+                .toList();
     }
 
-    private static void addSources(Path folder, int depth, List<Path> sources) {
-        for (Path entry : FileTree.children(folder).sorted().toList()) {
-            if (sources.size() == MAX_FILES) {
-                return;
-            }
-            String name = entry.getFileName().toString();
-            if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-                boolean isSkipped = name.startsWith(".") || SKIPPED_FOLDERS.contains(name);
-                if (depth < MAX_DEPTH && !isSkipped) {
-                    addSources(entry, depth + 1, sources);
+    private static boolean isSearched(Path folder) {
+        String name = folder.getFileName().toString();
+        return !name.startsWith(".") && !SKIPPED_FOLDERS.contains(name);
+    }
+
+    // ---- the imports of an interpreted script ----
+
+    /**
+     * Returns the script, followed by the local files that it imports, directly or through others. A module is looked
+     * for beside the importing file, beside the script, and in the working folder.
+     *
+     * <p>No language is parsed. Each word of a line such as {@code from net import rpc} counts as an import if a module
+     * of that name exists. This may find too many files, but an extra watched file only causes an unnecessary rerun.
+     */
+    private static List<Path> withLocalImports(Path script, Path workingFolder) {
+        String extension = script.toString().substring(script.toString().lastIndexOf('.'));
+        List<Path> files = new ArrayList<>(List.of(script));
+        for (int i = 0; i < files.size(); i++) { // a breadth-first search: the list grows during the loop
+            Path importer = files.get(i);
+            List<Path> folders = List.of(importer.getParent(), script.getParent(), workingFolder);
+            for (Path imported : importsOf(importer, folders, extension)) {
+                if (!files.contains(imported)) {
+                    files.add(imported);
                 }
-            } else if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS) && SOURCE_NAME.matcher(name).matches()) {
-                sources.add(entry);
             }
         }
+        return files;
+    }
+
+    private static List<Path> importsOf(Path importer, List<Path> folders, String extension) {
+        List<Path> imports = new ArrayList<>();
+        for (String name : moduleNamesIn(importer)) {
+            for (Path folder : folders) {
+                Path module = folder.resolve(relativePathOf(name, extension));
+                imports.addAll(filesOf(module, extension));
+            }
+        }
+        return imports;
+    }
+
+    private static List<String> moduleNamesIn(Path file) {
+        try {
+            return IMPORT_STATEMENT
+                    .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    .results()
+                    .flatMap(statement -> MODULE_NAME.matcher(statement.group("rest")).results())
+                    .map(MatchResult::group)
+                    .filter(name -> !name.startsWith("/"))
+                    .toList();
+        } catch (IOException e) {
+            return List.of(); // running the program will report the unreadable file
+        }
+    }
+
+    /**
+     * Returns the path that an imported name stands for. Python's {@code ..net.rpc} counts as the whole package
+     * {@code ../net}. Other languages import paths, which stay as they are.
+     */
+    private static String relativePathOf(String name, String extension) {
+        if (!extension.equals(".py")) {
+            return name;
+        }
+        String module = name.replaceFirst("^[./]+", "");
+        int leadingDots = name.length() - module.length();
+        int levelsUp = Math.max(0, leadingDots - 1); // one dot means the importer's own package
+        String topPackage = module.split("\\.")[0];
+        return "../".repeat(levelsUp) + topPackage;
+    }
+
+    /** Returns the source files of a module, which is a file with or without its extension, or a folder. */
+    private static List<Path> filesOf(Path module, String extension) {
+        // TypeScript imports the file util.ts under the name util.js.
+        Path withExtension = Path.of(module.toString().replaceFirst("\\.js$", "") + extension);
+        Stream<Path> asFile = Stream.of(module, withExtension).filter(WatchedFiles::isSource);
+        Stream<Path> asFolder = sourcesIn(module).stream().filter(file -> file.toString().endsWith(extension));
+        return Stream.concat(asFile, asFolder).map(Path::normalize).toList();
     }
 }

@@ -24,6 +24,11 @@ final class ClassPaths {
         return entries;
     }
 
+    /** Returns the value of {@code -cp} for these entries. */
+    static String join(List<Path> entries) {
+        return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
     private static List<Path> jarsIn(Path folder) {
         return FileTree.children(folder).sorted().filter(file -> file.toString().matches(".*\\.(jar|JAR)")).toList();
     }
@@ -75,16 +80,10 @@ final class ClassPaths {
      * {@code -cp .} the folder also holds {@code .git} and stored runs.
      */
     static List<Path> classFilesIn(Path folder) {
-        List<Path> classFiles = new ArrayList<>();
-        for (Path file : FileTree.children(folder).sorted().toList()) {
-            String name = file.getFileName().toString();
-            boolean hasNameOfPackage = Character.isJavaIdentifierStart(name.charAt(0));
-            if (hasNameOfPackage && Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-                classFiles.addAll(classFilesIn(file));
-            } else if (name.endsWith(".class")) {
-                classFiles.add(file);
-            }
-        }
-        return classFiles;
+        Predicate<Path> hasNameOfPackage =
+                subfolder -> Character.isJavaIdentifierStart(subfolder.getFileName().toString().charAt(0));
+        return FileTree.filesBelow(folder, Integer.MAX_VALUE, hasNameOfPackage)
+                .filter(file -> file.toString().endsWith(".class"))
+                .toList();
     }
 }

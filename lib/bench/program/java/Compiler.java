@@ -4,117 +4,193 @@ import module java.base;
 import module java.compiler;
 import bench.base.Context;
 import bench.base.io.FileTree;
-import bench.base.os.Platform;
 import bench.program.BuildException;
 import java.lang.classfile.Attributes;
-import java.util.jar.Attributes.Name;
-import javax.tools.ToolProvider;
+import java.util.spi.ToolProvider;
 
-/** Runs Java's compiler in this process, which takes a third of JBang's time. */
+/**
+ * Builds a JBang script with the JDK's compiler in this process, which takes a third of JBang's time.
+ *
+ * <p>The helper, {@code lib/Maelstrom.java}, takes longer to compile than most scripts. So the bench comes with a jar
+ * of the helper's classes. If a script includes exactly that helper, only its other files are compiled.
+ */
 public final class Compiler {
 
-    /** More errors do not fit on a screen. One missing semicolon makes the compiler print 17. */
-    private static final int MOST_ERRORS = 4;
-    private static final Pattern ERROR = Pattern.compile("(?m)^(?=\\S.*\\.java:\\d+: error: )");
+    /** The options with which JBang compiles a script by default, and with which the helper's jar was built. */
+    public static final List<String> DEFAULT_OPTIONS = List.of("-g", "-parameters");
 
-    private Compiler() {
+    /** More errors do not fit on a screen. One missing semicolon makes the compiler print 17. */
+    private static final int MAX_ERRORS = 4;
+
+    private static final Pattern START_OF_ERROR = Pattern.compile("(?m)^(?=\\S.*\\.java:\\d+: error: )");
+
+    /** The entry of the helper's jar with its source. If the name ended in .java, the compiler would pick it up. */
+    private static final String HELPER_SOURCE_ENTRY = "Maelstrom.source";
+
+    /** Matches the declaration of a type whose name begins with "Maelstrom", as those of all helper classes do. */
+    private static final Pattern HELPER_LIKE_TYPE = Pattern.compile("\\b(class|interface|record|enum)\\s+Maelstrom");
+
+    private final Context context;
+    private final Sources sources;
+    private final List<Path> libraries;
+    private final List<String> options;
+
+    public Compiler(Context context, Sources sources, List<Path> libraries, List<String> options) {
+        this.context = context;
+        this.sources = sources;
+        this.libraries = libraries;
+        this.options = new ArrayList<>(options);
+        if (sources.needsPreview()) {
+            this.options.addAll(List.of("--enable-preview", "-source", Integer.toString(Runtime.version().feature())));
+        }
     }
 
-    /** Compiles a script into a jar with a main class, or throws what the compiler prints. */
-    public static void compile(Context context, Sources sources, List<Path> classpath, List<String> options, Path jar)
-            throws IOException {
+    /**
+     * Compiles the script into a jar with a main class.
+     *
+     * @throws BuildException with the compiler's messages, or if there is no main class
+     */
+    public void compileToJar(Path jar) throws IOException {
         Path classes = Files.createDirectory(jar.resolveSibling("classes"));
-        compileClasses(context, sources, classpath, options, classes);
-        pack(classes, sources.mainClass().isPresent() ? named(context, sources, classes) : mainClass(classes,
-                context.shown(sources.script)),
-                jar);
+        compileToFolder(classes);
+        String mainClass = sources.mainClass().isPresent() ? declaredMainClass(classes) : findMainClass(classes);
+
+        String[] arguments = {"-c", "-f", jar.toString(), "--main-class", mainClass, "-C", classes.toString(), "."};
+        StringWriter messages = new StringWriter();
+        PrintWriter out = new PrintWriter(messages);
+        int status = ToolProvider.findFirst("jar").orElseThrow(Compiler::noJdk).run(out, out, arguments);
+        if (status != 0) {
+            throw new IOException(messages.toString().lines().findFirst().orElse("cannot write " + jar));
+        }
         FileTree.delete(classes);
     }
 
-    static void compileClasses(Context context, Sources sources, List<Path> classpath, List<String> options,
-                               Path classes) throws IOException {
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    /**
+     * Writes the classes of the script and of the helper into an existing folder.
+     *
+     * @throws BuildException with the compiler's messages
+     */
+    void compileToFolder(Path classes) throws IOException {
+        Optional<Path> helperJar = context.installation().built("lib/helper.jar");
+        if (helperJar.isPresent() && includesHelperOf(helperJar.get())) {
+            List<Path> otherFiles = sources.files().stream().filter(file -> !file.equals(sources.helper())).toList();
+            runJavac(otherFiles, Stream.concat(libraries.stream(), helperJar.stream()).toList(), classes);
+            copyClasses(helperJar.get(), classes);
+        } else {
+            runJavac(sources.files(), libraries, classes);
+        }
+    }
+
+    private void runJavac(List<Path> files, List<Path> classpath, Path classes) throws IOException {
+        JavaCompiler compiler = javax.tools.ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
-            throw new BuildException("Java " + Runtime.version().feature() + " in " + System.getProperty("java.home")
-                    + " is a JRE, without a compiler: install the JDK. Java nodes need one");
+            throw noJdk();
         }
-        StringWriter messages = new StringWriter();
         List<String> arguments = new ArrayList<>(options);
-        if (sources.needsPreview()) {
-            arguments.addAll(List.of("--enable-preview", "-source", Integer.toString(Runtime.version().feature())));
-        }
-        Optional<CompiledHelper> helper = CompiledHelper.of(context, sources, classpath, arguments);
-        List<Path> libraries = new ArrayList<>(classpath);
-        List<Path> uncompiled = new ArrayList<>(sources.files());
-        helper.ifPresent(compiled -> {
-            libraries.add(compiled.jar());
-            uncompiled.remove(compiled.source());
-        });
-        arguments.addAll(List.of("-d", classes.toString(), "-classpath", join(libraries)));
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-            var units = files.getJavaFileObjectsFromPaths(uncompiled.stream().map(context::shown)
-                    .map(context::resolve).toList());
-            if (!compiler.getTask(messages, files, null, arguments, null, units).call()) {
+        arguments.addAll(List.of("-d", classes.toString(), "-classpath", ClassPaths.join(classpath)));
+        List<Path> shownFiles = files.stream().map(context::shown).map(context::resolve).toList(); // for the messages
+
+        StringWriter messages = new StringWriter();
+        try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
+            var units = manager.getJavaFileObjectsFromPaths(shownFiles);
+            boolean hasCompiled = compiler.getTask(messages, manager, null, arguments, null, units).call();
+            if (!hasCompiled) {
                 throw new BuildException(messages.toString().stripTrailing());
             }
         }
-        if (helper.isPresent()) {
-            helper.get().copyClassesTo(classes);
+    }
+
+    private static BuildException noJdk() {
+        String message = "Java %d in %s is a JRE, without a compiler: install the JDK. Java nodes need one";
+        return new BuildException(message.formatted(Runtime.version().feature(), System.getProperty("java.home")));
+    }
+
+    /** Returns the first errors among the compiler's messages, and says how many follow. */
+    public static String firstErrors(String messages) {
+        List<String> errors = START_OF_ERROR.splitAsStream(messages).toList();
+        if (errors.size() <= MAX_ERRORS) {
+            return messages;
+        }
+        return String.join("", errors.subList(0, MAX_ERRORS))
+                + "and %d more errors, which may come from these".formatted(errors.size() - MAX_ERRORS);
+    }
+
+    // ---- the precompiled helper ----
+
+    /** Whether compiling the script's copy of the helper would give the classes in this jar. */
+    private boolean includesHelperOf(Path helperJar) throws IOException {
+        // The bench's own libraries lie beside the helper's jar.
+        boolean hasOnlyBundledLibraries =
+                !libraries.isEmpty() && libraries.stream().allMatch(jar -> jar.startsWith(helperJar.getParent()));
+        if (!hasOnlyBundledLibraries || !options.equals(DEFAULT_OPTIONS)) {
+            return false;
+        }
+
+        // If a second file may declare a class of the helper, the compiler has to see both files.
+        Path helper = sources.helper();
+        List<Path> candidates = sources.files().stream().filter(this::mayDeclareHelperClass).toList();
+        if (helper.equals(sources.script) || !candidates.equals(List.of(helper))) {
+            return false;
+        }
+
+        try (JarFile jar = new JarFile(helperJar.toFile())) {
+            byte[] bundledSource = jar.getInputStream(jar.getEntry(HELPER_SOURCE_ENTRY)).readAllBytes();
+            return Arrays.equals(bundledSource, sources.content(helper));
         }
     }
 
-    /** The first errors among the compiler's messages, and how many follow. */
-    public static String firstErrors(String messages) {
-        List<String> errors = ERROR.splitAsStream(messages).toList();
-        return errors.size() <= MOST_ERRORS ? messages : String.join("", errors.subList(0, MOST_ERRORS))
-                + "and %d more errors, which may come from these".formatted(errors.size() - MOST_ERRORS);
+    private boolean mayDeclareHelperClass(Path file) {
+        return file.getFileName().toString().startsWith("Maelstrom")
+                || HELPER_LIKE_TYPE.matcher(new String(sources.content(file), StandardCharsets.ISO_8859_1)).find();
     }
 
-    static String join(List<Path> classpath) {
-        return classpath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    private static void copyClasses(Path jar, Path folder) throws IOException {
+        try (JarFile file = new JarFile(jar.toFile())) {
+            for (JarEntry entry : Collections.list(file.entries())) {
+                if (entry.getName().endsWith(".class")) {
+                    Files.copy(file.getInputStream(entry), folder.resolve(entry.getName()));
+                }
+            }
+        }
     }
 
-    /** The class that the script names as its main class. */
-    private static String named(Context context, Sources sources, Path classes) {
+    // ---- the main class ----
+
+    /** Returns the class that the script's line {@code //MAIN} names. */
+    private String declaredMainClass(Path classes) {
         String name = sources.mainClass().orElseThrow();
         if (Files.notExists(classes.resolve(name.replace('.', '/') + ".class"))) {
-            throw new BuildException(context.shown(sources.script) + ": there is no class " + name
-                    + ", which the line //MAIN names");
+            String message = "%s: there is no class %s, which the line //MAIN names";
+            throw new BuildException(message.formatted(context.shown(sources.script), name));
         }
         return name;
     }
 
-    /** The class with a main method in the script's own file; of several, the one named like the file. */
-    private static String mainClass(Path classes, Path script) throws IOException {
-        String fileName = script.getFileName().toString();
-        String likeTheFile = fileName.replaceFirst("\\.java$", "");
-        try (Stream<Path> all = Files.walk(classes)) {
-            List<String> mains = new ArrayList<>();
-            for (Path file : all.filter(Files::isRegularFile).toList()) {
-                ClassModel model = ClassFile.of().parse(file);
-                boolean fromScript = model.findAttribute(Attributes.sourceFile())
-                        .filter(source -> source.sourceFile().equalsString(fileName)).isPresent();
-                boolean hasMain = model.methods().stream().anyMatch(method -> method.methodName().equalsString("main"));
-                if (fromScript && hasMain) {
-                    mains.add(model.thisClass().asInternalName().replace('/', '.'));
+    /** Returns the class with a main method in the script's own file. Of several, one named like the file wins. */
+    private String findMainClass(Path classes) throws IOException {
+        String fileName = sources.script.getFileName().toString();
+        SortedSet<String> candidates = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(classes)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                ClassModel type = ClassFile.of().parse(file);
+                if (hasMainMethod(type) && isCompiledFrom(fileName, type)) {
+                    candidates.add(type.thisClass().asInternalName().replace('/', '.'));
                 }
             }
-            return mains.stream()
-                    .min(Comparator.comparing((String name) -> !name.endsWith(likeTheFile)).thenComparing(name -> name))
-                    .orElseThrow(() -> new BuildException(script + ": there is no main method"));
         }
+        if (candidates.isEmpty()) {
+            throw new BuildException(context.shown(sources.script) + ": there is no main method");
+        }
+        String baseName = fileName.replaceFirst("\\.java$", "");
+        return candidates.stream().filter(name -> name.endsWith(baseName)).findFirst().orElse(candidates.first());
     }
 
-    private static void pack(Path classes, String mainClass, Path jar) throws IOException {
-        Manifest manifest = new Manifest();
-        manifest.getMainAttributes().put(Name.MANIFEST_VERSION, "1.0");
-        manifest.getMainAttributes().put(Name.MAIN_CLASS, mainClass);
-        try (Stream<Path> all = Files.walk(classes);
-             JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
-            for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-                out.putNextEntry(new ZipEntry(Platform.relative(classes, file)));
-                Files.copy(file, out);
-            }
-        }
+    private static boolean hasMainMethod(ClassModel type) {
+        return type.methods().stream().anyMatch(method -> method.methodName().equalsString("main"));
+    }
+
+    private static boolean isCompiledFrom(String fileName, ClassModel type) {
+        Optional<SourceFileAttribute> source = type.findAttribute(Attributes.sourceFile());
+        return source.isPresent() && source.get().sourceFile().equalsString(fileName);
     }
 }

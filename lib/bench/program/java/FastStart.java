@@ -7,7 +7,9 @@ import bench.base.os.Children;
 import bench.base.os.Platform;
 import bench.base.os.ProcessTimeout;
 import bench.launch.AotArchiveBuilder;
+import bench.launch.UserOptions;
 import bench.program.Cache;
+import bench.program.ShellWords;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.FileChannel.MapMode;
 
@@ -23,6 +25,9 @@ import java.nio.channels.FileChannel.MapMode;
  */
 public final class FastStart {
 
+    /** The bench's choice for nodes. It is left out if the user may have chosen one: two collectors are an error. */
+    private static final String SERIAL_COLLECTOR = "-XX:+UseSerialGC";
+
     /**
      * Many nodes start at once on few cores, and nodes are short-lived. That is why they use only the fast compiler
      * (C1), and only for code that runs often; a collector without threads of its own; and a young generation so small
@@ -30,7 +35,7 @@ public final class FastStart {
      * assertions count, because a test that ignores a failed one is none.
      */
     public static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=3",
-            GarbageCollector.SERIAL, "-Xms16m", "-Xmn8m",
+            SERIAL_COLLECTOR, "-Xms16m", "-Xmn8m",
             "-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=error:stderr", JavaCommand.SCRIPT_ASSERTIONS);
 
     /** The time that a node has in a test, too. Like the others, it leaves out the wait for a processor. */
@@ -41,6 +46,17 @@ public final class FastStart {
     /** Twice the size of an archive. */
     private static final long ROOM_MB = 50;
 
+    /**
+     * The end of a launcher script. Its four placeholders are the variables with JVM options, the patterns that select
+     * a collector, the command without our collector, and the command with it.
+     */
+    private static final String EXEC_TEMPLATE = """
+            case "$%s" in
+              *%s*) exec %s "$@" ;;
+            esac
+            exec %s "$@"
+            """;
+
     private static final String INIT = """
             {"src":"c1","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0","n1","n2"],"msg_id":1}}
             """;
@@ -49,6 +65,7 @@ public final class FastStart {
     private static final Set<Path> SILENT = ConcurrentHashMap.newKeySet();
 
     private final Context context;
+    private final UserOptions user;
     private final Build build;
     private final Cache cache;
     /** Ours, except those for which the script has its own: a JVM with two collectors does not start. */
@@ -64,6 +81,7 @@ public final class FastStart {
     /** @param helper a jar with the same classes as the script's helper, which can then be in the archive */
     FastStart(Context context, Build build, Cache cache, Optional<Path> helper) throws IOException {
         this.context = context;
+        this.user = new UserOptions(context.environment());
         this.build = build;
         this.cache = cache;
         Set<String> given = build.options().stream().map(FastStart::subject).collect(Collectors.toSet());
@@ -79,25 +97,57 @@ public final class FastStart {
         return option.replaceFirst("-XX:.Use\\w+GC", "GC").replaceFirst("-Xm.*", "-Xm");
     }
 
-    /** The script that starts a node. */
+    /** Returns a shell script that starts a node. Makes the start-up archive if it is missing. */
     public Path launcher() throws IOException {
         String name = build.script().getFileName().toString().replaceFirst("\\.java$", "");
         Path launcher = build.jar().resolveSibling(name);
-        List<String> options = archiveOption(true);
-        if (!options.isEmpty() || !Files.exists(launcher)) {
-            write(launcher, node(options));
+        List<String> archiveOption = prepareArchive();
+        if (!archiveOption.isEmpty() || !Files.exists(launcher)) {
+            Path work = cache.workFolder().resolve("launcher");
+            Files.writeString(work, "#!/bin/sh\n" + execLines(node(archiveOption)));
+            Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwxr-xr-x"));
+            Platform.move(work, launcher);
+            Files.delete(work.getParent());
         }
         return launcher;
     }
 
-    /** What starts a node without a shell. If nothing has been prepared for it, the node starts slowly. */
-    public List<String> command(boolean mayPrepare) throws IOException {
-        return GarbageCollector.command(node(archiveOption(mayPrepare)), context.environment());
+    /** Returns the command that starts a node without a shell. Until the start-up archive exists, it is slow. */
+    public List<String> command() throws IOException {
+        Path archive = archiveFile();
+        return forUser(node(isIntact(archive) ? use(archive) : List.of()));
     }
 
-    /** The command that starts a node fast. Makes the start-up archive if it is missing. */
-    List<String> preparedCommand() throws IOException {
-        return node(archiveOption(true));
+    /** Returns the command that starts a node without a shell. Makes the start-up archive if it is missing. */
+    public List<String> preparedCommand() throws IOException {
+        return forUser(node(prepareArchive()));
+    }
+
+    /** Returns the end of a shell script that starts a node. Makes the start-up archive if it is missing. */
+    String preparedExecLines(List<String> arguments) throws IOException {
+        return execLines(Stream.concat(node(prepareArchive()).stream(), arguments.stream()).toList());
+    }
+
+    /** Returns a JVM's command without our collector if the user's environment may select one, or else unchanged. */
+    private List<String> forUser(List<String> command) {
+        return user.ofEveryJvm().anyMatch(UserOptions::mayChooseCollector) ? withoutCollector(command) : command;
+    }
+
+    /**
+     * Returns the last lines of a shell script that starts the JVM, and passes its own arguments on. The script makes
+     * the decision of {@link #forUser} each time it runs, because its environment is not known yet.
+     */
+    private static String execLines(List<String> command) {
+        String variables = String.join(" $", UserOptions.VARIABLES);
+        String patterns = String.join("* | *", UserOptions.COLLECTOR_CHOICES);
+        return EXEC_TEMPLATE.formatted(
+                variables, patterns, ShellWords.join(withoutCollector(command)), ShellWords.join(command));
+    }
+
+    private static List<String> withoutCollector(List<String> command) {
+        List<String> result = new ArrayList<>(command);
+        result.remove(SERIAL_COLLECTOR);
+        return result;
     }
 
     /** The helper of this bench in a jar of its own, if the script includes the same one. */
@@ -120,71 +170,82 @@ public final class FastStart {
     }
 
     private List<String> java(List<String> options, List<Path> classpath, String... mainClass) {
-        return Stream.of(java, options, List.of("-cp", Compiler.join(classpath)), List.of(mainClass))
+        return Stream.of(java, options, List.of("-cp", ClassPaths.join(classpath)), List.of(mainClass))
                 .flatMap(List::stream).toList();
     }
 
-    private void write(Path launcher, List<String> command) throws IOException {
-        Path work = Files.writeString(cache.workFolder().resolve("launcher"),
-                "#!/bin/sh\n" + GarbageCollector.script(command));
-        Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Platform.move(work, launcher);
-        Files.delete(work.getParent());
+    // ---- the start-up archive ----
+
+    /** Makes the archive if it is missing, and returns its JVM option. Returns no option if there can be no archive. */
+    private List<String> prepareArchive() throws IOException {
+        Path archive = archiveFile();
+        if (isIntact(archive)) {
+            return use(archive);
+        }
+        if (build.libraries().isEmpty() || SILENT.contains(build.jar())) { // without libraries, the JDK's is enough
+            return List.of();
+        }
+
+        context.activities().note("maelstrom: preparing nodes to start fast (once for these libraries)");
+        Optional<String> failure = makeArchive(archive);
+        if (failure.isPresent()) {
+            context.activities().note("maelstrom: cannot prepare a fast start: " + failure.get()
+                    + ". Nodes start more slowly; the next run tries again.");
+            return List.of();
+        }
+        return use(archive);
     }
 
-    /** The JVM option for a start-up archive; none if there is none, or none can be made. */
-    private List<String> archiveOption(boolean mayMake) throws IOException {
-        if (build.libraries().isEmpty()) {
-            return List.of(); // the JDK's own archive is enough
-        }
+    /** Returns the archive's place in the cache, which is named after everything that the archive depends on. */
+    private Path archiveFile() throws IOException {
         List<Object> parts = new ArrayList<>(List.of(build.jdk(), common));
         // Another collector or heap size can need another archive.
-        GarbageCollector.userOptions(context.environment()).filter(each -> each.startsWith("-X")).forEach(parts::add);
+        user.ofEveryJvm().filter(option -> option.startsWith("-X")).forEach(parts::add);
         for (Path jar : archived) {
             parts.addAll(List.of(jar, Files.size(jar), Files.getLastModifiedTime(jar)));
         }
-        Path archive = cache.place(AotArchiveBuilder.NODE_ARCHIVES, Cache.key(parts) + ".jsa");
-        Path checksum = archive.resolveSibling(archive.getFileName() + ".crc32c");
-        boolean intact = Files.exists(archive) && Files.exists(checksum)
-                && Files.readString(checksum).equals(checksum(archive));
-        if (!intact && (!mayMake || SILENT.contains(build.jar()))) {
-            return List.of();
-        } else if (!intact) {
-            context.activities().note("maelstrom: preparing nodes to start fast (once for these libraries)");
-            String reason = makeArchive(archive, checksum);
-            if (reason != null) {
-                context.activities().note("maelstrom: cannot prepare a fast start: " + reason
-                        + ". Nodes start more slowly; the next run tries again.");
-                return List.of();
-            }
-        }
+        return cache.folder().resolve(AotArchiveBuilder.NODE_ARCHIVES).resolve(Cache.key(parts) + ".jsa");
+    }
+
+    private static Path checksumFile(Path archive) {
+        return archive.resolveSibling(archive.getFileName() + ".crc32c");
+    }
+
+    private static boolean isIntact(Path archive) throws IOException {
+        return Files.exists(archive) && Files.exists(checksumFile(archive))
+                && Files.readString(checksumFile(archive)).equals(checksum(archive));
+    }
+
+    /** Marks an archive as just used, and returns its JVM option. */
+    private static List<String> use(Path archive) {
         Cache.touch(archive);
-        Cache.touch(checksum);
+        Cache.touch(checksumFile(archive));
         return List.of("-XX:SharedArchiveFile=" + archive);
     }
 
-    /** Makes the archive of what a node loads until {@code init_ok}; returns null, or why that failed. */
-    private String makeArchive(Path archive, Path checksum) throws IOException {
+    /** Makes the archive of what a node loads until {@code init_ok}. Returns why that failed, or empty on success. */
+    private Optional<String> makeArchive(Path archive) throws IOException {
         if (!FileTree.hasRoom(cache.folder(), ROOM_MB)) {
-            return cache.folder() + " has no room for " + ROOM_MB + " MB";
+            return Optional.of(cache.folder() + " has no room for " + ROOM_MB + " MB");
         }
         Path work = cache.workFolder();
         try {
             Path classes = work.resolve("classes");
             if (!answersInit(node(List.of("-XX:DumpLoadedClassList=" + classes)), work)) {
                 SILENT.add(build.jar());
-                return "a node of this script does not answer init";
+                return Optional.of("a node of this script does not answer init");
             }
             Path made = work.resolve("archive");
             List<String> options = List.of("-Xshare:dump", "-XX:+AOTClassLinking",
                     "-XX:SharedClassListFile=" + classes, "-XX:SharedArchiveFile=" + made);
             if (!succeeds(java(options, archived), work) || !Files.exists(made)) {
-                return "the JVM cannot write its AOT cache to " + cache.folder();
+                return Optional.of("the JVM cannot write its AOT cache to " + cache.folder());
             }
-            Path sum = Files.writeString(work.resolve("checksum"), checksum(made));
+            Files.writeString(checksumFile(made), checksum(made));
+            Files.createDirectories(archive.getParent());
             Platform.move(made, archive);
-            Platform.move(sum, checksum);
-            return null;
+            Platform.move(checksumFile(made), checksumFile(archive));
+            return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted");
@@ -224,7 +285,7 @@ public final class FastStart {
     }
 
     private Process start(List<String> command, Path folder, Redirect output) throws IOException {
-        return Children.start(context.process(GarbageCollector.command(command, context.environment()))
+        return Children.start(context.process(forUser(command))
                 .directory(folder.toFile()).redirectOutput(output).redirectError(Redirect.DISCARD));
     }
 

@@ -40,12 +40,13 @@ final class JavaArgumentParser {
     }
 
     /**
-     * Returns the command, without a JDK or a folder of its own. Empty if the command line has an unsupported form, or
-     * names no main class.
+     * Returns the command. Empty if the command line has an unsupported form, or names no main class.
      *
+     * @param otherJdk     the JDK of the {@code java} executable, if that is not the bench's
+     * @param scriptFolder the working folder, if a shell script has chosen it
      * @throws IOException if a jar cannot be read
      */
-    Optional<JavaCommand> parse() throws IOException {
+    Optional<JavaCommand> parse(Optional<Build.Jdk> otherJdk, Optional<Path> scriptFolder) throws IOException {
         while (hasNextOption()) {
             parseOption(remaining.remove());
         }
@@ -53,11 +54,27 @@ final class JavaArgumentParser {
         if (jarOrClass == null || jarOrClass.startsWith("-") || isUnsupported(jarOrClass)) {
             return Optional.empty();
         }
-        if (startsJar) {
-            return commandOfJar(workingFolder.resolve(jarOrClass));
+
+        List<Path> entries;
+        String mainClass;
+        if (startsJar) { // the manifest supplies the class path and the main class
+            Path jar = workingFolder.resolve(jarOrClass);
+            Attributes manifest = ClassPaths.manifest(jar);
+            addOptionsOf(manifest);
+            entries = List.of(jar);
+            mainClass = manifest.getValue(Attributes.Name.MAIN_CLASS);
+        } else {
+            entries = ClassPaths.expand(classpathText, workingFolder);
+            mainClass = jarOrClass;
         }
-        List<Path> classpath = ClassPaths.withDependencies(ClassPaths.expand(classpathText, workingFolder));
-        return Optional.of(command(classpath, jarOrClass));
+        if (mainClass == null) {
+            return Optional.empty();
+        }
+
+        List<Path> classpath = ClassPaths.withDependencies(entries);
+        String binaryName = mainClass.strip().replace('/', '.'); // Java also accepts org/example/Main
+        List<String> args = List.copyOf(remaining);
+        return Optional.of(new JavaCommand(classpath, binaryName, args, options, environment, otherJdk, scriptFolder));
     }
 
     /** Whether a supported option comes next. The last argument is never an option: a jar or a class must follow. */
@@ -83,25 +100,12 @@ final class JavaArgumentParser {
         }
     }
 
-    /** Returns the command for {@code -jar}, where the manifest supplies the class path and the main class. */
-    private Optional<JavaCommand> commandOfJar(Path jar) throws IOException {
-        List<Path> classpath = ClassPaths.withDependencies(List.of(jar));
-        Attributes manifest = ClassPaths.manifest(jar);
+    private void addOptionsOf(Attributes manifest) {
         for (String name : MANIFEST_OPTIONS) {
             String value = manifest.getValue(name);
             if (value != null) {
                 options.add(name + ": " + value);
             }
         }
-        String mainClass = manifest.getValue(Attributes.Name.MAIN_CLASS);
-        return mainClass == null ? Optional.empty() : Optional.of(command(classpath, mainClass));
-    }
-
-    private JavaCommand command(List<Path> classpath, String mainClass) {
-        String binaryName = mainClass.strip().replace('/', '.'); // Java also accepts org/example/Main
-        List<String> programArgs = List.copyOf(remaining);
-        Optional<Build.Jdk> noOtherJdk = Optional.empty();
-        Optional<Path> noFolder = Optional.empty();
-        return new JavaCommand(classpath, binaryName, programArgs, options, environment, noOtherJdk, noFolder);
     }
 }

@@ -83,7 +83,11 @@ public record JavaCommand(
         try {
             Path executable = Path.of(commandLine.get(executableIndex));
             List<String> arguments = List.copyOf(commandLine.subList(executableIndex + 1, commandLine.size()));
-            return isJava(executable) ? ofJava(executable, arguments, environment, context) : Optional.empty();
+            if (!isJava(executable)) {
+                return Optional.empty();
+            }
+            JavaArgumentParser parser = new JavaArgumentParser(arguments, environment, context.absoluteFolder());
+            return parser.parse(otherJdk(executable, context), Optional.empty());
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             // A jar may be broken, for example. The command then runs as a process, and Java reports the error.
             return Optional.empty();
@@ -106,29 +110,14 @@ public record JavaCommand(
         return environment;
     }
 
-    private static Optional<JavaCommand> ofJava(
-            Path java, List<String> arguments, Map<String, String> environment, Context context) throws IOException {
-        Optional<Build.Jdk> jdk = otherJdk(java, context);
-        JavaArgumentParser parser = new JavaArgumentParser(arguments, environment, context.absoluteFolder());
-        return parser.parse().map(command -> command.withOtherJdk(jdk));
-    }
-
     /** Returns the command of a shell script that has called {@code java} with these arguments in this folder. */
     public static Optional<JavaCommand> ofScriptCall(List<String> args, Map<String, String> environment, Path folder) {
         try {
-            return new JavaArgumentParser(args, environment, folder).parse().map(command -> command.inFolder(folder));
+            return new JavaArgumentParser(args, environment, folder).parse(Optional.empty(), Optional.of(folder));
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             // A jar may be missing, for example. The script then runs as a process, and Java reports the error.
             return Optional.empty();
         }
-    }
-
-    private JavaCommand withOtherJdk(Optional<Build.Jdk> jdk) {
-        return new JavaCommand(classpath, mainClass, args, options, environment, jdk, folder);
-    }
-
-    private JavaCommand inFolder(Path workingFolder) {
-        return new JavaCommand(classpath, mainClass, args, options, environment, otherJdk, Optional.of(workingFolder));
     }
 
     /** Whether a file has the name of the {@code java} executable. */
@@ -164,7 +153,7 @@ public record JavaCommand(
     /** Returns the command line that starts the program on the bench's JDK, without the program's arguments. */
     public List<String> commandLineForBenchJdk() {
         List<String> java = List.of(Build.Jdk.current().java().toString(), QUICK_COMPILER_ONLY);
-        List<String> program = List.of("-cp", Compiler.join(classpath), mainClass);
+        List<String> program = List.of("-cp", ClassPaths.join(classpath), mainClass);
         return Stream.of(java, options, program).flatMap(List::stream).toList();
     }
 

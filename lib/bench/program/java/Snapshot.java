@@ -65,12 +65,11 @@ public final class Snapshot {
     private String prepareLauncher(Build build, List<String> arguments) throws IOException {
         Build stored = withStoredJars(build);
         Optional<Path> helperJar = FastStart.helper(context, build).map(this::store);
-        List<String> command = new ArrayList<>(new FastStart(context, stored, snapshots, helperJar).preparedCommand());
-        command.addAll(arguments);
+        String execLines = new FastStart(context, stored, snapshots, helperJar).preparedExecLines(arguments);
 
         List<String> requiredFiles = new ArrayList<>(List.of(stored.jdk().java().toString()));
         stored.classpath().forEach(jar -> requiredFiles.add(jar.toString()));
-        return HEADER + FILE_CHECK.formatted(ShellWords.join(requiredFiles)) + GarbageCollector.script(command);
+        return HEADER + FILE_CHECK.formatted(ShellWords.join(requiredFiles)) + execLines;
     }
 
     private Build withStoredJars(Build build) {

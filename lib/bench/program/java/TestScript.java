@@ -11,8 +11,6 @@ public final class TestScript {
     private static final Pattern BUNDLED_LIBRARY =
             Pattern.compile("(org\\.junit\\.jupiter|tools\\.jackson\\.core):[^\\s,;]+");
 
-    private static final List<String> COMPILER_OPTIONS = List.of("-g", "-parameters");
-
     private TestScript() {}
 
     /**
@@ -26,7 +24,7 @@ public final class TestScript {
         List<Path> libraries = additionalLibraries(context, sources);
         List<Path> classpath = Stream.concat(benchClasspath(), libraries.stream()).toList();
         try {
-            Compiler.compileClasses(context, sources, classpath, COMPILER_OPTIONS, classes);
+            new Compiler(context, sources, classpath, Compiler.DEFAULT_OPTIONS).compileToFolder(classes);
         } catch (BuildException e) {
             throw new BuildException(Compiler.firstErrors(e.getMessage()));
         }

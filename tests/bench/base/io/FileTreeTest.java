@@ -34,4 +34,16 @@ class FileTreeTest {
         FileTree.delete(tree);
         assertTrue(Files.notExists(tree) && Files.exists(outside));
     }
+
+    @Test
+    void aSearchIsSortedAndKeepsToItsDepthAndItsFolders() throws IOException {
+        for (String name : List.of("z", "a/file", "a/b/too-deep", "skipped/file", ".DS_Store")) {
+            Files.createDirectories(folder.resolve(name).getParent());
+            Files.createFile(folder.resolve(name));
+        }
+        Files.createSymbolicLink(folder.resolve("loop"), folder);
+
+        Stream<Path> found = FileTree.filesBelow(folder, 2, subfolder -> !subfolder.endsWith("skipped"));
+        assertEquals(List.of("a/file", "loop", "z"), found.map(file -> folder.relativize(file).toString()).toList());
+    }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.base.Context;
 import bench.program.discover.ProgramFinder;
-import bench.program.discover.PythonPath;
+import bench.program.discover.PythonEnvironment;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,7 +81,7 @@ class PythonEnvironmentTest {
         assertTrue(commands().getFirst().startsWith("./.venv/bin/python -c "), commands()::toString);
         assertEquals(
                 "PYTHONPATH=. ./.venv/bin/python -m app.echo",
-                shown(PythonPath.asModule(write("app/echo.py", "from . import node"), context).orElseThrow()));
+                shown(PythonEnvironment.asModule(write("app/echo.py", "from . import node"), context).orElseThrow()));
     }
 
     @Test
