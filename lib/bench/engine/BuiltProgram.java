@@ -3,7 +3,7 @@ package bench.engine;
 import module java.base;
 import bench.base.Context;
 import bench.base.Lazy;
-import bench.base.shell.ShellQuoting;
+import bench.base.os.UserShell;
 import bench.engine.sim.JavaStandIn;
 import bench.engine.sim.StartScript;
 import bench.node.LaunchSpec;
@@ -147,13 +147,14 @@ public final class BuiltProgram {
             return file().toString();
         }
         Stream<String> moreArgs = args.stream().skip(source.args().size());
-        return ShellQuoting.command(Stream.concat(source.words().stream(), moreArgs).toList());
+        return UserShell.POSIX.join(Stream.concat(source.words().stream(), moreArgs).toList());
     }
 
     /** Returns what the program's JVM is given, or empty unless it is Java in a form that the bench can read. */
     public Optional<JavaCommand> javaCommand() {
-        if (startScript().orElse(null) instanceof StartScript.OnlyJava script) {
-            return Optional.of(script.command());
+        Optional<StartScript.OnlyJava> script = skippableScript();
+        if (script.isPresent()) {
+            return Optional.of(script.get().command());
         }
         if (build.isEmpty()) {
             return JavaCommand.of(source, args, context);
@@ -165,9 +166,18 @@ public final class BuiltProgram {
         }
     }
 
-    /** Returns what the program does to start a node, or empty if it is no shell script. */
-    public Optional<StartScript> startScript() {
-        return startScript.get();
+    /** Returns the program's shell script if that only starts Java, so that the bench need not run it. */
+    public Optional<StartScript.OnlyJava> skippableScript() {
+        return startScript(StartScript.OnlyJava.class);
+    }
+
+    /** Returns the program's shell script if that has to run for each node. */
+    public Optional<StartScript.RunsForEachNode> unskippableScript() {
+        return startScript(StartScript.RunsForEachNode.class);
+    }
+
+    private <T extends StartScript> Optional<T> startScript(Class<T> kind) {
+        return startScript.get().filter(kind::isInstance).map(kind::cast);
     }
 
     private Optional<StartScript> examineScript() {

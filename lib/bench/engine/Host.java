@@ -7,7 +7,6 @@ import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.engine.sim.NodeRuntime.SharedJvm;
 import bench.engine.sim.NodeRuntime.ThreadedJvm;
 import bench.engine.sim.NodeRuntime.Unsupported;
-import bench.engine.sim.StartScript;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
@@ -131,9 +130,7 @@ public record Host(
 
     private List<Finding> notesOnThreads(ThreadedJvm jvm) {
         List<Finding> notes = new ArrayList<>(notesOnIgnored(jvm.program().command().options().ignoredWithThreads()));
-        if (program.startScript().orElse(null) instanceof StartScript.OnlyJava script) {
-            notes.addAll(script.findings());
-        }
+        program.skippableScript().ifPresent(script -> notes.addAll(script.findings()));
         jvm.fallback().firstFallbackNote().ifPresent(notes::add);
         return notes;
     }

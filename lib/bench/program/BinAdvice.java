@@ -2,6 +2,8 @@ package bench.program;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.os.Platform;
+import bench.base.text.Misspelling;
 import bench.program.java.MavenOrGradleProject;
 import bench.program.java.Sources;
 
@@ -15,6 +17,31 @@ public final class BinAdvice {
      * Without {@code --silent}, these tools print their commands to stdout, where they mix with the node's messages.
      */
     static final Set<String> COMMANDS_NEEDING_SILENT = Set.of("npm", "pnpm", "make");
+
+    // Limits of the search for a mistyped path. Programs lie near the top of a project, and searching a whole home
+    // folder would take long.
+    private static final int MAX_SEARCH_DEPTH = 4;
+    private static final int MAX_SEARCHED_FILES = 20_000;
+
+    /** A backslash that escapes nothing, as in {@code target\debug}. */
+    private static final String BACKSLASH_AS_SEPARATOR = "\\\\[\\w.]";
+
+    /** A drive at the start of a word, as in {@code C:/}. */
+    private static final String DRIVE_AT_START_OF_WORD = "(?:^|[\\s\"'])[A-Za-z]:[\\\\/]";
+
+    /** The two backslashes with which a network path begins. */
+    private static final String NETWORK_PATH = "^\\\\\\\\";
+
+    private static final Pattern WINDOWS_PATH =
+            Pattern.compile(String.join("|", BACKSLASH_AS_SEPARATOR, DRIVE_AT_START_OF_WORD, NETWORK_PATH));
+
+    /** Matches a drive such as {@code C:/}, but not the {@code p:/} in {@code http://}. */
+    private static final Pattern DRIVE = Pattern.compile("(?<![\\w/])(?<letter>[A-Za-z]):[\\\\/]");
+
+    /** Matches how Windows names the root folder of a WSL distribution, such as {@code \\wsl$\Debian}. */
+    private static final Pattern WSL_ROOT = Pattern.compile("(?i)\\\\\\\\wsl(?:\\$|\\.localhost)\\\\[^\\\\]+");
+
+    private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"");
 
     private BinAdvice() {}
 
@@ -42,14 +69,13 @@ public final class BinAdvice {
 
     static void requireReadable(Path file) {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
-            throw new BuildException(
-                    "--bin: there is no readable file " + file.normalize() + FileSuggestion.forMissing(file));
+            throw new BuildException("--bin: there is no readable file " + file.normalize() + suggestionFor(file));
         }
     }
 
     static void requireExecutable(Path file, Context context) {
         if (!Files.exists(file)) {
-            throw new BuildException("--bin: there is no file " + file.normalize() + FileSuggestion.forMissing(file));
+            throw new BuildException("--bin: there is no file " + file.normalize() + suggestionFor(file));
         }
         if (Files.isDirectory(file)) {
             Optional<MavenOrGradleProject> project = MavenOrGradleProject.in(file.normalize());
@@ -57,7 +83,8 @@ public final class BinAdvice {
             throw new BuildException("--bin: " + file.normalize() + " is a folder" + advice);
         }
         Optional<String> problem =
-                StartProblems.findInFile(file, context).or(() -> StartProblems.interpreterNotOnPath(file, context));
+                ExecDiagnostics.findProblem(file, context)
+                        .or(() -> ExecDiagnostics.interpreterNotOnPath(file, context));
         if (problem.isPresent()) {
             throw new BuildException("--bin: " + file.normalize() + problem.get());
         }
@@ -78,6 +105,77 @@ public final class BinAdvice {
         if (script.isPresent()) {
             return new BuildException(missing + "; it is needed to run " + script.get().getFileName());
         }
-        return new BuildException(missing + FileSuggestion.forMissing(file));
+        return new BuildException(missing + suggestionFor(file));
+    }
+
+    // ---- missing files ----
+
+    /**
+     * Returns the end of an error message that suggests the intended file, or "" if there is no suggestion. The typed
+     * name may have lost its backslashes to the shell, lack its extension, or be misspelled.
+     */
+    private static String suggestionFor(Path missing) {
+        String name = missing.getFileName().toString();
+        Path folder = missing.toAbsolutePath().getParent();
+
+        boolean startsWithDrive = name.matches("[A-Za-z]:.*");
+        if (startsWithDrive) {
+            return ": a shell removes \\, so write the path with /, and under WSL /mnt/c in place of C:";
+        }
+        Optional<String> path = restoreSeparators(name, folder);
+        if (path.isPresent()) {
+            return ": a shell removes \\, so write the path with /. Did you mean " + path.get() + "?";
+        }
+
+        String[] listing = folder.toFile().list(); // null if there is no such folder
+        List<String> siblings = listing == null ? List.of() : List.of(listing);
+        if (siblings.contains(name + ".java")) {
+            return "; did you mean " + name + ".java?";
+        }
+        return Misspelling.nearest(name, siblings).map(sibling -> "; did you mean " + sibling + "?").orElse("");
+    }
+
+    /** Finds {@code target/debug/kv} for {@code .targetdebugkv}, which a shell makes of {@code .\target\debug\kv}. */
+    private static Optional<String> restoreSeparators(String name, Path folder) {
+        String withoutLeadingDot = name.replaceFirst("^\\.", "");
+        try (Stream<Path> files = Files.walk(folder, MAX_SEARCH_DEPTH)) {
+            return files.limit(MAX_SEARCHED_FILES)
+                    .map(file -> folder.relativize(file).toString())
+                    .filter(path -> path.contains("/") && path.replace("/", "").equals(withoutLeadingDot))
+                    .findFirst();
+        } catch (IOException | UncheckedIOException e) {
+            return Optional.empty(); // the folder is missing or not readable
+        }
+    }
+
+    // ---- Windows paths, which users of WSL often type ----
+
+    /** Rejects a Windows path on any other system, and suggests its equivalent under WSL. */
+    static void rejectWindowsPath(String bin) {
+        if (hasWindowsPath(bin) && !Platform.IS_WINDOWS) {
+            String suggestion = ShellWords.join(List.of(withWslPaths(bin)));
+            throw new BuildException(
+                    "--bin: use a Linux path here; WSL has the drive C: in /mnt/c. Type: --bin " + suggestion);
+        }
+    }
+
+    /** Whether a command contains a Windows path. Inside quotes, a backslash may be intended, so only drives count. */
+    private static boolean hasWindowsPath(String bin) {
+        String unquotedText = QUOTED.matcher(bin).replaceAll("");
+        if (WINDOWS_PATH.matcher(unquotedText).find()) {
+            return true;
+        }
+        return QUOTED.matcher(bin).results().map(MatchResult::group).anyMatch(DRIVE.asPredicate());
+    }
+
+    private static String withWslPaths(String bin) {
+        String command = WSL_ROOT.matcher(bin).replaceAll("");
+        command = command.replace("%USERPROFILE%", "~").replace("%CD%", ".");
+        command = DRIVE.matcher(command).replaceAll(BinAdvice::wslMountPoint);
+        return command.replace('\\', '/');
+    }
+
+    private static String wslMountPoint(MatchResult drive) {
+        return "/mnt/" + drive.group("letter").toLowerCase(Locale.ROOT) + "/";
     }
 }

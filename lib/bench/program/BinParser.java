@@ -42,7 +42,7 @@ public final class BinParser {
             return ofPath(context.absoluteFolder().resolve(wholeText), List.of(), context);
         }
 
-        WindowsPaths.rejectIfPresent(bin);
+        BinAdvice.rejectWindowsPath(bin);
         List<String> words = ShellWords.split(bin);
         if (words.isEmpty()) {
             throw new BuildException("--bin is empty: give it a script (broadcast.java) or any executable");

@@ -5,8 +5,23 @@ import bench.base.Context;
 import bench.base.text.Printable;
 import java.util.jar.Attributes;
 
-/** Finds out, without running a file, whether it is a program, and how this machine can start it. */
+/** Finds out, without running a file, whether it is a program, and how this machine can start it, or why it cannot. */
 public final class ExecDiagnostics {
+
+    /** Matches {@code broadcast.java.txt}. Windows and some editors add such an extension, and then hide it. */
+    private static final Pattern HIDDEN_EXTENSION = Pattern.compile("(?<intended>.+\\.(?:java|py|js|rb|go|sh))\\.txt");
+
+    /** Matches a first line that ends in CR LF (Windows) or in CR alone (old Mac). */
+    private static final Pattern NON_UNIX_FIRST_LINE = Pattern.compile("[^\r\n]*\r(?<lineFeed>\n)?");
+
+    private static final Pattern CONTAINS_SPACE = Pattern.compile(".* .*");
+
+    // A line of Linux's mount table has these fields: device, mount point, type, options. See fstab(5).
+    private static final int MOUNT_POINT_FIELD = 1;
+    private static final int OPTIONS_FIELD = 3;
+
+    /** How the mount table writes a space in a path. */
+    private static final String ESCAPED_SPACE = "\\040";
 
     private ExecDiagnostics() {}
 
@@ -40,9 +55,7 @@ public final class ExecDiagnostics {
 
     /** Whether a file is executable, and nothing is known that would keep the system from starting it. */
     private static boolean startsDirectly(Path file, Context context) {
-        return Files.isExecutable(file)
-                && StartProblems.findInFile(file, context).isEmpty()
-                && !namesMissingVersion(file, context);
+        return Files.isExecutable(file) && findProblem(file, context).isEmpty() && !namesMissingVersion(file, context);
     }
 
     /** Whether the shebang line names {@code python} or {@code python3.9} on a machine with only {@code python3}. */
@@ -89,7 +102,7 @@ public final class ExecDiagnostics {
     public static boolean isProgram(Path file) {
         FileHead head = FileHead.of(file);
         return Files.isExecutable(file)
-                || head.shebangCommand().isPresent()
+                || head.hasShebang()
                 || head.isNative()
                 || FileExtensions.of(file).equals(".jar");
     }
@@ -133,6 +146,103 @@ public final class ExecDiagnostics {
                 .formatted(shown, Printable.text(linker));
     }
 
+    // ---- why the system cannot start a file ----
+
+    /**
+     * Returns the first problem with the file itself and how to fix it, or empty if none is found. The PATH is not
+     * checked. The result continues after the file's name: {@code " is not executable; run chmod +x on it"}.
+     */
+    static Optional<String> findProblem(Path file, Context context) {
+        Path shown = context.shown(file);
+        Matcher hidden = HIDDEN_EXTENSION.matcher(shown.getFileName().toString());
+        if (hidden.matches()) {
+            Path intended = shown.resolveSibling(hidden.group("intended"));
+            return Optional.of(" has an extra file extension: mv '%s' '%s'".formatted(shown, intended));
+        }
+
+        FileHead head = FileHead.of(file);
+        String extension = FileExtensions.of(shown);
+        boolean isNativeProgram = head.isNative() && !extension.equals(FileExtensions.DOTNET_ASSEMBLY);
+        boolean startsItself = head.isSelfStartingScript() || isNativeProgram;
+        if (!startsItself) {
+            Optional<String> advice = FileExtensions.advice(extension, asArgument(shown));
+            if (advice.isPresent()) {
+                return advice;
+            }
+        }
+
+        // From here on, the file is of a kind that could run, so check what the system needs in order to start it.
+        Optional<String> interpreter = FileExtensions.interpreter(file, context);
+        if (!Files.isExecutable(file)) {
+            String alternative = interpreter.map(command -> ", or type " + binOption(command, shown)).orElse("");
+            return Optional.of(notExecutable(file) + alternative);
+        }
+        if (head.hasBomBeforeFirstLine()) {
+            return Optional.of(
+                    " is saved with a byte-order mark, an invisible character before its first line: "
+                            + "save it as UTF-8 without BOM");
+        }
+        if (head.startsWithShebang()) {
+            return wrongLineEndings(head).or(() -> missingAbsoluteInterpreter(head));
+        }
+        return startsItself ? Optional.empty() : interpreter.map(command -> missingShebang(command, shown));
+    }
+
+    /** Reports a shebang line such as {@code #!/usr/bin/env deno} on a machine without that interpreter. */
+    static Optional<String> interpreterNotOnPath(Path file, Context context) {
+        return FileHead.of(file)
+                .envInterpreter()
+                .filter(interpreter -> context.onPath(interpreter).isEmpty())
+                .map(" needs %s, which is not on the PATH"::formatted);
+    }
+
+    private static String notExecutable(Path file) {
+        if (isMountedWithNoexec(file)) {
+            return " is on a file system that forbids executables (it is mounted with noexec): build it in another "
+                    + "folder, such as /tmp, and give --bin that path";
+        }
+        return " is not executable; run chmod +x on it";
+    }
+
+    /** Reports a carriage return in the shebang line. The fix uses perl, because sed has other options on a Mac. */
+    private static Optional<String> wrongLineEndings(FileHead head) {
+        Matcher firstLine = NON_UNIX_FIRST_LINE.matcher(head.text());
+        if (!firstLine.lookingAt()) {
+            return Optional.empty();
+        }
+        boolean isOldMac = firstLine.group("lineFeed") == null;
+        String style = isOldMac ? "old Mac" : "Windows";
+        String substitution = isOldMac ? "s/\\r/\\n/g" : "s/\\r$//";
+        String problem = " has %s line endings, so the program in its first line is not found; ".formatted(style);
+        return Optional.of(problem + "run perl -pi -e '%s' on it".formatted(substitution));
+    }
+
+    /** Reports a shebang line that was written for another machine, such as {@code #!/opt/homebrew/bin/python3}. */
+    private static Optional<String> missingAbsoluteInterpreter(FileHead head) {
+        String message =
+                " names %s in its first line, which does not exist here; #!/usr/bin/env %2$s finds %2$s on the PATH";
+        return head.absoluteInterpreter()
+                .filter(Files::notExists)
+                .map(interpreter -> message.formatted(interpreter, interpreter.getFileName()));
+    }
+
+    private static String missingShebang(String interpreter, Path shown) {
+        String splitOption = interpreter.contains(" ") ? "-S " : ""; // lets env split a command with arguments
+        return " needs the first line #!/usr/bin/env %s%s, because otherwise a shell runs it; or type %s"
+                .formatted(splitOption, interpreter, binOption(interpreter, shown));
+    }
+
+    private static String binOption(String interpreter, Path shown) {
+        return "--bin '" + interpreter + " " + asArgument(shown) + "'";
+    }
+
+    /** Puts a path with a space into double quotes, because the suggested command is already in single quotes. */
+    private static String asArgument(Path shown) {
+        return CONTAINS_SPACE.matcher(shown.toString()).replaceFirst("\"$0\"");
+    }
+
+    // ---- file systems that forbid executables ----
+
     /** Returns the command that starts a shell script, even on a file system that is mounted with {@code noexec}. */
     public static List<String> words(Path script) {
         return isMountedWithNoexec(script) ? List.of("/bin/sh", script.toString()) : List.of(script.toString());
@@ -140,9 +250,35 @@ public final class ExecDiagnostics {
 
     /**
      * Whether a file lies on a file system from which no program can start, whatever its executable bit says. Some
-     * universities mount home folders like this.
+     * universities mount home folders like this. False if that is unknown.
      */
     public static boolean isMountedWithNoexec(Path file) {
-        return Mounts.isNoexec(file);
+        try {
+            List<String> table = Files.readAllLines(Path.of("/proc/self/mounts"));
+            return mountOptions(file.toRealPath(), table).contains("noexec");
+        } catch (IOException e) {
+            return false; // this is not Linux, or the file does not exist
+        }
+    }
+
+    /**
+     * Returns the options of the mount that holds a file. If several mount points contain the file, the deepest one
+     * counts: {@code /home} rather than {@code /}. Of two mounts at the same point, the later one hides the earlier.
+     */
+    private static List<String> mountOptions(Path realFile, List<String> table) {
+        String[] visible = null;
+        for (String line : table) {
+            String[] mount = line.split(" ");
+            Path mountPoint = mountPoint(mount);
+            boolean hidesEarlier = visible == null || mountPoint.startsWith(mountPoint(visible));
+            if (realFile.startsWith(mountPoint) && hidesEarlier) {
+                visible = mount;
+            }
+        }
+        return visible == null ? List.of() : List.of(visible[OPTIONS_FIELD].split(","));
+    }
+
+    private static Path mountPoint(String[] mount) {
+        return Path.of(mount[MOUNT_POINT_FIELD].replace(ESCAPED_SPACE, " "));
     }
 }

@@ -24,6 +24,21 @@ final class FileExtensions {
     /** Advice for the source files of compiled languages. */
     private static final Map<String, String> BUILD_ADVICE = readTable(2);
 
+    private static final String TYPESCRIPT_ON_NODE = "npx tsx";
+
+    /** The runtimes that can run a TypeScript file, in order of preference. */
+    private static final List<TypeScriptRuntime> TYPESCRIPT_RUNTIMES =
+            List.of(
+                    new TypeScriptRuntime("bun run", List.of("bun.lock", "bun.lockb", "bunfig.toml")),
+                    new TypeScriptRuntime(TYPESCRIPT_ON_NODE, List.of("package.json")),
+                    new TypeScriptRuntime("deno run --allow-all", List.of("deno.json", "deno.jsonc", "deno.lock")));
+
+    /**
+     * @param command   the command to which the source file is appended
+     * @param manifests any of these files marks its folder as a project for this runtime
+     */
+    private record TypeScriptRuntime(String command, List<String> manifests) {}
+
     private FileExtensions() {}
 
     /** Returns a file's extension with its dot, or the whole file name if that has no dot. */
@@ -36,9 +51,29 @@ final class FileExtensions {
     static Optional<String> interpreter(Path file, Context context) {
         String extension = of(file);
         if (extension.equals(".ts")) {
-            return Optional.of(TypeScriptRuntime.commandFor(file, context));
+            return Optional.of(typeScriptCommand(file, context));
         }
         return Optional.ofNullable(INTERPRETERS.get(extension));
+    }
+
+    /**
+     * Returns the command that runs a TypeScript file. The nearest project folder decides, and the default is Node.js.
+     * If that folder has the manifests of several runtimes, an installed runtime is preferred.
+     */
+    private static String typeScriptCommand(Path source, Context context) {
+        for (Path folder = source.getParent(); folder != null; folder = folder.getParent()) {
+            List<String> commands = new ArrayList<>();
+            for (TypeScriptRuntime runtime : TYPESCRIPT_RUNTIMES) {
+                if (runtime.manifests.stream().map(folder::resolve).anyMatch(Files::exists)) {
+                    commands.add(runtime.command);
+                }
+            }
+            if (!commands.isEmpty()) {
+                Predicate<String> isInstalled = command -> context.onPath(command.split(" ")[0]).isPresent();
+                return commands.stream().filter(isInstalled).findFirst().orElse(commands.getFirst());
+            }
+        }
+        return TYPESCRIPT_ON_NODE;
     }
 
     static boolean isCompiledLanguage(String extension) {

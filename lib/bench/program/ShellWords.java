@@ -44,6 +44,6 @@ public final class ShellWords {
 
     /** A command for the user's shell, made from its words. */
     public static String join(List<String> words) {
-        return words.stream().map(UserShell.CURRENT::quote).collect(Collectors.joining(" "));
+        return UserShell.CURRENT.join(words);
     }
 }

@@ -1,7 +1,7 @@
 package bench.scenario;
 
 import module java.base;
-import bench.base.shell.ShellQuoting;
+import bench.base.os.UserShell;
 import bench.check.RequestExpectation;
 import bench.history.format.Edn;
 import bench.net.nemesis.Fates.Mishap;
@@ -61,7 +61,7 @@ public record Scenario(String title, List<String> command, Plan plan, String exp
         StringBuilder out = new StringBuilder();
         title.lines().flatMap(line -> wrapped(List.of(line.split(" "))).stream())
                 .forEach(line -> out.append("# ").append(line).append('\n'));
-        wrapped(command.stream().map(word -> ShellQuoting.command(List.of(word))).toList())
+        wrapped(command.stream().map(UserShell.POSIX::quote).toList())
                 .forEach(line -> out.append(line).append('\n'));
         out.append(DASHES).append('\n');
         Stream.concat(plan.faults().stream().map(change -> Map.entry(change.nanos(), write(change))),

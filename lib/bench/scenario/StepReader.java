@@ -3,9 +3,12 @@ package bench.scenario;
 import module java.base;
 import bench.history.FaultTarget;
 import bench.history.FaultType;
+import bench.history.format.Edn;
+import bench.history.format.Keyword;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
 import bench.scenario.ScenarioFile.Step;
+import bench.workload.generator.Invocation;
 
 /**
  * Parses a step of a scenario. There are three kinds of step:
@@ -38,6 +41,20 @@ final class StepReader {
     /** A message fault, such as "lose n0 -> n1 #3" or "delay n0 -> n1 #3 until 1.5 s". */
     private static final Pattern MESSAGE_FAULT =
             Pattern.compile("(?i:(?<verb>lose|double|delay))\\s+" + LINK + "\\s+" + POSITION + OPTIONAL_UNTIL);
+
+    /** A client: "n0" is the first client of n0, and "n0/1" is its second. */
+    private static final Pattern CLIENT = Pattern.compile("(?<node>.+?)(?:/(?<index>[0-9]{1,4}))?");
+
+    /** A flag of an operation, such as ":final?". */
+    private static final String FLAG = ":?[a-z-]+\\?";
+
+    /** The value of an operation. The negative lookahead keeps a flag from being taken for the value. */
+    private static final String OPTIONAL_VALUE = "(?:\\s+(?!" + FLAG + "(?:\\s|$))(?<value>.*?))?";
+
+    private static final String OPTIONAL_FLAGS = "(?<flags>(?:\\s+" + FLAG + ")*)";
+
+    /** An operation, such as "read nil :final?". */
+    private static final Pattern OPERATION = Pattern.compile("(?<name>\\S+)" + OPTIONAL_VALUE + OPTIONAL_FLAGS);
 
     private StepReader() {}
 
@@ -105,7 +122,7 @@ final class StepReader {
         } else if (fault.isPresent()) {
             return beginFault(nanos, fault.get(), rest);
         }
-        return new Step.Operation(CallParser.parse(nanos, subject, rest));
+        return new Step.Operation(parseCall(nanos, subject, rest));
     }
 
     /** Returns the fault that this word names, begins or ends. */
@@ -127,5 +144,64 @@ final class StepReader {
 
     private static Step endFault(long nanos, FaultType fault) {
         return new Step.Fault(new Plan.FaultChange(nanos, fault, /* begins= */ false, FaultTarget.ALL));
+    }
+
+    // ---- operations ----
+
+    /**
+     * Parses a client, such as "n0/1", and what it sends: an operation of the workload with a value in EDN, as in
+     * {@code broadcast 7}, or a request in JSON, as in {@code {"type":"read"}}.
+     */
+    private static Plan.Call parseCall(long nanos, String clientName, String text) {
+        Matcher client = CLIENT.matcher(clientName);
+        if (!client.matches()) {
+            throw malformedOperation();
+        }
+        int clientIndex = client.group("index") == null ? 0 : Integer.parseInt(client.group("index"));
+        Invocation invocation = text.startsWith("{") ? RequestStep.read(text) : parseOperation(text);
+        return new Plan.Call(nanos, client.group("node"), clientIndex, invocation);
+    }
+
+    private static Invocation parseOperation(String text) {
+        Matcher operation = OPERATION.matcher(text);
+        if (!operation.matches()) {
+            throw malformedOperation();
+        }
+        List<String> flags = parseFlags(operation.group("flags"));
+        return new Invocation(operation.group("name"), parseValue(operation.group("value")), flags);
+    }
+
+    /** Splits a text such as " :final?" into flags, and removes their colons. */
+    private static List<String> parseFlags(String text) {
+        String[] words = text.strip().split("\\s+");
+        return Stream.of(words).filter(word -> !word.isEmpty()).map(word -> word.replace(":", "")).toList();
+    }
+
+    private static IllegalArgumentException malformedOperation() {
+        return new IllegalArgumentException("an operation is \"NODE OPERATION VALUE\"");
+    }
+
+    /** Parses the EDN value of an operation. Returns null if there is none. */
+    private static Object parseValue(String text) {
+        if (text == null || text.isEmpty()) {
+            return null;
+        }
+        Object value = Edn.readWithinLimits(text);
+        return value instanceof List<?> items ? items.stream().map(StepReader::withKeyword).toList() : value;
+    }
+
+    /**
+     * Turns a micro-operation such as {@code ["r" 1 nil]} into {@code [:r 1 nil]}, and leaves other items as they are.
+     * People copy transactions from JSON, which has no keywords.
+     */
+    private static Object withKeyword(Object item) {
+        if (!(item instanceof List<?> parts) || parts.isEmpty()) {
+            return item;
+        }
+        List<Object> microOperation = new ArrayList<>(parts);
+        if (microOperation.getFirst() instanceof String function) {
+            microOperation.set(0, Keyword.of(function));
+        }
+        return microOperation;
     }
 }

@@ -28,9 +28,8 @@ public final class Browser {
             return Path.of(URI.create(address)).toString();
         }
         try {
-            Process wslpath = context.process(List.of("wslpath", "-w", Path.of(URI.create(address)).toString()))
-                    .start();
-            return wslpath.inputReader().readAllAsString().strip();
+            List<String> wslpath = List.of("wslpath", "-w", Path.of(URI.create(address)).toString());
+            return Children.capture(context.process(wslpath)).out().strip();
         } catch (IOException e) {
             return address; // this is no WSL
         }

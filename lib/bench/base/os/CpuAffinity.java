@@ -12,6 +12,15 @@ import module java.base;
  */
 public final class CpuAffinity {
 
+    /** A link to the current thread's folder in {@code /proc}, whose name is the thread's id. */
+    private static final Path THREAD_FOLDER = Path.of("/proc/thread-self");
+
+    /** Finds a line such as {@code Cpus_allowed_list: 0-3,8} in a thread's file {@code status}. */
+    private static final Pattern ALLOWED_LINE = Pattern.compile("(?m)^Cpus_allowed_list:\\s*(?<ranges>.+)$");
+
+    /** The index of "processor" among the fields after the name in a thread's file {@code stat}; see proc(5). */
+    private static final int PROCESSOR_FIELD = 36;
+
     /** Maps the number of a processor to the thread that has claimed it. A claim lasts until that thread ends. */
     private static final Map<String, Thread> OWNERS = new HashMap<>();
 
@@ -23,7 +32,7 @@ public final class CpuAffinity {
      * @param workerNumber this process's number among the workers of a command, which spreads them over the processors
      */
     public static void pinToOneProcessor(int workerNumber) throws IOException, InterruptedException {
-        List<String> processors = CurrentThreadInfo.allowedProcessors();
+        List<String> processors = allowedProcessors();
         if (!processors.isEmpty()) {
             pinProcess(ProcessHandle.current(), processors.get(workerNumber % processors.size()));
         }
@@ -61,17 +70,17 @@ public final class CpuAffinity {
         if (alreadyClaimed.isPresent()) {
             return alreadyClaimed;
         }
-        List<String> allowed = CurrentThreadInfo.allowedProcessors();
+        List<String> allowed = allowedProcessors();
         if (allowed.size() < 2) {
             return Optional.empty();
         }
 
         // The current processor comes first: Linux has chosen it, and knows what other programs are doing.
-        Stream<String> candidates = Stream.concat(Stream.of(CurrentThreadInfo.currentProcessor()), allowed.stream());
+        Stream<String> candidates = Stream.concat(Stream.of(currentProcessor()), allowed.stream());
         Optional<String> free = candidates.filter(processor -> !OWNERS.containsKey(processor)).findFirst();
         if (free.isPresent()) {
             OWNERS.put(free.get(), Thread.currentThread());
-            taskset("--pid", free.get(), CurrentThreadInfo.id());
+            taskset("--pid", free.get(), threadId());
         }
         return free;
     }
@@ -94,5 +103,39 @@ public final class CpuAffinity {
         } catch (IOException e) {
             // There is no taskset. The work takes longer, but has the same result.
         }
+    }
+
+    // ---- where the current thread runs, from Linux's /proc ----
+
+    /** Returns the id that Linux has for this thread, which differs from Java's. */
+    private static String threadId() throws IOException {
+        return Files.readSymbolicLink(THREAD_FOLDER).getFileName().toString();
+    }
+
+    /** Returns the number of the processor on which this thread has last run. */
+    private static String currentProcessor() throws IOException {
+        String afterName = Files.readString(THREAD_FOLDER.resolve("stat")).replaceFirst(".*\\) ", "");
+        return afterName.split(" ")[PROCESSOR_FIELD];
+    }
+
+    /** Returns the processors on which the current thread may run. Empty if this is not Linux. */
+    private static List<String> allowedProcessors() throws IOException {
+        Path status = THREAD_FOLDER.resolve("status");
+        if (!Files.exists(status)) {
+            return List.of();
+        }
+        Matcher line = ALLOWED_LINE.matcher(Files.readString(status));
+        if (!line.find()) {
+            return List.of();
+        }
+        return Stream.of(line.group("ranges").split(",")).flatMap(CpuAffinity::expandRange).toList();
+    }
+
+    /** Returns the numbers in a range such as {@code 0-3} or {@code 8}. */
+    private static Stream<String> expandRange(String range) {
+        String[] bounds = range.strip().split("-");
+        int first = Integer.parseInt(bounds[0]);
+        int last = Integer.parseInt(bounds[bounds.length - 1]);
+        return IntStream.rangeClosed(first, last).mapToObj(Integer::toString);
     }
 }

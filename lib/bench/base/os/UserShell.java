@@ -1,7 +1,6 @@
 package bench.base.os;
 
 import module java.base;
-import bench.base.shell.ShellQuoting;
 
 /** The kinds of shell into which a user may paste a command that the bench suggests, each with its rules of quoting. */
 public enum UserShell {
@@ -11,6 +10,9 @@ public enum UserShell {
 
     /** How far up the process tree {@link #detect} looks for a shell. */
     private static final int MAX_ANCESTORS = 10;
+
+    /** Matches an argument in which no character has a special meaning for a POSIX shell. */
+    private static final String PLAIN_IN_POSIX = "[\\w@%+=:,./-]+";
 
     /** Matches an argument that needs no quotes in PowerShell and cmd. */
     private static final String PLAIN_ON_WINDOWS = "[\\w+=:./\\\\-]+";
@@ -37,13 +39,23 @@ public enum UserShell {
         return CMD;
     }
 
+    /** Returns a command line that can be pasted into this shell. */
+    public String join(List<String> arguments) {
+        return arguments.stream().map(this::quote).collect(Collectors.joining(" "));
+    }
+
     /** Returns the argument with the quotes and escapes that this shell needs to pass it on unchanged. */
     public String quote(String argument) {
         return switch (this) {
-            case POSIX -> ShellQuoting.quoteArgument(argument);
+            case POSIX -> argument.matches(PLAIN_IN_POSIX) ? argument : quoteForPosix(argument);
             case POWERSHELL -> argument.matches(PLAIN_ON_WINDOWS) ? argument : quoteForPowerShell(argument);
             case CMD -> argument.matches(PLAIN_ON_WINDOWS) ? argument : quoteForCmd(argument);
         };
+    }
+
+    /** Uses single quotes. For example, {@code it's} becomes {@code 'it'\''s'}. */
+    private static String quoteForPosix(String argument) {
+        return "'" + argument.replace("'", "'\\''") + "'";
     }
 
     /** Uses single quotes, and doubles those inside. PowerShell also treats typographic ones as quotes. */

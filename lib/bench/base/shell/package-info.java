@@ -1,2 +1,2 @@
-/** Command lines as lists of arguments, and their quoting for a POSIX shell. */
+/** Command lines as lists of arguments, and how a POSIX shell splits a line into them. */
 package bench.base.shell;

@@ -8,6 +8,7 @@ import bench.base.os.Children;
 import bench.base.os.Platform;
 import bench.base.text.Nouns;
 import bench.program.Cache;
+import bench.program.FileHead;
 import bench.program.InstallException;
 import java.net.http.HttpClient.Redirect;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -168,9 +169,9 @@ public record RealMaelstrom(Cache cache, URI release, String sha256) {
      * as {@code jbang app install} writes it.
      */
     private static boolean isOurs(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return Files.exists(file.toRealPath().resolveSibling("common.sh"))
-                    || new String(in.readNBytes(BY_JBANG.length()), StandardCharsets.ISO_8859_1).equals(BY_JBANG);
+        try {
+            return FileHead.of(file).text().startsWith(BY_JBANG)
+                    || Files.exists(file.toRealPath().resolveSibling("common.sh"));
         } catch (IOException e) {
             return false;
         }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.io.AtomicFile;
 import bench.engine.BuiltProgram;
 import bench.engine.ProcessDifference;
+import bench.engine.sim.StartScript.OnlyJava;
 import bench.program.Builder;
 import bench.program.Cache;
 import bench.program.java.JavaCommand;
@@ -32,8 +33,8 @@ final class ParityCache {
      */
     record Result(Optional<ProcessDifference> difference) {}
 
-    /** @param launchDetails anything else that affects how the process starts, such as the JDK of a start script */
-    ParityCache(BuiltProgram program, JavaCommand command, List<?> launchDetails) throws IOException {
+    /** @param script the start script through which the process starts, if any */
+    ParityCache(BuiltProgram program, JavaCommand command, Optional<OnlyJava> script) throws IOException {
         Builder builder = program.builder();
         List<Object> parts = new ArrayList<>();
         parts.add(builder.context().installation().build());
@@ -42,7 +43,9 @@ final class ParityCache {
         parts.add(command.options());
         parts.add(command.args());
         parts.add(command.folder());
-        parts.add(launchDetails);
+        if (script.isPresent()) {
+            parts.add(List.of(script.get().java().orElseThrow().toRealPath(), script.get().redirectsLog()));
+        }
         parts.add(variablesAddedBy(command, builder.context().environment()));
 
         // The jar of a JBang script gets a new name with each change. For other programs, the content must be hashed.

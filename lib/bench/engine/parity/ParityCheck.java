@@ -12,7 +12,6 @@ import bench.engine.SimEngine;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.engine.sim.NodeRuntime.SharedJvm;
 import bench.engine.sim.Player;
-import bench.engine.sim.StartScript;
 import bench.engine.sim.StartScript.OnlyJava;
 import bench.node.LaunchSpec;
 import bench.node.jvm.ClassFiles;
@@ -56,12 +55,12 @@ public final class ParityCheck implements AutoCloseable {
         BuiltProgram program = request.program();
         JavaCommand command = program.javaCommand().orElseThrow();
 
-        Optional<StartScript> startScript = program.startScript();
-        if (startScript.isPresent() && startScript.get() instanceof OnlyJava script && script.whyNoStart().isEmpty()) {
-            oneNode.add(new Comparison(1, ProcessLauncher.viaScript(program, command, script)));
+        Optional<OnlyJava> script = program.skippableScript().filter(only -> only.whyNoStart().isEmpty());
+        if (script.isPresent()) {
+            oneNode.add(new Comparison(1, new Launcher(program, command, script)));
         }
-        if (oneNode.isEmpty() || oneNode.getFirst().launcher.hidesLog()) {
-            oneNode.add(new Comparison(1, ProcessLauncher.direct(program, command)));
+        if (script.isEmpty() || script.get().redirectsLog()) {
+            oneNode.add(new Comparison(1, new Launcher(program, command, Optional.empty())));
         }
         this.twoNodes = new Comparison(2, oneNode.getLast().launcher);
 
@@ -147,10 +146,37 @@ public final class ParityCheck implements AutoCloseable {
         return sim.player(request.withOptions(withoutStalls));
     }
 
+    /** One way to start the program as a real process: through the user's start script, or else with Java itself. */
+    private static final class Launcher {
+
+        private final Supplier<LaunchSpec> launch;
+        private final boolean isScript;
+
+        /** Whether the script redirects stderr, so that the bench cannot see logged exceptions. */
+        private final boolean hidesLog;
+
+        private final ParityCache cache;
+
+        Launcher(BuiltProgram program, JavaCommand command, Optional<OnlyJava> script) throws IOException {
+            this.launch = script.isPresent() ? script.get()::launch : new Lazy<>(() -> directLaunch(program, command));
+            this.isScript = script.isPresent();
+            this.hidesLog = isScript && script.get().redirectsLog();
+            this.cache = new ParityCache(program, command, script);
+        }
+
+        private static LaunchSpec directLaunch(BuiltProgram program, JavaCommand command) {
+            List<String> java =
+                    program.build().map(program.builder()::command).orElseGet(command::commandLineForBenchJdk);
+            List<String> commandLine = Stream.concat(java.stream(), command.args().stream()).toList();
+            Path folder = command.folder().orElse(program.workingFolder());
+            return new LaunchSpec(commandLine, folder, command.environment());
+        }
+    }
+
     /** Compares in-process nodes with processes, for one number of nodes and one way to start the processes. */
     private final class Comparison {
 
-        private final ProcessLauncher launcher;
+        private final Launcher launcher;
         private final TestOptions options;
         private final Supplier<Trial> firstSimulated = new Lazy<>(() -> simulate(SimulatedTrial.FIRST));
 
@@ -160,14 +186,14 @@ public final class ParityCheck implements AutoCloseable {
         /** Empty until it is known, either from the cache or from trials. */
         private Optional<ParityCache.Result> result;
 
-        Comparison(int nodeCount, ProcessLauncher launcher) {
+        Comparison(int nodeCount, Launcher launcher) {
             this.launcher = launcher;
             this.options =
                     TestOptions.minimal(request.options().workload(), nodeCount)
                             .withSeed(1)
                             .withValueFrom(request.options(), TestOption.WITHOUT)
                             .with(TestOption.QUIET_RUN, true);
-            this.result = launcher.cache().read(options);
+            this.result = launcher.cache.read(options);
         }
 
         boolean hasResult() {
@@ -177,7 +203,7 @@ public final class ParityCheck implements AutoCloseable {
         /** Starts the first trial with processes in the background, unless it has been started, and returns it. */
         ProcessTrial startFirstProcess() {
             if (firstProcess == null) {
-                firstProcess = ProcessTrial.start(launcher.launch(), options);
+                firstProcess = ProcessTrial.start(launcher.launch, options);
             }
             return firstProcess;
         }
@@ -193,7 +219,7 @@ public final class ParityCheck implements AutoCloseable {
         }
 
         void store(Optional<ProcessDifference> difference) {
-            launcher.cache().write(options, difference);
+            launcher.cache.write(options, difference);
         }
 
         void close() {
@@ -206,7 +232,7 @@ public final class ParityCheck implements AutoCloseable {
         private Optional<ProcessDifference> compareAndStore() {
             Trial simulated = firstSimulated.get();
             Trial real = startFirstProcess().awaitComparableTo(simulated);
-            if (real.has(Trial.Flag.JVM_DID_NOT_START) && !launcher.isScript()) {
+            if (real.has(Trial.Flag.JVM_DID_NOT_START) && !launcher.isScript) {
                 isIncomplete = true; // the bench chose that JDK, so the program is not to blame
                 return Optional.empty();
             }
@@ -229,13 +255,13 @@ public final class ParityCheck implements AutoCloseable {
             // An exception in the process may have an outside cause, such as a missing file. If the log is hidden, any
             // problem may come from an exception.
             boolean mayHaveThrown =
-                    real.problems().anyMatch(problem -> launcher.hidesLog() || !problem.isRequestOutcome());
+                    real.problems().anyMatch(problem -> launcher.hidesLog || !problem.isRequestOutcome());
             return !mayHaveThrown;
         }
 
         private Optional<ProcessDifference> findDifference(Trial simulated, Trial real) {
             TrialComparison trials = new TrialComparison(simulated, real);
-            Optional<Problem> found = trials.findDifference(this::simulate, () -> runProcess(launcher.launch().get()));
+            Optional<Problem> found = trials.findDifference(this::simulate, () -> runProcess(launcher.launch.get()));
             if (found.isEmpty()) {
                 return Optional.empty();
             }
@@ -252,7 +278,7 @@ public final class ParityCheck implements AutoCloseable {
         /** Makes an in-process trial. If the process's log is hidden, logged exceptions cannot be compared. */
         private Trial simulate(SimulatedTrial variant) {
             Trial trial = variant.run(inProcessPlayer(), options);
-            return launcher.hidesLog() ? trial.without(Problem.Type.LOGGED_EXCEPTION) : trial;
+            return launcher.hidesLog ? trial.without(Problem.Type.LOGGED_EXCEPTION) : trial;
         }
 
         private Trial runProcess(LaunchSpec launch) {
@@ -270,7 +296,7 @@ public final class ParityCheck implements AutoCloseable {
                 // Other Java programs may use relative file names in-process only if their process has the same folder.
                 return false;
             }
-            LaunchSpec launch = launcher.launch().get();
+            LaunchSpec launch = launcher.launch.get();
             try (TemporaryFolder folder = TemporaryFolder.create("maelstrom-parity-")) {
                 boolean hasLeftovers = inProcessPlayer().nodes().leftovers().copyTo(folder.path());
                 if (!hasLeftovers) {

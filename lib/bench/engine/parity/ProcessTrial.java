@@ -114,9 +114,8 @@ final class ProcessTrial implements AutoCloseable {
     }
 
     private void sendRequests(Transport transport, TestOptions options) {
-        Duration noPause = Duration.ZERO;
         Duration timerWait = SimulatedTrial.TIMER_WAIT.multipliedBy(2); // with a margin for real time
-        new TrialClient(recorder, transport, noPause).run(options, timerWait);
+        new TrialClient(recorder, transport, Duration.ZERO).run(options, timerWait);
     }
 
     private void scheduleTick(EventLoop loop) {

@@ -35,9 +35,9 @@ final class Components {
     /** Searches breadth first from a root, to find the shortest path to each component. */
     void measureDepthsFrom(Object root) {
         List<Object> level = List.of(root);
-        for (int depth = 1; depth <= ValueCopier.MAX_DEPTH; depth++) {
+        for (int depth = 1; depth <= SnapshotReader.MAX_DEPTH; depth++) {
             // A level with more objects than a snapshot can hold is not searched further.
-            if (level.isEmpty() || level.size() > ValueCopier.MAX_VALUES) {
+            if (level.isEmpty() || level.size() > SnapshotReader.MAX_VALUES) {
                 return;
             }
             List<Object> nextLevel = new ArrayList<>();
@@ -64,7 +64,7 @@ final class Components {
 
     /** Returns whether a component is to be copied at this depth: only at its smallest depth, and only once. */
     boolean claim(Object component, int depth) {
-        boolean hasShorterPath = depth > depths.getOrDefault(component, ValueCopier.MAX_DEPTH);
+        boolean hasShorterPath = depth > depths.getOrDefault(component, SnapshotReader.MAX_DEPTH);
         if (hasShorterPath) {
             return false;
         }

@@ -68,16 +68,19 @@ final class NodeReplay {
     private boolean hasDiverged;
     private boolean isOver;
 
-    /** What the replays of all nodes have in common. */
-    record Shared(ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks) {}
-
     /** @param onEnd is called when the node has finished its steps, has diverged, or has run out of time */
-    NodeReplay(String id, Shared shared, Runnable onEnd) {
+    NodeReplay(
+            String id,
+            ReplayPlan plan,
+            SimulatedLauncher launcher,
+            NodeDisks disks,
+            RecordedStacks stacks,
+            Runnable onEnd) {
         this.id = id;
-        this.plan = shared.plan();
-        this.launcher = shared.launcher();
-        this.disks = shared.disks();
-        this.stacks = shared.stacks();
+        this.plan = plan;
+        this.launcher = launcher;
+        this.disks = disks;
+        this.stacks = stacks;
         this.onEnd = onEnd;
         this.remaining = new ArrayDeque<>(plan.stepsOf(id));
         this.detailPolicy = new DetailPolicy(plan, remaining, receivedMessages);

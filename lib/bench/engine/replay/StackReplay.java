@@ -3,9 +3,13 @@ package bench.engine.replay;
 import module java.base;
 import bench.engine.replay.NodeTimeline.Step;
 import bench.engine.sim.Player;
+import bench.history.ClockStep;
 import bench.history.Event;
+import bench.history.FaultTarget;
+import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.KillPoint;
+import bench.history.Skew;
 import bench.net.nemesis.PlannedKills;
 import bench.node.NodeDisks;
 import bench.node.NodeFactory;
@@ -25,21 +29,23 @@ import bench.run.simulation.SimulatedLauncher;
  */
 public final class StackReplay {
 
+    /** The speed of a clock that is not skewed. */
+    private static final int NORMAL_SPEED_PERCENT = 100;
+
     private final ReplayPlan plan;
     private final SimulatedLauncher launcher;
     private final RecordedStacks stacks;
     private final Map<String, NodeReplay> nodes = new LinkedHashMap<>();
-    private final ReplayedClocks clocks;
+
+    /** The target of the latest clock fault of each type. The journal names a target only where a fault begins. */
+    private final Map<FaultType, FaultTarget> clockFaults = new HashMap<>();
 
     private StackReplay(ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks) {
         this.plan = plan;
         this.launcher = launcher;
         this.stacks = stacks;
-        this.clocks = new ReplayedClocks(launcher, nodes);
-
-        NodeReplay.Shared shared = new NodeReplay.Shared(plan, launcher, disks, stacks);
         for (String id : plan.nodes()) {
-            nodes.put(id, new NodeReplay(id, shared, this::stopIfAllAreOver));
+            nodes.put(id, new NodeReplay(id, plan, launcher, disks, stacks, this::stopIfAllAreOver));
         }
     }
 
@@ -164,7 +170,7 @@ public final class StackReplay {
     private void applyStartOrFault(Event event) {
         switch (event) {
             case Event.NodeChange start -> startOrSkip(start.node());
-            case Event.Fault fault -> clocks.apply(fault);
+            case Event.Fault fault -> applyFault(fault);
             default -> throw new IllegalArgumentException(event.toString());
         }
     }
@@ -178,6 +184,45 @@ public final class StackReplay {
             nodes.get(id).advance();
         } else {
             launcher.skipStart(id);
+        }
+    }
+
+    /**
+     * Begins or ends a fault, if it affects a clock. Other faults need no action: a node's steps already show all that
+     * they did to the node. For example, a message that a partition dropped is not among its inputs.
+     */
+    private void applyFault(Event.Fault fault) {
+        if (!affectsClock(fault.type())) {
+            return;
+        }
+        if (fault.begins()) {
+            clockFaults.put(fault.type(), fault.target());
+            beginClockFault(fault.target());
+        } else {
+            endClockFault(clockFaults.get(fault.type()));
+        }
+    }
+
+    private static boolean affectsClock(FaultType type) {
+        return switch (type) {
+            case CLOCK, CLOCK_BACK -> true;
+            case PARTITION, KILL, PAUSE, LOSS, DUPLICATE, REORDER, SLOW, HOLD, DROP -> false;
+        };
+    }
+
+    private void beginClockFault(FaultTarget target) {
+        if (target instanceof Skew(String id, long leapMillis, int percent) && nodes.containsKey(id)) {
+            nodes.get(id).skew(TimeUnit.MILLISECONDS.toNanos(leapMillis), percent);
+        } else if (target instanceof ClockStep(String id, long backMillis)) {
+            launcher.wallClocks.setLag(id, TimeUnit.MILLISECONDS.toNanos(backMillis));
+        }
+    }
+
+    private void endClockFault(FaultTarget target) {
+        if (target instanceof Skew(String id, _, _) && nodes.containsKey(id)) {
+            nodes.get(id).skew(0, NORMAL_SPEED_PERCENT);
+        } else if (target instanceof ClockStep(String id, _)) {
+            launcher.wallClocks.setLag(id, 0);
         }
     }
 }

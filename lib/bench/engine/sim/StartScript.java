@@ -48,5 +48,11 @@ public sealed interface StartScript {
      * @param reason       why it cannot be skipped: a sentence without its full stop
      * @param mentionsJava whether the script seems to start Java. Only then could its nodes ever run in-process
      */
-    record RunsForEachNode(String reason, boolean mentionsJava) implements StartScript {}
+    record RunsForEachNode(String reason, boolean mentionsJava) implements StartScript {
+
+        /** Returns the result for a script with a problem in the line that starts Java. */
+        static RunsForEachNode atJavaLine(String line, String problem) {
+            return new RunsForEachNode(line + " " + problem, true);
+        }
+    }
 }

@@ -1,8 +1,9 @@
 package bench.program.shell;
 
 import module java.base;
+import bench.base.io.LenientText;
 import bench.base.text.Printable;
-import bench.program.shell.ShellFunctions.Definition;
+import bench.program.shell.ScriptCursor.Line;
 import bench.program.shell.ShellState.Jump;
 import bench.program.shell.ShellState.Slot;
 import bench.program.shell.ShellSyntax.Choice;
@@ -33,14 +34,36 @@ final class ShellInterpreter {
     /** Matches the arguments of {@code java -version}, which starts no node. A space ends each argument. */
     private static final String JAVA_VERSION_QUERY = "(-\\S* )*--?version .*";
 
+    /** Matches a first line that is text, and not a shebang line. */
+    private static final Pattern NO_SHEBANG = Pattern.compile("(?!#!)[^\\x00]*");
+
+    /** An optional {@code /usr/bin/env} or {@code /usr/bin/env -S} in front of the shell. */
+    private static final String OPTIONAL_ENV = "(\\S*/env +(-S +)?)?";
+
+    /** One of sh, bash, dash, ksh and zsh, with or without its folder. */
+    private static final String SHELL = "(\\S*/)?(ba|da|k|z)?sh";
+
+    /** Options such as {@code -euo pipefail}. They exclude {@code -l}, because a login shell reads more files. */
+    private static final String HARMLESS_OPTIONS = "( +(-[efouvx]*|pipefail))*";
+
+    /** Matches {@code #!/bin/sh -eu}, {@code #!/usr/bin/env bash} and the like. */
+    private static final Pattern SHELL_SHEBANG =
+            Pattern.compile("#! *" + OPTIONAL_ENV + SHELL + HARMLESS_OPTIONS + " *");
+
+    /** Matches the command {@code bash}, or a shebang line that names it. */
+    private static final Pattern BASH = Pattern.compile("bash|#!.*\\bbash\\b.*");
+
     private final ScriptCursor cursor;
     private final ShellState state;
     private final ShellPaths paths;
     private final ShellStreams streams;
     private final ShellVariables variables;
     private final CommandEffects effects;
-    private final ShellFunctions functions;
-    private final ScriptFiles scripts;
+
+    /** The functions so far, by name. A name can have several definitions, such as one in each branch of an if. */
+    private final Map<String, Set<Definition>> functions = new HashMap<>();
+
+    private record Definition(Line line, Command body) {}
 
     ShellInterpreter(ScriptCursor cursor, Map<String, String> environment, String diskVariable) {
         this.cursor = cursor;
@@ -49,8 +72,6 @@ final class ShellInterpreter {
         this.streams = new ShellStreams(state);
         this.variables = new ShellVariables(state, cursor, diskVariable, this::outputOf);
         this.effects = new CommandEffects(state, cursor, variables);
-        this.functions = new ShellFunctions(state);
-        this.scripts = new ScriptFiles(cursor, state, variables, this::follow);
     }
 
     /** Follows the command that the user has given for a node, as if it were started in this folder. */
@@ -76,8 +97,7 @@ final class ShellInterpreter {
             case Loop(Command body) -> state.repeatToFixedPoint(() -> follow(body));
             case Subshell(Command body) -> state.inSubshell(() -> follow(body));
             case Pipeline(List<Command> stages) -> followPipeline(stages);
-            case FunctionDefinition(String name, Command body) ->
-                    functions.define(name, new Definition(cursor.line(), body));
+            case FunctionDefinition(String name, Command body) -> defineFunction(name, body);
         }
     }
 
@@ -212,13 +232,27 @@ final class ShellInterpreter {
         callee.accept(name, Stream.concat(otherFields, otherWords.stream()).toList());
     }
 
+    private void defineFunction(String name, Command body) {
+        functions.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(new Definition(cursor.line(), body));
+        state.set(markerVariable(name), Values.of("defined"));
+    }
+
+    /**
+     * Returns the name of a pseudo-variable that records whether a function is defined, so that {@link ShellState}
+     * merges this fact across paths. After {@code if ...; then die() { ...; }; fi}, the variable {@code die()} has the
+     * values "defined" and "". The parentheses keep the name apart from those of real variables.
+     */
+    private static String markerVariable(String function) {
+        return function + "()";
+    }
+
     /** Follows each function of this name, and also the program if the name may not be a function at this point. */
     private void callFunctionOrProgram(String name, List<Values> args) {
         List<Runnable> alternatives = new ArrayList<>();
-        for (Definition function : functions.definitionsOf(name)) {
-            alternatives.add(() -> scripts.enter(function.line(), () -> followFunctionBody(function.body())));
+        for (Definition function : functions.getOrDefault(name, Set.of())) {
+            alternatives.add(() -> enter(function.line(), () -> followFunctionBody(function.body())));
         }
-        boolean mayBeUndefined = functions.mayBeUndefined(name);
+        boolean mayBeUndefined = state.get(markerVariable(name)).mayBe("");
         boolean mayBeProgram = alternatives.isEmpty() || (mayBeUndefined && !paths.onPath(name).isEmpty());
         if (mayBeProgram) {
             alternatives.add(() -> callProgram(name, args));
@@ -262,7 +296,7 @@ final class ShellInterpreter {
         if (isInstalledCommand || (allowed == AllowedCommand.JAVA && !paths.mayBeScript(path))) {
             callAllowed(allowed, name, args);
         } else {
-            scripts.call(path, Optional.empty());
+            callScript(path, Optional.empty());
         }
     }
 
@@ -280,7 +314,7 @@ final class ShellInterpreter {
         effects.requireAllowed(command, name, args);
         List<Values> operands = command.operands(args);
         switch (command) {
-            case SOURCE -> dispatch(operands, (script, _) -> scripts.source(script));
+            case SOURCE -> dispatch(operands, (script, _) -> source(script));
             case SHELL -> callShell(name, operands);
             case EXEC -> dispatch(operands, this::exec);
             case PREFIX -> state.withLocalVariables(() -> callWithAssignments(operands));
@@ -291,7 +325,7 @@ final class ShellInterpreter {
     /** Follows {@code sh script}. Without a script, the shell would read commands from stdin. */
     private void callShell(String shell, List<Values> operands) {
         cursor.require(!operands.isEmpty(), CommandEffects.disallowedUseReason(shell));
-        dispatch(operands, (script, _) -> scripts.call(script, Optional.of(shell)));
+        dispatch(operands, (script, _) -> callScript(script, Optional.of(shell)));
     }
 
     private void exec(String program, List<Values> args) {
@@ -305,5 +339,100 @@ final class ShellInterpreter {
                 operands.stream().takeWhile(operand -> operand.allMatch(ShellVariables.ASSIGNMENT)).toList();
         assignments.forEach(variables::assign);
         dispatch(operands.subList(assignments.size(), operands.size()), this::callProgram);
+    }
+
+    // ---- Reading the scripts that are run or sourced ----
+
+    /**
+     * Follows a script that runs in a new shell process.
+     *
+     * @param shell the shell that the caller names, as in {@code bash start.sh}; empty if the shebang line decides
+     */
+    private void callScript(String name, Optional<String> shell) {
+        state.inChildShell(() -> {
+            state.set("0", Values.of(name));
+            followFilesNamed(name, firstLine -> startShell(shell, firstLine));
+        });
+    }
+
+    /** Checks that a shell is what runs a script, and follows what that shell reads before the script. */
+    private void startShell(Optional<String> shell, String firstLine) {
+        if (shell.isEmpty()) {
+            boolean isShellScript =
+                    NO_SHEBANG.matcher(firstLine).matches() || SHELL_SHEBANG.matcher(firstLine).matches();
+            cursor.require(isShellScript, "runs something other than a plain shell script");
+        }
+        boolean isBash = BASH.matcher(shell.orElse(firstLine)).matches();
+        Values bashEnv = state.get("BASH_ENV");
+        if (isBash && !bashEnv.isAlways("")) {
+            state.followBranches(bashEnv.all(), this::sourceBashEnv);
+        }
+    }
+
+    /** Does what Bash does before each script: it expands the value of {@code BASH_ENV}, and sources that file. */
+    private void sourceBashEnv(String value) {
+        ShellScanner scanner = new ShellScanner(value.replaceFirst("^~/", "\\$HOME/"), Line.USER_COMMAND.number());
+        Word fileName = new WordParser(scanner).quotedUntil(ShellScanner.END_OF_TEXT);
+        state.followBranches(paths.absolute(variables.expand(fileName)).all(), this::source);
+    }
+
+    /** Follows a script that runs in the current shell, and so needs no particular first line. */
+    private void source(String name) {
+        state.withJumpTarget(Jump.RETURN, () -> followFilesNamed(name, _ -> {}));
+    }
+
+    /**
+     * Follows each file that a name may refer to. A bare name is also looked for on the PATH.
+     *
+     * @param onFirstLine is called with each file's first line, before the file's commands are followed
+     */
+    private void followFilesNamed(String name, Consumer<String> onFirstLine) {
+        boolean isBareName = !name.contains("/");
+        Set<String> files = new TreeSet<>(paths.absolute(Values.of(name)).all());
+        if (isBareName) {
+            files.addAll(paths.onPath(name));
+        }
+        cursor.require(files.stream().allMatch(Values::isKnown), "runs a file whose name the script does not show");
+
+        boolean isPathKnown = state.get("PATH").all().stream().allMatch(Values::isKnown);
+        if (isBareName && !isPathKnown) {
+            boolean isFound = files.stream().map(File::new).anyMatch(File::exists);
+            cursor.require(isFound, "needs a PATH that the script does not show");
+        }
+        state.followBranches(files, file -> followFile(file, onFirstLine));
+    }
+
+    private void followFile(String file, Consumer<String> onFirstLine) {
+        Path path = Path.of(file);
+        if (!Files.exists(path)) {
+            return; // a missing file does nothing, and no allowed command can write it later
+        }
+        cursor.require(Files.isRegularFile(path) && Files.isReadable(path), "runs something that is no readable file");
+
+        String script = LenientText.readHeadOrEmpty(path, StartScriptReader.MAX_BYTES);
+        onFirstLine.accept(script.split("\n", 2)[0]);
+        enter(new Line(file, script, 1), () -> followCommands(file, script));
+    }
+
+    /** Parses and follows one command at a time, as a shell does. Text after the final exit is never parsed. */
+    private void followCommands(String file, String script) {
+        ShellParser parser = new ShellParser(new ShellScanner(GradleStartScript.simplified(script), 1));
+        while (state.isReachable() && parser.hasNext()) {
+            follow(parser.next());
+        }
+        if (state.isReachable()) {
+            boolean wasReadCompletely = new File(file).length() <= StartScriptReader.MAX_BYTES;
+            cursor.require(wasReadCompletely, "is followed by too much text");
+        }
+    }
+
+    /** Follows the commands of a function or a script, with the cursor and {@code BASH_SOURCE} in the callee's file. */
+    private void enter(Line callee, Runnable commands) {
+        Runnable commandsInFile =
+                () -> {
+                    state.set("BASH_SOURCE", Values.of(callee.file()));
+                    commands.run();
+                };
+        cursor.visit(callee, () -> state.runAndRestore(List.of("BASH_SOURCE"), commandsInFile));
     }
 }

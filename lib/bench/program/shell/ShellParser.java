@@ -43,6 +43,20 @@ final class ShellParser {
     /** Matches the whitespace and operators between the operands of {@code [[ ... ]]}, but no process substitution. */
     private static final String TEST_OPERATORS = "(?:[\\s&|()]|[<>](?!\\())*+";
 
+    private static final String START_OF_REDIRECTION = "\\d*[<>]|&>";
+
+    /** Matches {@code <<END}, {@code <<-END} and {@code <<'END'}. */
+    private static final String HERE_DOCUMENT = "<<-? *(?<quote>['\"]?)(?<delimiter>\\w+)\\k<quote>(?=\\s)";
+
+    /** Matches {@code &>} and {@code &>>}. In Bash, {@code &> file} is short for {@code > file 2>&1}. */
+    private static final String STDOUT_AND_STDERR = "&>>?";
+
+    /** Matches {@code <<<}, and also {@code <} and {@code <&} with an optional descriptor 0. */
+    private static final String INPUT_OPERATOR = "<<<|0?<&?";
+
+    /** Matches {@code >}, {@code >>}, {@code >|} and {@code >&}, with an optional descriptor 1 or 2. */
+    private static final String OUTPUT_OPERATOR = "[12]?>[>|&]?";
+
     private static final Command NOTHING = new Sequence(List.of());
 
     /** The command that does nothing. Words that are only expanded, and never run, become its arguments. */
@@ -50,12 +64,10 @@ final class ShellParser {
 
     private final ShellScanner in;
     private final WordParser words;
-    private final RedirectionParser redirectionParser;
 
     ShellParser(ShellScanner in) {
         this.in = in;
         this.words = new WordParser(in);
-        this.redirectionParser = new RedirectionParser(in, words);
     }
 
     boolean hasNext() {
@@ -106,7 +118,7 @@ final class ShellParser {
 
         if (in.accept(START_OF_COMPOUND)) {
             Command compound = compound(in.lastToken());
-            return withRedirections(line, compound, redirectionParser.parseAll());
+            return withRedirections(line, compound, redirections());
         }
         return simple(line);
     }
@@ -114,12 +126,44 @@ final class ShellParser {
     /** Parses a simple command. Redirections may stand anywhere among its words, as in {@code 2> log java Main}. */
     private Command simple(int line) {
         List<Word> commandWords = new ArrayList<>();
-        List<Redirection> redirections = new ArrayList<>(redirectionParser.parseAll());
+        List<Redirection> redirections = new ArrayList<>(redirections());
         do {
             commandWords.add(words.next());
-            redirections.addAll(redirectionParser.parseAll());
+            redirections.addAll(redirections());
         } while (words.hasNext());
         return withRedirections(line, new Simple(line, commandWords), redirections);
+    }
+
+    /** Parses the redirections that come next. The list is empty if there are none. */
+    private List<Redirection> redirections() {
+        List<Redirection> redirections = new ArrayList<>();
+        while (in.skipBlanks().lookingAt(START_OF_REDIRECTION)) {
+            if (in.accept(HERE_DOCUMENT)) {
+                redirections.add(Redirection.toFile(Redirection.STDIN, hereDocument()));
+            } else if (in.accept(STDOUT_AND_STDERR)) {
+                redirections.add(Redirection.toFile(Redirection.STDOUT, words.next()));
+                redirections.add(Redirection.toDescriptor(Redirection.STDERR, Word.literal("1")));
+            } else {
+                String operator = in.expect(INPUT_OPERATOR + "|" + OUTPUT_OPERATOR);
+                boolean isCopy = operator.endsWith("&");
+                redirections.add(new Redirection(descriptorOf(operator), isCopy, words.next()));
+            }
+        }
+        return redirections;
+    }
+
+    /** Parses the body of the here-document whose start was just accepted. A quoted delimiter turns expansion off. */
+    private Word hereDocument() {
+        boolean isLiteral = !in.group("quote").isEmpty();
+        ShellScanner body = in.hereDocument(in.group("delimiter"));
+        return isLiteral ? Word.of() : new WordParser(body).quotedUntil(ShellScanner.END_OF_TEXT);
+    }
+
+    private static int descriptorOf(String operator) {
+        if (operator.contains("<")) {
+            return Redirection.STDIN;
+        }
+        return operator.startsWith("2") ? Redirection.STDERR : Redirection.STDOUT;
     }
 
     private static Command withRedirections(int line, Command command, List<Redirection> redirections) {

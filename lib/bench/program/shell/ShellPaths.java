@@ -1,7 +1,7 @@
 package bench.program.shell;
 
 import module java.base;
-import bench.base.io.LenientText;
+import bench.program.FileHead;
 import bench.program.shell.ShellState.Slot;
 
 /**
@@ -102,7 +102,7 @@ record ShellPaths(ShellState state) {
     boolean mayBeScript(String name) {
         return absolute(Values.of(name)).all().stream()
                 .filter(Values::isKnown)
-                .anyMatch(file -> LenientText.readHeadOrEmpty(Path.of(file), "#!".length()).equals("#!"));
+                .anyMatch(file -> FileHead.of(Path.of(file)).hasShebang());
     }
 
     private static Stream<String> foldersOf(Values pathVariable) {

@@ -2,7 +2,11 @@ package bench.program.shell;
 
 import module java.base;
 import bench.program.shell.ShellSyntax.Command;
+import bench.program.shell.ShellSyntax.Parameter;
+import bench.program.shell.ShellSyntax.Part;
+import bench.program.shell.ShellSyntax.Substitution;
 import bench.program.shell.ShellSyntax.Text;
+import bench.program.shell.ShellSyntax.Unknown;
 import bench.program.shell.ShellSyntax.Word;
 
 /**
@@ -23,7 +27,9 @@ final class ShellVariables {
 
     private final ShellState state;
     private final ScriptCursor cursor;
-    private final WordExpander expander;
+
+    /** Follows the command of a command substitution, and returns what that command may print. */
+    private final Function<Command, Values> outputOf;
 
     /** The name of the variable with the path of the node's disk. */
     private final String diskVariable;
@@ -39,16 +45,11 @@ final class ShellVariables {
      */
     private Runnable onVaryingValue;
 
-    /**
-     * Creates the variables of one reading of a script.
-     *
-     * @param outputOf follows a command substitution, and returns what that may print
-     */
     ShellVariables(ShellState state, ScriptCursor cursor, String diskVariable, Function<Command, Values> outputOf) {
         this.state = state;
         this.cursor = cursor;
         this.diskVariable = diskVariable;
-        this.expander = new WordExpander(state, outputOf, this::checkRead);
+        this.outputOf = outputOf;
         this.onVaryingValue = () -> cursor.refuse(StartScriptReader.VARIES);
     }
 
@@ -57,9 +58,9 @@ final class ShellVariables {
         return varying;
     }
 
-    /** Returns the values that a word may have. */
+    /** Returns the values that a word may have. As in a shell, the value of an assignment is not split into fields. */
     Values expand(Word word) {
-        return expander.expand(word);
+        return concat(word, word.isAssignment() ? this::valuesOf : this::splitValuesOf);
     }
 
     /** Expands a word that only affects a log, such as its text or its file name, and so may vary. */
@@ -80,7 +81,7 @@ final class ShellVariables {
     private Values expandWith(Runnable ifVarying, Word word) {
         Runnable outer = onVaryingValue;
         onVaryingValue = ifVarying;
-        Values values = expander.expand(word);
+        Values values = expand(word);
         onVaryingValue = outer;
         return values;
     }
@@ -111,5 +112,78 @@ final class ShellVariables {
 
     private void requireNotDisk(String variable) {
         cursor.require(!variable.equals(diskVariable), "uses the node's disk");
+    }
+
+    // ---- expanding the parts of a word ----
+
+    private static Values concat(Word word, Function<Part, Values> expansion) {
+        Values result = Values.EMPTY;
+        for (Part part : word.parts()) {
+            result = result.concat(expansion.apply(part));
+        }
+        return result;
+    }
+
+    private Values splitValuesOf(Part part) {
+        Values values = valuesOf(part);
+        return isUnquotedExpansion(part) ? values.map(ShellVariables::markFieldsAndGlobs) : values;
+    }
+
+    private static boolean isUnquotedExpansion(Part part) {
+        return switch (part) {
+            case Parameter parameter -> !parameter.isQuoted();
+            case Substitution substitution -> !substitution.isQuoted();
+            case Text _, Unknown _ -> false;
+        };
+    }
+
+    /** The shell splits an unquoted expansion at whitespace, and expands its globs, whose results are unknown. */
+    private static String markFieldsAndGlobs(String value) {
+        return value.replaceAll("\\s+", Values.SPLIT).replaceAll("[*?\\[]", Values.ANY);
+    }
+
+    private Values valuesOf(Part part) {
+        return switch (part) {
+            case Text(String text) -> Values.of(text);
+            case Parameter parameter -> expandParameter(parameter);
+            case Substitution(Command command, _) -> outputOf.apply(command).map(ShellVariables::stripFinalLineBreaks);
+            case Unknown(Word inputs) -> {
+                concat(inputs, this::valuesOf); // only for its effects: it may read variables and run commands
+                yield Values.UNKNOWN;
+            }
+        };
+    }
+
+    private static String stripFinalLineBreaks(String output) {
+        return output.replaceFirst("\n+\\z", "");
+    }
+
+    /**
+     * Expands a parameter such as <code>${name:-operand}</code>. An operator without a colon treats an empty variable
+     * differently from an unset one. The state cannot distinguish the two, so such an operator gets both results.
+     */
+    private Values expandParameter(Parameter parameter) {
+        checkRead(parameter.name());
+        Values variable = state.get(parameter.name());
+        Values operand = concat(parameter.operand(), this::valuesOf);
+        Values result =
+                switch (parameter.operator()) {
+                    case "", "?", ":?" -> variable;
+                    case ":-", ":=" -> variable.flatMap(value -> value.isEmpty() ? operand : Values.of(value));
+                    case "-", "=" -> variable.mayBe("") ? variable.union(operand) : variable;
+                    case "+", ":+" -> operand.union(Values.EMPTY);
+                    case "%/*" -> variable.mapKnown(ShellVariables::removeLastComponent);
+                    default -> Values.UNKNOWN;
+                };
+
+        boolean assignsDefault = parameter.operator().endsWith("=");
+        if (assignsDefault) {
+            state.set(parameter.name(), result);
+        }
+        return result;
+    }
+
+    private static String removeLastComponent(String path) {
+        return path.replaceFirst("/[^/]*\\z", "");
     }
 }

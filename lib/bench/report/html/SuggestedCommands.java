@@ -2,7 +2,7 @@ package bench.report.html;
 
 import module java.base;
 import bench.base.os.Platform;
-import bench.base.shell.ShellQuoting;
+import bench.base.os.UserShell;
 import bench.check.Status;
 import bench.history.format.Keyword;
 import bench.program.ShellWords;
@@ -105,7 +105,7 @@ final class SuggestedCommands {
             return quoteRelativeToHome(shortenInnerPaths(argument));
         }
         String relative = shortenInnerPaths(argument.substring(projectPrefix.length()));
-        return ShellQuoting.quoteArgument(UNAMBIGUOUS_PATH.matcher(relative).matches() ? relative : "./" + relative);
+        return UserShell.POSIX.quote(UNAMBIGUOUS_PATH.matcher(relative).matches() ? relative : "./" + relative);
     }
 
     private String shortenInnerPaths(String command) {
@@ -115,7 +115,7 @@ final class SuggestedCommands {
     /** Quotes an argument after {@code --}. Nodes start in another folder, so a path must expand to an absolute one. */
     private String quoteNodeArgument(String argument) {
         if (argument.startsWith(projectPrefix)) {
-            return "\"$PWD\"/" + ShellQuoting.quoteArgument(argument.substring(projectPrefix.length()));
+            return "\"$PWD\"/" + UserShell.POSIX.quote(argument.substring(projectPrefix.length()));
         }
         return quoteRelativeToHome(argument);
     }
@@ -123,8 +123,8 @@ final class SuggestedCommands {
     /** Quotes an argument with {@code ~} for the user's home. A leading tilde stays unquoted, so that it expands. */
     private static String quoteRelativeToHome(String argument) {
         if (argument.startsWith(HOME_PREFIX)) {
-            return "~/" + ShellQuoting.quoteArgument(argument.substring(HOME_PREFIX.length()));
+            return "~/" + UserShell.POSIX.quote(argument.substring(HOME_PREFIX.length()));
         }
-        return ShellQuoting.quoteArgument(argument.replace(" " + HOME_PREFIX, " ~/"));
+        return UserShell.POSIX.quote(argument.replace(" " + HOME_PREFIX, " ~/"));
     }
 }

@@ -1,8 +1,8 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import bench.base.os.UserShell;
 import bench.base.shell.Arguments;
-import bench.base.shell.ShellQuoting;
 import bench.base.shell.ShellSplitter;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class ShellSplitterTest {
                                             .collect(Collectors.joining()))
                             .limit(3)
                             .toList();
-            assertEquals(arguments, ShellSplitter.split(ShellQuoting.command(arguments), Assertions::fail));
+            assertEquals(arguments, ShellSplitter.split(UserShell.POSIX.join(arguments), Assertions::fail));
         }
     }
 
