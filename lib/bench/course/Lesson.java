@@ -38,6 +38,11 @@ public record Lesson(String name, String title, String asks, List<String> hints)
         return named(name).orElseGet(() -> of(level));
     }
 
+    /** Whether a level has a second lesson, for learners who solve it with Raft. */
+    public static boolean existsForRaft(String level) {
+        return named(level + RAFT_SUFFIX).isPresent();
+    }
+
     private static Optional<Lesson> named(String name) {
         return Paragraph.read("bench/course/levels.txt").stream()
                 .map(Lesson::parse)

@@ -18,17 +18,12 @@ public record LevelCommand(Context context, Challenge level) {
     public static Optional<LevelCommand> forElections(Context context, String workload, Progress progress) {
         // False sorts before true, so each key is false for the preferred level.
         Comparator<Challenge> lastTriedFirst = Comparator.comparing(level -> !level.level().equals(progress.last()));
-        Comparator<Challenge> raftHintsFirst = Comparator.comparing(level -> !hasRaftLesson(level));
+        Comparator<Challenge> raftHintsFirst = Comparator.comparing(level -> !Lesson.existsForRaft(level.level()));
 
         return Catalogue.levels().stream()
                 .filter(level -> level.workload().equals(workload))
                 .min(lastTriedFirst.thenComparing(raftHintsFirst))
                 .map(level -> new LevelCommand(context, level));
-    }
-
-    private static boolean hasRaftLesson(Challenge level) {
-        boolean checksRaft = true;
-        return Lesson.of(level.level(), checksRaft).isRaft();
     }
 
     /**

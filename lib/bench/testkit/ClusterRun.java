@@ -1,29 +1,38 @@
 package bench.testkit;
 
 import module java.base;
-
 import bench.base.Context;
 import bench.base.Lazy;
 import bench.base.text.Printable;
+import bench.check.Status;
+import bench.check.Verdict;
+import bench.check.Violation;
 import bench.engine.sim.Player;
 import bench.engine.sim.ProcessFallback;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.history.Op;
+import bench.history.Recording;
+import bench.history.format.EdnMap;
 import bench.net.Message;
 import bench.net.ReplyLinker;
 import bench.node.NodeFailure;
 import bench.program.BinParser;
 import bench.report.RunExplainer;
+import bench.report.RunReport;
+import bench.report.StoredRun;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.Run;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.ViolationFindings;
 import bench.report.explain.source.SourceFiles;
 import bench.report.explain.source.SourceLocator;
 import bench.run.simulation.SteppedRun;
 import bench.run.storage.RunLogs;
+import bench.run.storage.Store;
 import bench.verify.TestSpec;
 
 /**
@@ -145,12 +154,64 @@ final class ClusterRun {
      */
     String report(String failure) throws IOException {
         Run run = readRun();
-        var reporter = new FailureReporter(context, run, nodeErrors(run), steps.brokenInvariant(), newLocator);
-        return reporter.storeAndDescribe(failure);
+        Explanations nodeErrors = nodeErrors(run);
+        Optional<SourceLocator> locator = newLocator.map(make -> make.apply(run));
+        RunExplainer.Traced explained = RunExplainer.explainAlone(cause(failure, run), run, List.of(), locator);
+        Explanation traced = explained.explanation();
+        Explanations otherFindings = nodeErrors.mergedWith(Explanations.of(explained.note().stream().toList()));
+
+        Path folder = store(run, new Explanations(List.of(traced)).mergedWith(otherFindings));
+
+        String findingsText = textNotIn(failure, otherFindings);
+        String reportLine = "Report: " + context.shown(folder.resolve("report.html"));
+        if (traced.trace().steps().isEmpty()) {
+            return findingsText + reportLine;
+        }
+        String heading = steps.brokenInvariant().isPresent() ? "Up to that step:" : "Up to the last request:";
+        return TraceMessage.of(failure, findingsText + heading, traced, folder, context) + "\n" + reportLine;
+    }
+
+    /** Returns what the trace leads up to: the step that broke an invariant, or else the test's last request. */
+    private Finding cause(String failure, Run run) {
+        if (steps.brokenInvariant().isPresent()) {
+            Violation violation = steps.brokenInvariant().get();
+            Verdict verdict = Verdict.of(Map.of(), List.of(violation));
+            return new ViolationFindings(run, Map.of(violation.anomaly(), verdict)).create().getFirst();
+        }
+
+        List<Op> requests = run.history.invocations().toList();
+        List<Integer> lastRequest = requests.isEmpty() ? List.of() : List.of(requests.getLast().index());
+        return Finding.of(Code.FAILED_TEST).with("reason", failure).withEvidence(lastRequest, List.of());
+    }
+
+    /** Writes the run's journal, logs, history, results and HTML report to a new folder, and returns that folder. */
+    private Path store(Run run, Explanations findings) throws IOException {
+        Store store = Store.create(context.absoluteFolder(), StoredRun.JUNIT_FOLDER);
+        try (Recording recording = store.recording();
+                RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
+            run.index.replay(Journal.all(List.of(recording, logs)));
+        }
+
+        EdnMap results = EdnMap.NONE.with("valid?", false);
+        store.writeHistory(run.history);
+        store.writeResults(results, RunReport.closingLine(Status.INVALID));
+
+        StoredRun stored = new StoredRun(store.folder());
+        stored.report(context.installation(), results, findings, store.recording(), run);
+        return store.folder();
+    }
+
+    /** Returns the text of the findings that the failure's message does not already contain, each with a newline. */
+    private static String textNotIn(String failure, Explanations findings) {
+        return findings.ranked().stream()
+                .map(ClusterRun::textOf)
+                .filter(text -> !failure.contains(text))
+                .map(text -> text + "\n")
+                .collect(Collectors.joining());
     }
 
     /** Returns the sentences of an explanation, followed by its source excerpts. */
-    static String textOf(Explanation explanation) {
+    private static String textOf(Explanation explanation) {
         List<String> lines = new ArrayList<>(explanation.text());
         for (SourceExcerpt excerpt : explanation.source()) {
             lines.add(excerpt.text());

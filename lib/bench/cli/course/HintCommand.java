@@ -78,7 +78,7 @@ public final class HintCommand extends Subcommand {
         List<Catalogue.Challenge> fitting = all.stream()
                 .filter(each -> latest.isEmpty() || each.workload().equals(latest.get().workload())).toList();
         List<Catalogue.Challenge> ofRaft = fitting.stream()
-                .filter(each -> Lesson.of(each.level(), true).isRaft() && checkedRaft(each.workload())).toList();
+                .filter(each -> Lesson.existsForRaft(each.level()) && checkedRaft(each.workload())).toList();
         List<Catalogue.Challenge> levels = !ofRaft.isEmpty() ? ofRaft
                 : fitting.isEmpty() && failure.isEmpty() ? all : fitting;
         return levels.stream().filter(each -> each.level().equals(progress.last())).findFirst()

@@ -7,12 +7,16 @@ import bench.course.discover.WorkloadDetector.Detection;
 import bench.program.discover.FoundProgram;
 import bench.program.discover.NodeRecognizer;
 import bench.program.go.GoBuildInfo;
+import bench.program.go.GoSource;
 
 /**
  * Finds the workload of each program in a repository, which makes the program a {@link Candidate} for some levels.
  *
  * <p>Names such as {@code 3b/main.py} are used first. If they say too little, the program is probed: it is started and
  * sent requests of each workload.
+ *
+ * <p>A file that is named after a workload may be only a module of another program, and is then no candidate. An
+ * example is {@code handlers/echo.py}, beside a {@code main.py} that answers echo requests.
  */
 final class CandidateFinder {
 
@@ -22,7 +26,10 @@ final class CandidateFinder {
     private final Notes notes;
     private final CandidateFactory candidateFactory;
     private final WorkloadDetector workloadDetector;
-    private final ModuleDetector moduleDetector;
+    private final StartChecker startChecker;
+
+    /** The workloads that each Go package serves, by its folder, so that a package is probed only once. */
+    private final Map<Path, List<String>> workloadsByGoPackage = new HashMap<>();
 
     /**
      * @param all                    the probed candidates, followed by those whose workloads come from names
@@ -31,12 +38,12 @@ final class CandidateFinder {
      */
     record Result(List<Candidate> all, List<Candidate> probed, boolean hasNodeWithoutWorkload) {}
 
-    CandidateFinder(Context context, Path top, StartChecker startChecker, StartProblems startProblems, Notes notes) {
+    CandidateFinder(Context context, Path top, StartChecker startChecker, Notes notes) {
         this.top = top;
         this.notes = notes;
         this.candidateFactory = new CandidateFactory(context.home(), top);
-        this.workloadDetector = new WorkloadDetector(context, startChecker, startProblems);
-        this.moduleDetector = new ModuleDetector(startChecker, startProblems, workloadDetector, notes);
+        this.workloadDetector = new WorkloadDetector(context, startChecker);
+        this.startChecker = startChecker;
     }
 
     /** Returns the candidates among these programs, and adds notes about the nodes that get no workload. */
@@ -59,7 +66,11 @@ final class CandidateFinder {
         withoutWorkload.forEach((problem, untested) -> notes.addAbout(untested, "was not tested: " + problem));
 
         List<Candidate> all = new ArrayList<>(probed);
-        all.addAll(moduleDetector.dropModules(named.values(), probed));
+        for (Candidate candidate : named.values()) {
+            if (keepsAsProgram(candidate, probed)) {
+                all.add(candidate);
+            }
+        }
         return new Result(all, probed, !withoutWorkload.isEmpty());
     }
 
@@ -132,5 +143,69 @@ final class CandidateFinder {
             }
         }
         return byProblem;
+    }
+
+    // ---- files that are only modules ----
+
+    /**
+     * Whether a candidate whose workload comes from its name is a program of its own, or nothing shows that it is not.
+     * This may start programs, and adds a note if the candidate is dropped because of how it then behaves.
+     *
+     * @param probed the candidates whose workloads were found by starting them
+     */
+    private boolean keepsAsProgram(Candidate candidate, List<Candidate> probed) throws InterruptedException {
+        FoundProgram program = candidate.program();
+        boolean isServedByOther = probed.stream().anyMatch(other -> other.workload().equals(candidate.workload()));
+        if (program.isGo()) {
+            boolean isEntryPoint = Files.isDirectory(program.file()) || GoSource.hasMain(program.file());
+            return isEntryPoint || (!isServedByOther && keepsGoFile(candidate));
+        }
+        if (!isServedByOther) {
+            return true;
+        }
+        return switch (program.kind()) {
+            case ENTRY_POINT -> true;
+            case SCRIPT_OR_MODULE -> keepsScript(program);
+            case UNBUILT -> false;
+        };
+    }
+
+    /** Starts a script that may be only a module, and drops it with a note if it does not answer {@code init}. */
+    private boolean keepsScript(FoundProgram script) throws InterruptedException {
+        StartChecker.Result start = startChecker.check(script);
+        if (start.answersInit()) {
+            return true;
+        }
+        if (startChecker.checkCommand(script).isPresent()) {
+            return true; // it stays a candidate, so that its test reports why it cannot run
+        }
+        notes.addReplaced(script, start);
+        return false;
+    }
+
+    /**
+     * Drops a Go file with a note if its package serves only other workloads. A package often keeps the files of
+     * earlier challenges, which its main function no longer calls.
+     */
+    private boolean keepsGoFile(Candidate candidate) throws InterruptedException {
+        List<String> served = workloadsOfPackage(candidate.program());
+        if (served.isEmpty() || served.contains(candidate.workload())) {
+            return true;
+        }
+        String reason = "the program of its package does not answer requests of %s.".formatted(candidate.workload());
+        notes.addAbout(List.of(candidate.program()), "was not tested: " + reason);
+        return false;
+    }
+
+    private List<String> workloadsOfPackage(FoundProgram goFile) throws InterruptedException {
+        Path folder = goFile.file().getParent();
+        if (!workloadsByGoPackage.containsKey(folder)) {
+            List<String> workloads =
+                    workloadDetector.detectAll(List.of(goFile)).stream()
+                            .flatMap(detection -> detection.workloads().stream())
+                            .toList();
+            workloadsByGoPackage.put(folder, workloads);
+        }
+        return workloadsByGoPackage.get(folder);
     }
 }

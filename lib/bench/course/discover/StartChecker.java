@@ -1,13 +1,20 @@
 package bench.course.discover;
 
 import module java.base;
+import bench.base.Context;
 import bench.course.Catalogue;
 import bench.course.LevelHeader;
 import bench.engine.BuiltProgram;
+import bench.program.BinParser;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
+import bench.program.ShellWords;
 import bench.program.discover.FoundProgram;
+import bench.program.discover.FoundProgram.Kind;
+import bench.program.discover.NodeRecognizer;
+import bench.program.discover.PythonEnvironment;
+import bench.program.java.Build;
 import bench.run.log.SourceLocation;
 
 /**
@@ -19,8 +26,12 @@ import bench.run.log.SourceLocation;
  */
 final class StartChecker {
 
+    /** Matches the prefixes {@code --bin: }, an option that the user has not typed, and Go's {@code # package} line. */
+    private static final Pattern IRRELEVANT_PREFIX = Pattern.compile("^(--bin: |# \\S+\n)");
+
+    private final Context context;
     private final Builder builder;
-    private final AlternativeCommands alternativeCommands;
+    private final ProjectBuilds builds;
     private final Map<FoundProgram, Result> results = new ConcurrentHashMap<>();
     private final Map<FoundProgram, WorkloadProbe> probes = new ConcurrentHashMap<>();
 
@@ -53,10 +64,11 @@ final class StartChecker {
         }
     }
 
-    /** @param builder must have the repository as its working directory */
-    StartChecker(Builder builder, ToolBuilds toolBuilds) {
-        this.builder = builder;
-        this.alternativeCommands = new AlternativeCommands(builder.context(), toolBuilds);
+    /** @param top the root of the repository, in which the programs are started */
+    StartChecker(Builder builder, Path top, ProjectBuilds builds) {
+        this.context = builder.context();
+        this.builder = builder.in(top);
+        this.builds = builds;
     }
 
     /** Returns the result of an earlier {@link #check}, or an empty result. It never starts the program. */
@@ -107,7 +119,7 @@ final class StartChecker {
         if (usual.error().isEmpty()) {
             return usual; // the command has started the program, so another command would not help
         }
-        Optional<List<String>> command = alternativeCommands.find(program);
+        Optional<List<String>> command = alternativeCommand(program);
         return command.isPresent() ? startAlternative(program.withCommand(command.get()), usual) : usual;
     }
 
@@ -159,11 +171,105 @@ final class StartChecker {
     }
 
     /** Makes a native binary executable again. Many kinds of download lose that permission. */
-    static void restoreExecutableBit(FoundProgram program) {
+    private static void restoreExecutableBit(FoundProgram program) {
         Path file = program.file();
         boolean isStartedDirectly = program.commandLine().size() == 1;
         if (isStartedDirectly && ExecDiagnostics.isNative(file) && !Files.isExecutable(file)) {
             file.toFile().setExecutable(true); // if this fails, starting the program reports the missing permission
         }
+    }
+
+    // ---- other ways to start a program ----
+
+    /**
+     * Returns the command to try after the usual one has failed, or empty if there is none. For example, {@code python3
+     * nodes/echo.py} fails if the script has relative imports, but {@code python3 -m nodes.echo} works. A TypeScript
+     * project is compiled for this.
+     */
+    private Optional<List<String>> alternativeCommand(FoundProgram program) throws IOException, InterruptedException {
+        String file = program.file().toString();
+        if (file.endsWith(".ts")) {
+            return builds.compileTypeScript(program.file()).map(script -> List.of("node", script.toString()));
+        }
+
+        // A jar or its launcher may need a newer Java than the user's, so these get the bench's own JDK.
+        if (file.endsWith(".jar")) {
+            return Optional.of(List.of(Build.Jdk.current().java().toString(), "-jar", file));
+        }
+        if (NodeRecognizer.isGradleLauncher(program.file())) {
+            return Optional.of(List.of("JAVA_HOME=" + System.getProperty("java.home"), file));
+        }
+
+        // The launcher of a .NET assembly may be unable to find the runtime.
+        if (Files.exists(Path.of(file + ".dll"))) {
+            return Optional.of(List.of("dotnet", file + ".dll"));
+        }
+
+        if (file.endsWith(".py")) {
+            Optional<List<String>> asModule = PythonEnvironment.asModule(program.file(), builder.context());
+            if (asModule.isPresent()) {
+                return asModule;
+            }
+        }
+        return withUsualInterpreter(program);
+    }
+
+    /** Returns a command that ignores a script's shebang line, and uses the usual interpreter for its extension. */
+    private Optional<List<String>> withUsualInterpreter(FoundProgram program) {
+        Optional<List<String>> interpreter = ExecDiagnostics.usualInterpreter(program.file(), builder.context());
+        boolean isInstalled = interpreter.isPresent() && builder.context().onPath(interpreter.get().getFirst()).isPresent();
+        if (!isInstalled) {
+            return Optional.empty();
+        }
+
+        List<String> variables =
+                program.commandLine().stream().takeWhile(ShellWords.ASSIGNMENT.asMatchPredicate()).toList();
+        List<String> command = new ArrayList<>(variables);
+        command.addAll(interpreter.get());
+        command.add(program.file().toString());
+        return command.equals(program.commandLine()) ? Optional.empty() : Optional.of(List.copyOf(command));
+    }
+
+    // ---- why a program cannot be started ----
+
+    /** Returns why a program cannot be started at all, or empty if no reason is known. This may start the program. */
+    Optional<String> whyNotRunnable(FoundProgram program) throws InterruptedException {
+        // A binary for another system is treated like a failed build.
+        Optional<String> buildError =
+                builds.errorOf(program).or(() -> ExecDiagnostics.platformMismatch(program.file(), context));
+
+        // Such a program may work all the same, for example because of an earlier build, so it is tried.
+        Result start =
+                buildError.isPresent() ? check(program) : cachedResult(program);
+        if (start.answersInit()) {
+            return Optional.empty();
+        }
+        if (start.isLibrary() && program.kind() == Kind.SCRIPT_OR_MODULE && !NodeRecognizer.isLikelyNode(program)) {
+            return Optional.of("It ends without reading a message, so it may be a library.");
+        }
+        if (buildError.isPresent()) {
+            return buildError;
+        }
+        Optional<String> commandProblem = checkCommand(program);
+        return commandProblem.isPresent() ? commandProblem : start.error().map(error -> "It " + error);
+    }
+
+    /**
+     * Returns why a program's command is unusable, for example because its interpreter is missing, or empty if the
+     * command looks fine. The program is not started, but a binary is made executable first.
+     */
+    Optional<String> checkCommand(FoundProgram program) {
+        try {
+            restoreExecutableBit(program);
+            BinParser.parse(Submission.bin(program.commandLine()), context);
+            return Optional.empty();
+        } catch (BuildException e) {
+            return Optional.of(describe(e));
+        }
+    }
+
+    /** Returns the message of an exception from building or starting a program, in the form to show to the user. */
+    String describe(Exception problem) {
+        return context.shown(IRRELEVANT_PREFIX.matcher(problem.getMessage()).replaceFirst(""));
     }
 }

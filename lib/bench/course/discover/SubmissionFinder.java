@@ -3,8 +3,12 @@ package bench.course.discover;
 import module java.base;
 import bench.base.Context;
 import bench.course.Catalogue.Challenge;
+import bench.course.discover.Candidate.Evidence;
 import bench.program.Builder;
+import bench.program.StaleBinary;
 import bench.program.discover.FoundProgram;
+import bench.program.discover.FoundProgram.Kind;
+import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder;
 
 /**
@@ -28,31 +32,26 @@ public final class SubmissionFinder {
     private final Path top;
 
     private final Notes notes;
-    private final BuildFailures buildFailures;
     private final ProjectBuilds builds;
+    private final StartChecker startChecker;
     private final CandidateFinder candidateFinder;
-    private final LevelAssigner levelAssigner;
-    private final SubmissionFactory submissionFactory;
-    private final ChoiceExplainer explainer;
 
     private final List<String> copies = new ArrayList<>();
     private boolean hasUntestedNode;
+
+    /** When the demos in a copy of upstream Maelstrom are tested. */
+    private enum Demos {
+        LAST_RESORT,
+        NEVER
+    }
 
     public SubmissionFinder(Builder builder, Path folder) throws IOException {
         this.context = builder.context();
         this.top = context.absoluteFolder().resolve(folder).toRealPath();
         this.notes = new Notes(context);
-
-        this.buildFailures = new BuildFailures(context, notes);
-        ToolBuilds toolBuilds = new ToolBuilds(context, top, notes, buildFailures);
-        this.builds = new ProjectBuilds(context, top, toolBuilds, buildFailures);
-
-        StartChecker startChecker = new StartChecker(builder.in(top), toolBuilds);
-        StartProblems startProblems = new StartProblems(context);
-        this.candidateFinder = new CandidateFinder(context, top, startChecker, startProblems, notes);
-        this.levelAssigner = new LevelAssigner(context, startChecker, notes);
-        this.submissionFactory = new SubmissionFactory(context, top, buildFailures, startChecker, startProblems);
-        this.explainer = new ChoiceExplainer(context, toolBuilds, buildFailures, startChecker, notes);
+        this.builds = new ProjectBuilds(context, top, notes);
+        this.startChecker = new StartChecker(builder, top, builds);
+        this.candidateFinder = new CandidateFinder(context, top, startChecker, notes);
     }
 
     /** Returns what the user should know about programs that were not built, are not tested, or are out of date. */
@@ -61,7 +60,7 @@ public final class SubmissionFinder {
     }
 
     public boolean hasFailedBuild() {
-        return buildFailures.hasAny();
+        return builds.hasFailure();
     }
 
     /** Whether something that looks like a node got no level, because it could not be started or did not answer. */
@@ -79,8 +78,7 @@ public final class SubmissionFinder {
      * even a broken one, returns Maelstrom's demos.
      */
     public List<Submission> find() throws IOException, InterruptedException {
-        boolean allowsDemos = true;
-        return find(_ -> false, allowsDemos);
+        return find(_ -> false, Demos.LAST_RESORT);
     }
 
     /**
@@ -89,16 +87,15 @@ public final class SubmissionFinder {
      * @param isCopy selects the files to leave out as somebody else's work
      */
     public List<Submission> findOwn(Predicate<Path> isCopy) throws IOException, InterruptedException {
-        boolean allowsDemos = false;
-        return find(isCopy, allowsDemos);
+        return find(isCopy, Demos.NEVER);
     }
 
-    private List<Submission> find(Predicate<Path> isCopy, boolean allowsDemos)
+    private List<Submission> find(Predicate<Path> isCopy, Demos useOfDemos)
             throws IOException, InterruptedException {
         List<Submission> found = findAmong(excludeCopies(builds.buildPrograms(), isCopy));
 
         Optional<Path> demos = ProgramFinder.upstreamDemos(top);
-        if (found.isEmpty() && mayFallBackOnExamples(demos, allowsDemos)) {
+        if (found.isEmpty() && mayFallBackOnExamples(demos, useOfDemos)) {
             return findAmong(excludeCopies(builds.buildExamples(), isCopy));
         }
 
@@ -113,14 +110,15 @@ public final class SubmissionFinder {
      *
      * @param demos the folder with the demos, if the repository is a copy of upstream Maelstrom
      */
-    private boolean mayFallBackOnExamples(Optional<Path> demos, boolean allowsDemos) {
-        if (buildFailures.hasAny()) {
+    private boolean mayFallBackOnExamples(Optional<Path> demos, Demos useOfDemos) {
+        if (builds.hasFailure()) {
             return false; // the solutions may be in the project that does not build
         }
         if (demos.isEmpty()) {
             return true; // the examples are the person's own work
         }
-        return allowsDemos && !hasUntestedNode; // passing demos must not hide a broken node of the person's own
+        // Passing demos must not hide a broken node of the person's own.
+        return useOfDemos == Demos.LAST_RESORT && !hasUntestedNode;
     }
 
     /** Returns the programs that are not copies, and records the others in {@link #copies}. */
@@ -144,16 +142,16 @@ public final class SubmissionFinder {
         Map<FoundProgram, List<Challenge>> levels = assignLevels(candidates.all(), candidates.probed());
         Set<FoundProgram> chosen = levels.keySet();
 
-        explainer.noteUnchosenNodes(candidates.all(), chosen);
-        explainer.noteStaleBinaries(chosen);
-        List<FoundProgram> unbuilt = explainer.unbuiltSourcesToReport(programs, chosen);
-        explainer.noteUnbuilt(unbuilt);
-        hasUntestedNode |= !unbuilt.isEmpty();
+        noteUnchosenNodes(candidates.all(), chosen);
+        for (FoundProgram program : chosen) {
+            StaleBinary.warning(program.file(), context).ifPresent(notes::add);
+        }
+        noteUnbuiltSources(programs, chosen);
 
         // The order matters: creating the submissions may start more programs and find alternative commands for them,
         // which the notes must include.
-        List<Submission> submissions = submissionFactory.create(levels);
-        explainer.noteAlternativeCommands(chosen);
+        List<Submission> submissions = createSubmissions(levels);
+        noteAlternativeCommands(chosen);
         return submissions;
     }
 
@@ -164,11 +162,97 @@ public final class SubmissionFinder {
      */
     private Map<FoundProgram, List<Challenge>> assignLevels(List<Candidate> candidates, List<Candidate> probed)
             throws InterruptedException {
-        Map<FoundProgram, List<Challenge>> levels = levelAssigner.assign(candidates);
+        Map<FoundProgram, List<Challenge>> levels = new LevelAssigner(context, startChecker, notes).assign(candidates);
 
         // A probed node that lost all its levels to programs with clearer names is a second solution for those levels.
         List<Candidate> losers = probed.stream().filter(candidate -> !levels.containsKey(candidate.program())).toList();
         levels.putAll(CandidateRanking.assignLevels(losers));
         return levels;
+    }
+
+    /**
+     * Creates the submissions, each with the command that is known to work. A program that cannot be started gets the
+     * reason as its refusal, which saves a test for each of its levels.
+     */
+    private List<Submission> createSubmissions(Map<FoundProgram, List<Challenge>> levels) throws InterruptedException {
+        Map<FoundProgram, List<Challenge>> runnableLevels = new LinkedHashMap<>();
+        Map<FoundProgram, String> refusals = new HashMap<>();
+        for (FoundProgram program : levels.keySet()) {
+            FoundProgram runnable = startChecker.cachedResult(program).workingProgram().orElse(program);
+            runnableLevels.put(runnable, levels.get(program));
+            startChecker.whyNotRunnable(program).ifPresent(reason -> refusals.put(runnable, reason));
+        }
+        return Submission.listOf(top, runnableLevels, refusals);
+    }
+
+    // ---- notes on the choice, in which "chosen" are the programs that got a level ----
+
+    /** Notes the nodes that got no level. */
+    private void noteUnchosenNodes(List<Candidate> candidates, Set<FoundProgram> chosen) throws InterruptedException {
+        Map<String, Set<FoundProgram>> byReason = new LinkedHashMap<>();
+        for (Candidate candidate : candidates) {
+            if (chosen.contains(candidate.program()) || !isSeparateNode(candidate, chosen)) {
+                continue;
+            }
+            String reason =
+                    candidate.levels().isEmpty()
+                            ? "no challenge of fly.io has its workload."
+                            : "other programs were chosen for its levels.";
+            byReason.computeIfAbsent(reason, _ -> new LinkedHashSet<>()).add(candidate.program());
+        }
+        byReason.forEach((reason, programs) -> notes.addAbout(List.copyOf(programs), "was not tested: " + reason));
+    }
+
+    /**
+     * Whether a candidate is a node of its own, and not just a build, a start script or a module of a chosen program.
+     * If nothing else settles the question, the candidate is started.
+     */
+    private boolean isSeparateNode(Candidate candidate, Set<FoundProgram> chosen) throws InterruptedException {
+        FoundProgram program = candidate.program();
+        if (!NodeRecognizer.isLikelyNode(program)) {
+            return false;
+        }
+        boolean isBuildOrStartScript = candidate.language().isEmpty() && candidate.evidence() != Evidence.PROBE;
+        if (isBuildOrStartScript || program.isStartedThroughAny(chosen)) {
+            return false;
+        }
+        return program.kind() == Kind.ENTRY_POINT || startChecker.check(program).answersInit();
+    }
+
+    /**
+     * Notes the sources that have a main function, need a build, and were not chosen. There is no note if any chosen
+     * program is ready to run, because that program may have been built from these sources.
+     */
+    private void noteUnbuiltSources(List<FoundProgram> programs, Set<FoundProgram> chosen) {
+        if (chosen.stream().anyMatch(program -> program.kind() != Kind.UNBUILT)) {
+            return;
+        }
+        for (FoundProgram source : programs) {
+            boolean hasNoteOnFailedBuild = builds.errorOf(source).isPresent();
+            if (chosen.contains(source) || !NodeRecognizer.isUnbuiltMain(source) || hasNoteOnFailedBuild) {
+                continue;
+            }
+            hasUntestedNode = true;
+            String reason =
+                    builds.hasTriedToBuild(source)
+                            ? "its project builds, but into no program that starts by itself, "
+                                    + "such as a jar with a main class."
+                            : "build it first.";
+            notes.add(context.shown(source.file()) + " was not tested: " + reason);
+        }
+    }
+
+    /** Notes the programs whose usual command fails, but which work with another one. */
+    private void noteAlternativeCommands(Set<FoundProgram> chosen) {
+        Map<String, List<FoundProgram>> byError = new LinkedHashMap<>();
+        for (FoundProgram program : chosen) {
+            StartChecker.Result start = startChecker.cachedResult(program);
+            if (start.answersInit() && start.error().isPresent()) {
+                byError.computeIfAbsent(start.error().get(), _ -> new ArrayList<>()).add(program);
+            }
+        }
+
+        String statement = "was started in another way, because its usual command ";
+        byError.forEach((error, programs) -> notes.addAbout(programs, statement + error));
     }
 }

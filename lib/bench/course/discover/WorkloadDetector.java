@@ -13,7 +13,7 @@ import bench.program.discover.NodeRecognizer;
  * <p>It tries three methods in turn: sending the program requests of each workload, doing so with command-line
  * arguments that may select a workload, and searching the program's code for reply types such as {@code echo_ok}.
  */
-record WorkloadDetector(Context context, StartChecker startChecker, StartProblems startProblems) {
+record WorkloadDetector(Context context, StartChecker startChecker) {
 
     private static final String REGISTER_TRANSACTIONS = "txn-rw-register";
     private static final String LIST_TRANSACTIONS = "txn-list-append";
@@ -51,7 +51,7 @@ record WorkloadDetector(Context context, StartChecker startChecker, StartProblem
         } catch (BuildException | IOException e) {
             // The note that shows this problem already begins with the file's name.
             String leadingFileName = "^" + Pattern.quote(context.shown(program.file()) + " ");
-            String problem = startProblems.describe(e).replaceFirst(leadingFileName, "it ");
+            String problem = startChecker.describe(e).replaceFirst(leadingFileName, "it ");
             return List.of(Detection.failed(program, problem));
         }
     }

@@ -14,6 +14,8 @@ import bench.verify.TestResult;
  */
 public final class LevelScheduler implements AutoCloseable {
 
+    private static final int ALL_PERMITS = Integer.MAX_VALUE;
+
     private final int testsAtOnce;
 
     /**
@@ -28,8 +30,11 @@ public final class LevelScheduler implements AutoCloseable {
     /** Runs the isolated tests. */
     private final ExecutorService parallel;
 
-    /** Each running test holds a share of the machine, and so does the dispatcher while it builds. */
-    private final MachineLock machine = new MachineLock();
+    /**
+     * Each running test holds one permit, and so does the dispatcher while it builds. A test that runs alone holds all
+     * of them. The semaphore is fair, so no other test starts while one waits to be alone.
+     */
+    private final Semaphore machine = new Semaphore(ALL_PERMITS, /* fair= */ true);
 
     /** The test of one program at one level. */
     public interface Test {
@@ -75,21 +80,31 @@ public final class LevelScheduler implements AutoCloseable {
         if (testsAtOnce <= 1) {
             return false;
         }
-        MachineLock.Share share = machine.acquireShare();
+        machine.acquire();
         try {
             return test.isIsolated();
         } finally {
-            share.release();
+            machine.release();
         }
     }
 
     private TestResult run(Test test) throws IOException, InterruptedException {
-        MachineLock.Share share = machine.acquireShare();
+        machine.acquire();
+        AtomicInteger heldPermits = new AtomicInteger(1);
         try {
-            return test.run(share::becomeExclusive);
+            return test.run(() -> acquireAllPermits(heldPermits));
         } finally {
-            share.release();
+            machine.release(heldPermits.get());
         }
+    }
+
+    /**
+     * Waits until nobody else uses the machine. The test first gives up its own permit: if two tests each kept theirs
+     * and waited for all the others, they would deadlock.
+     */
+    private void acquireAllPermits(AtomicInteger heldPermits) {
+        machine.release(heldPermits.getAndSet(ALL_PERMITS));
+        machine.acquireUninterruptibly(ALL_PERMITS);
     }
 
     /** Cancels the tests that have not ended, and waits until they have stopped. */

@@ -1,6 +1,7 @@
 package bench.course.grade;
 
 import module java.base;
+import bench.base.ActivityListener;
 import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.base.os.BackgroundTask;
@@ -9,9 +10,15 @@ import bench.course.Catalogue.Challenge;
 import bench.course.LevelHeader;
 import bench.course.discover.Submission;
 import bench.engine.sim.ShellScripts;
+import bench.node.go.GoPatchException;
+import bench.node.go.PatchedGoBuild;
+import bench.program.BinParser;
 import bench.program.BuildException;
 import bench.program.BuildMemo;
+import bench.program.Cache;
+import bench.program.Program;
 import bench.program.discover.NodeRecognizer;
+import bench.program.go.GoSideEffects;
 import bench.program.java.JavaCommand;
 import bench.run.TestOptions;
 import bench.search.pool.Worker;
@@ -47,7 +54,8 @@ final class SubmissionRunner {
     /** The first level that was scheduled with each distinct test. */
     private final Map<TestKey, PendingGrade> scheduled = new HashMap<>();
 
-    private final SideEffectDetector sideEffects;
+    /** The result of {@link #isKnownSideEffectFree}; null before its first call. Guarded by this object's lock. */
+    private Boolean isSideEffectFree;
 
     /**
      * The result that says why the program is refused. Unlike a timeout or a crash, a refusal holds at all levels. One
@@ -81,7 +89,6 @@ final class SubmissionRunner {
         this.context = grader.context();
         this.author = author;
         this.submission = submission;
-        this.sideEffects = new SideEffectDetector(context, builds);
 
         String prefix = author instanceof Author.Student student ? student.name() + "/" : "";
         this.programName = prefix + submission.shown();
@@ -139,7 +146,7 @@ final class SubmissionRunner {
 
         @Override
         public boolean isIsolated() throws IOException {
-            return refusal.isEmpty() && sideEffects.isKnownSideEffectFree(spec.bin());
+            return refusal.isEmpty() && isKnownSideEffectFree(spec.bin());
         }
 
         @Override
@@ -184,5 +191,31 @@ final class SubmissionRunner {
                 || JavaCommand.isJava(file)
                 || NodeRecognizer.isGradleLauncher(file)
                 || ShellScripts.mayStartJava(List.of(file.toString()), context.absoluteFolder());
+    }
+
+    /** Whether the program is known to have no side effects. The first call may build the program. */
+    private synchronized boolean isKnownSideEffectFree(String bin) throws IOException {
+        if (isSideEffectFree == null) {
+            isSideEffectFree = isGoWithoutSideEffects(bin);
+        }
+        return isSideEffectFree;
+    }
+
+    /**
+     * Whether this is a Go program whose binary has no code for files, ports or child processes. Other languages cannot
+     * be inspected in this way. The program is built for the inspection, and its tests reuse that build.
+     */
+    private boolean isGoWithoutSideEffects(String bin) throws IOException {
+        Context quiet = context.with(ActivityListener.NONE);
+        Cache cache = Cache.at(context.installation().cache(), context.activities()).with(builds);
+        try {
+            if (!(BinParser.parse(bin, quiet) instanceof Program.GoPackage source)) {
+                return false;
+            }
+            Path binary = PatchedGoBuild.onPath(quiet, cache).build(source);
+            return !GoSideEffects.mayOccurIn(binary);
+        } catch (BuildException | GoPatchException e) {
+            return false; // the program's test reports the reason
+        }
     }
 }
