@@ -48,10 +48,10 @@ final class IneffectiveOptions {
     private final boolean isWhy;
     private final SequencedMap<String, String> reasons = new LinkedHashMap<>();
 
-    private IneffectiveOptions(TestFlags flags, TestOptions options, boolean isWhy) {
+    private IneffectiveOptions(TestFlags flags, TestOptions options, TestInput.Purpose purpose) {
         this.flags = flags;
         this.options = options;
-        this.isWhy = isWhy;
+        this.isWhy = purpose instanceof TestInput.Why;
     }
 
     /**
@@ -60,8 +60,8 @@ final class IneffectiveOptions {
      *
      * @param options the options of the test, with the steps of its scenario if it has one
      */
-    static IneffectiveOptions of(TestFlags flags, TestOptions options, boolean isWhy) {
-        IneffectiveOptions found = new IneffectiveOptions(flags, options, isWhy);
+    static IneffectiveOptions of(TestFlags flags, TestOptions options, TestInput.Purpose purpose) {
+        IneffectiveOptions found = new IneffectiveOptions(flags, options, purpose);
         found.addFaults();
         found.addChecks();
         found.addSearch();
@@ -95,7 +95,7 @@ final class IneffectiveOptions {
      */
     private List<String> checkFile(FileLayer file, List<String> typed) {
         TestOptions optionsOfFile = file.flags().test.over(TestOptions.DEFAULTS);
-        Map<String, String> inFileAlone = of(file.flags(), optionsOfFile, /* isWhy= */ false).reasons;
+        Map<String, String> inFileAlone = of(file.flags(), optionsOfFile, new TestInput.Test()).reasons;
         List<String> notes = new ArrayList<>();
         for (String flag : ineffectiveAmong(file.flags().parsedNames())) {
             if (!typed.contains(flag)) {

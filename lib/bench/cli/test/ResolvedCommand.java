@@ -76,7 +76,7 @@ record ResolvedCommand(
         // The steps decide which options have an effect, and whether the workload may have any name.
         TestOptions unchecked =
                 layers.options().withPlan(layers.scenario().map(ScenarioFile::uncheckedPlan).orElse(null));
-        IneffectiveOptions ineffective = IneffectiveOptions.of(flags, unchecked, isWhy);
+        IneffectiveOptions ineffective = IneffectiveOptions.of(flags, unchecked, input.purpose());
         String notes = notes(layers, ineffective.check(layers), checker);
 
         Optional<String> simOnly = isWhy ? Optional.of("why") : simOnlyOption(layers);
@@ -215,9 +215,7 @@ record ResolvedCommand(
 
     private static Mode modeOfTest(TestFlags flags, TestSpec spec, Optional<String> simOnly) {
         if (flags.watch) {
-            if (simOnly.isPresent()) {
-                require(simOnly.get().equals("--scenario"), "--watch cannot be combined with " + simOnly.get());
-            }
+            refuseBesideWatch(flags, simOnly);
             return new Mode.Watch();
         }
         if (spec.policy() == Policy.DEBUG) {
@@ -232,6 +230,16 @@ record ResolvedCommand(
             return new Mode.Sweep(seeds.get());
         }
         return flags.has("--check-determinism") ? new Mode.CheckDeterminism() : new Mode.Single();
+    }
+
+    /** Of the options that need the simulator, {@code --watch} supports only a scenario, which it runs as it is. */
+    private static void refuseBesideWatch(TestFlags flags, Optional<String> simOnly) {
+        if (simOnly.isPresent()) {
+            require(simOnly.get().equals("--scenario"), "--watch cannot be combined with " + simOnly.get());
+        }
+        for (String option : List.of("--shrink", "--debug")) {
+            require(!flags.has(option), "--watch cannot be combined with " + option);
+        }
     }
 
     private static Mode modeOfWhy(TestFlags flags, TestInput.Why why) {
