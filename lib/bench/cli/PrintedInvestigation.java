@@ -129,7 +129,7 @@ public final class PrintedInvestigation {
             new RunSection(context, replay).errors(replay.findings(), Extent.UNABRIDGED).print(out);
         } else if (!cause.isValid()) {
             Investigation.Why why = interruptibly(run, monitored -> monitored.explainWhy(run));
-            printWhy(why, /* isStored= */ stored.isPresent());
+            printWhy(why, stored.isPresent());
             storedReport = Optional.of(why.saved().counterexample().replay());
         }
         return investigation.finalResult(cause.ending(), storedReport);

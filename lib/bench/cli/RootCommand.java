@@ -34,7 +34,7 @@ public abstract class RootCommand {
     }
 
     private void forwardStderr(WorkerMessage.Output output) {
-        if (output.isStderr()) {
+        if (output.channel() == WorkerMessage.Channel.STDERR) {
             context.err().writeBytes(output.bytes());
         }
     }

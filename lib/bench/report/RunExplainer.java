@@ -59,21 +59,20 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
     /** Stands in for the journal of a run that has none: it replays no events. */
     private static final Consumer<Journal> NO_JOURNAL = _ -> {};
 
-    /**
-     * Why a run is explained, and how thoroughly.
-     *
-     * @param isReplayed whether the run is simulated again, to find lines of the user's program
-     * @param isOfficial whether this is the run that the user has asked for, and not one that the bench has chosen
-     * @param original   the run from which this one was shrunk, if it was
-     * @param isRace     whether the run is known to pass if no thread stalls
-     * @param remarks    further lines for the first explanation
-     */
-    private record Occasion(
-            boolean isReplayed,
-            boolean isOfficial,
-            Optional<RunResult> original,
-            boolean isRace,
-            List<String> remarks) {}
+    /** Why a run is explained, which decides how thoroughly. */
+    private sealed interface Occasion {}
+
+    /** The user has asked for this run, and it is simulated again to find lines of the program. */
+    private record Official() implements Occasion {}
+
+    /** The user has asked for this run, but it is not simulated again. */
+    private record WithoutReplay() implements Occasion {}
+
+    /** @param isRace whether the run is known to pass if no thread stalls */
+    private record Shrunk(RunResult original, boolean isRace) implements Occasion {}
+
+    /** The bench has chosen this run, and has further lines for its first explanation. */
+    private record Chosen(List<String> remarks) implements Occasion {}
 
     /** An explanation with its trace, and a note if that trace lacks source lines. */
     public record Traced(Explanation explanation, Optional<Finding> note) {}
@@ -85,58 +84,54 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
 
     /** Explains a simulated run, and ends its first explanation with these lines. */
     public RunReport explainWithRemarks(RunResult run, List<String> remarks) throws IOException {
-        return explain(
-                run,
-                new Occasion(
-                        /* isReplayed= */ true,
-                        /* isOfficial= */ false,
-                        Optional.empty(),
-                        /* isRace= */ false,
-                        remarks));
+        return explain(run, new Chosen(remarks));
     }
 
     /** Explains a shrunk run, without the findings that only the shrinking has caused. */
     public RunReport explainShrunk(RunResult original, RunResult shrunk, boolean isRace) throws IOException {
-        return explain(
-                shrunk,
-                new Occasion(
-                        /* isReplayed= */ true, /* isOfficial= */ false, Optional.of(original), isRace, List.of()));
+        return explain(shrunk, new Shrunk(original, isRace));
     }
 
-    /**
-     * Explains a run that the user has asked for, or its quiet run. A short scenario gets a trace even if it passes.
-     *
-     * @param isReplayed whether to find source lines. Only a simulated run can be replayed for them
-     */
-    public RunReport explainOfficial(RunResult run, boolean isReplayed) throws IOException {
-        return explain(
-                run,
-                new Occasion(isReplayed, /* isOfficial= */ true, Optional.empty(), /* isRace= */ false, List.of()));
+    /** Explains a simulated run that the user has asked for. A short scenario gets a trace even if it passes. */
+    public RunReport explainOfficial(RunResult run) throws IOException {
+        return explain(run, new Official());
+    }
+
+    /** Explains a run that the user has asked for, or its quiet run, without looking for source lines. */
+    public RunReport explainWithoutReplay(RunResult run) throws IOException {
+        return explain(run, new WithoutReplay());
     }
 
     private RunReport explain(RunResult run, Occasion occasion) throws IOException {
+        boolean isReplayed = !(occasion instanceof WithoutReplay);
+        boolean isOfficial = occasion instanceof Official || occasion instanceof WithoutReplay;
+        Optional<RunResult> original =
+                occasion instanceof Shrunk shrunk ? Optional.of(shrunk.original) : Optional.empty();
+        boolean isRace = occasion instanceof Shrunk shrunk && shrunk.isRace;
+        List<String> remarks = occasion instanceof Chosen chosen ? chosen.remarks : List.of();
+
         try (var _ = sim.context().activities().begin("explaining the run")) {
             // Diagnose: read the run, and rank what is wrong with it.
             Run recorded = readJournalAndLogs(run);
             Optional<Abort> abort = run.failure().map(failure -> readAbort(failure, run, recorded));
-            List<Finding> diagnosed = new Diagnosis(run, recorded, abort).findings(occasion.original);
+            List<Finding> diagnosed = new Diagnosis(run, recorded, abort).findings(original);
 
             // Trace the first finding, and replay the traced steps to see inside the nodes. An exceeded limit needs no
             // replay, because the profile explains it.
             boolean failsByCost = RunReport.failsByCost(run, diagnosed);
-            boolean needsReplay = occasion.isReplayed && (!failsByCost || abort.isPresent());
+            boolean needsReplay = isReplayed && (!failsByCost || abort.isPresent());
             Evidence evidence = gatherEvidence(diagnosed, run, recorded, abort, needsReplay);
 
             // Refine: the replay may reveal a deadlock, and has the last facts that advice depends on.
             List<Finding> findings = new ArrayList<>(Diagnosis.withDeadlock(diagnosed, evidence));
-            List<Finding> fallbacks = occasion.isReplayed && run.ending().isFailure() ? sim.fallbacks(test) : List.of();
-            Facts facts = new Facts(findings, run, recorded, evidence, abort, test, level, fallbacks, occasion.isRace);
-            List<String> closingLines = new ArrayList<>(occasion.remarks);
+            List<Finding> fallbacks = isReplayed && run.ending().isFailure() ? sim.fallbacks(test) : List.of();
+            Facts facts = new Facts(findings, run, recorded, evidence, abort, test, level, fallbacks, isRace);
+            List<String> closingLines = new ArrayList<>(remarks);
             facts.advice().ifPresent(closingLines::add);
             evidence.note().ifPresent(findings::add);
 
             // A scenario that passes has no finding to trace, but its steps are shown all the same.
-            boolean showsPass = occasion.isOfficial && occasion.isReplayed && evidence.trace().steps().isEmpty();
+            boolean showsPass = occasion instanceof Official && evidence.trace().steps().isEmpty();
             Optional<Traced> pass = showsPass ? tracePassingScenario(run, recorded) : Optional.empty();
             pass.flatMap(Traced::note).ifPresent(findings::add);
 
@@ -144,12 +139,12 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
             Wording wording = new Wording(recorded, abort, new Lazy<>(() -> SourceFiles.of(test, sim.context())));
             Explanations explanations = wording.explainAll(findings, evidence, closingLines);
 
-            boolean showsProfile = occasion.isReplayed && (!run.ending().isFailure() || failsByCost);
+            boolean showsProfile = isReplayed && (!run.ending().isFailure() || failsByCost);
             Supplier<Profile> profile =
                     showsProfile
                             ? () -> CostSampler.profile(sim, requestFor(run), recorded, run, failsByCost)
                             : () -> recorded.profiler().profile(Sample.NONE);
-            Optional<String> levelOfRun = occasion.isOfficial && !run.test().isQuietRun() ? level : Optional.empty();
+            Optional<String> levelOfRun = isOfficial && !run.test().isQuietRun() ? level : Optional.empty();
             return new RunReport(
                     run, recorded, explanations, levelOfRun, new Lazy<>(profile), pass.map(Traced::explanation));
         }

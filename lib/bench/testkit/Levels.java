@@ -27,12 +27,10 @@ public final class Levels {
         assertPasses(level, program, 1);
     }
 
-    /** Asserts that a program passes the official run and the randomized runs that this seed decides. */
-    public static void assertPasses(String level, String program, long seed) {
-        assertPasses(level, program, seed, new Invariant[0]);
-    }
-
-    /** Asserts that a program passes a level, and keeps these invariants in all of its runs. */
+    /**
+     * Asserts that a program passes the official run and the randomized runs that this seed decides, and keeps these
+     * invariants in all of them.
+     */
     public static void assertPasses(String level, String program, long seed, Invariant... invariants) {
         NodeConsole.install();
         Context context = Context.ofProcess();

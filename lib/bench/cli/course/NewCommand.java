@@ -51,12 +51,16 @@ public final class NewCommand extends Subcommand {
             UsageException.require(workload.equals(RaftStarter.WORKLOAD), "-w", workload,
                     "The starter for Raft needs -w " + RaftStarter.WORKLOAD);
         }
-        create(context(), file, workload, invariants != null);
+        create(context(), file, workload, invariants == null ? Algorithm.ANY : Algorithm.RAFT);
         return ExitCode.OK;
     }
 
+    /** Which algorithm a starter prepares for. */
+    public enum Algorithm { ANY, RAFT }
+
     /** @param workload null for the one in the file's name */
-    public static void create(Context context, Path file, String workload, boolean isRaft) throws IOException {
+    public static void create(Context context, Path file, String workload, Algorithm algorithm) throws IOException {
+        boolean isRaft = algorithm == Algorithm.RAFT;
         Path folder = file.toAbsolutePath().getParent();
         if (folder == null || !Files.isDirectory(folder)) {
             throw new UsageException("There is no folder " + folder);

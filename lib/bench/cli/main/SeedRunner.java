@@ -44,7 +44,7 @@ final class SeedRunner {
         TestService service = program.service;
         TestPlan plan = service.planOfRun(program.plan, options);
 
-        if (job.isToBeStored()) {
+        if (job.answer() == SeedPool.Answer.STORED) {
             RunReport report = service.investigate(plan, TestListener.NONE).storeRun();
             return new SeedPool.Stored(report.folder(), report.run().reason()).toLine();
         }

@@ -16,6 +16,7 @@ import bench.program.BuildMemo;
 import bench.search.pool.HeapTrimmer;
 import bench.search.pool.SeedPool.SeedJob;
 import bench.search.pool.WorkerMessage;
+import bench.search.pool.WorkerMessage.Channel;
 import bench.search.pool.WorkerMessage.Done;
 import bench.search.pool.WorkerMessage.Failed;
 import bench.search.pool.WorkerMessage.Job;
@@ -164,9 +165,9 @@ public final class WorkerServer {
      * and stderr go to the parent as messages. Its output is not formatted for a terminal.
      */
     private Context newJobContext() {
-        OutputStream stdout = forwardingStream(/* isStderr= */ false);
+        OutputStream stdout = forwardingStream(Channel.STDOUT);
         TerminalStream out = TerminalStream.of(stdout, /* isTerminal= */ false, processContext.environment());
-        TerminalStream err = out.redirectedTo(forwardingStream(/* isStderr= */ true));
+        TerminalStream err = out.redirectedTo(forwardingStream(Channel.STDERR));
         return new Context(
                 processContext.folder(),
                 processContext.environment(),
@@ -180,12 +181,12 @@ public final class WorkerServer {
     }
 
     /** Returns a stream that collects bytes, and sends them to the parent as one message when it is flushed. */
-    private OutputStream forwardingStream(boolean isStderr) {
+    private OutputStream forwardingStream(Channel channel) {
         return new ByteArrayOutputStream() {
             @Override
             public synchronized void flush() {
                 if (size() > 0) {
-                    send(new Output(toByteArray(), isStderr));
+                    send(new Output(toByteArray(), channel));
                     reset();
                 }
             }

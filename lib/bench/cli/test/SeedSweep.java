@@ -14,6 +14,7 @@ import bench.run.TestOptions;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.SeriesRunner;
+import bench.search.seeds.SeriesRunner.AfterFailure;
 import bench.search.seeds.Tally;
 import bench.verify.TestService;
 import bench.verify.plan.TestPlan;
@@ -23,7 +24,7 @@ import bench.verify.plan.TestPlan;
  *
  * @param command the arguments that repeat one of the runs, once a seed is added
  */
-record SeedSweep(RootCommand cli, TestPlan plan, SearchOptions searchOptions, Arguments command) {
+record SeedSweep(RootCommand cli, TestPlan plan, Seeds seeds, SearchOptions searchOptions, Arguments command) {
 
     /**
      * The result of a sweep.
@@ -35,8 +36,8 @@ record SeedSweep(RootCommand cli, TestPlan plan, SearchOptions searchOptions, Ar
     record SweepResult(Tally tally, SequencedMap<Long, Path> storedRunsBySeed, Optional<TestPlan> firstFailurePlan) {}
 
     /** Runs the sweep. Then shrinks its first failure if the user asks for that, or else shows a failing scenario. */
-    Status runAndInvestigate(Seeds seeds) throws IOException, InterruptedException {
-        printRaftCoverage(seeds);
+    Status runAndInvestigate() throws IOException, InterruptedException {
+        printRaftCoverage();
         SweepResult result = runSeeds();
         if (!result.storedRunsBySeed.isEmpty()) {
             investigateFirstFailure(result);
@@ -48,7 +49,7 @@ record SeedSweep(RootCommand cli, TestPlan plan, SearchOptions searchOptions, Ar
      * Makes a sample run, and prints how much {@code --invariants raft} can check of these nodes. If nothing can be
      * checked, the sweep reports that with its first seed.
      */
-    private void printRaftCoverage(Seeds seeds) throws IOException, InterruptedException {
+    private void printRaftCoverage() throws IOException, InterruptedException {
         TestOptions options = plan.spec().options();
         TestPlan sample = isScenario() ? plan : plan.withOptions(options.withSeed(seeds.first()));
         TerminalStream notesOut = searchOptions.streamForNotes(cli.context);
@@ -66,7 +67,6 @@ record SeedSweep(RootCommand cli, TestPlan plan, SearchOptions searchOptions, Ar
 
     /** Runs the seeds on all cores, stores the first failing runs, and prints the result. */
     SweepResult runSeeds() throws IOException, InterruptedException {
-        Seeds seeds = searchOptions.seeds().orElseThrow();
         ProgressBar bar = new ProgressBar(cli.context.out(), seeds.count(), "seeds");
         SeriesPrinter printer = new SeriesPrinter(cli.context, searchOptions.isShard());
         Consumer<SeriesRunner.Result> printSoFar =
@@ -75,9 +75,10 @@ record SeedSweep(RootCommand cli, TestPlan plan, SearchOptions searchOptions, Ar
                     printer.printInterruptedSweep(Tally.sum(command.all(), seeds, soFar.pieces()));
                 };
 
+        AfterFailure afterFailure = searchOptions.keepsGoing() ? AfterFailure.KEEP_GOING : AfterFailure.STOP;
         try (SeedPool pool = cli.seedPool(service().series(plan).planSeeds(seeds.first()));
                 SeriesRunner runner = new SeriesRunner(bar::update, printSoFar)) {
-            runner.run(pool, new SeriesRunner.Task(command.all(), List.of(seeds), searchOptions.keepsGoing(), _ -> {}));
+            runner.run(pool, new SeriesRunner.Task(command.all(), List.of(seeds), afterFailure, _ -> {}));
             SeriesRunner.Result result = runner.result();
             bar.clear();
 

@@ -45,7 +45,7 @@ public final class SeedsCommand extends Subcommand {
                     + String.join("\n  ", ledger.names()));
         }
 
-        new SeriesPrinter(context(), /* isShard= */ false).printMerged(ledger);
+        SeriesPrinter.printMerged(context(), ledger);
         boolean isComplete = totals.stream().allMatch(total -> total.unseen() == 0) && ledger.missingShards().isEmpty();
         return (ledger.worst().isValid() && !isComplete ? Status.UNKNOWN : ledger.worst().ending()).status();
     }

@@ -14,18 +14,28 @@ import bench.cli.Subcommand;
 import bench.cli.course.Levels;
 import bench.cli.options.ArgumentChecker;
 import bench.cli.options.OutputOptions.Receivers;
+import bench.cli.options.SearchOptions;
 import bench.cli.print.Page;
 import bench.cli.print.PagePrinter;
 import bench.cli.print.ResultPage;
 import bench.cli.print.progress.TestMonitor;
 import bench.cli.print.progress.UpdatePrinter;
+import bench.cli.print.series.DeterminismPrinter;
+import bench.cli.print.series.ExhaustivePrinter;
+import bench.cli.print.series.SeriesPrinter;
 import bench.cli.test.ResolvedCommand.Mode;
 import bench.cli.watch.FinishedTest;
 import bench.cli.watch.RerunSession;
 import bench.cli.watch.WatchRunner;
 import bench.engine.EngineKind;
 import bench.program.BinParser;
+import bench.run.TestOptions;
+import bench.search.exhaustive.ExhaustiveResult;
+import bench.search.seeds.DeterminismCheck;
 import bench.search.seeds.Seeds;
+import bench.search.seeds.Series;
+import bench.search.seeds.Variants;
+import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
@@ -33,6 +43,7 @@ import bench.verify.TestSpec.Policy;
 import bench.verify.TestState;
 import bench.verify.UserFacingError;
 import bench.verify.plan.TestPlan;
+import bench.verify.steps.Investigation;
 
 /**
  * Carries out a {@code test}, {@code challenge} or {@code why} command. It resolves the options, hands the test to the
@@ -82,10 +93,9 @@ final class TestDispatcher {
                 case Mode.Watch() -> watch(command, layers);
                 case Mode.Debug() -> debug(command);
                 case Mode.Sweep(Seeds seeds) ->
-                        sweep(command, prepareSeries(command)).runAndInvestigate(seeds).status();
-                case Mode.Exhaustive(var bounds) ->
-                        new ManyRuns(cli, prepareSeries(command)).runExhaustive(bounds).status();
-                case Mode.CheckDeterminism() -> new ManyRuns(cli, prepareSeries(command)).checkDeterminism().status();
+                        sweep(command, prepareSeries(command), seeds).runAndInvestigate().status();
+                case Mode.Exhaustive(var bounds) -> searchExhaustively(prepareSeries(command), bounds).status();
+                case Mode.CheckDeterminism() -> checkDeterminism(prepareSeries(command)).status();
                 case Mode.Why why -> explain(command, why);
             };
         } catch (IOException | RuntimeException e) {
@@ -202,7 +212,7 @@ final class TestDispatcher {
 
         TestResult result;
         if (why.seeds().isPresent()) {
-            SeedSweep runs = sweep(command, plan);
+            SeedSweep runs = sweep(command, plan, why.seeds().get());
             SeedSweep.SweepResult sweep = runs.runSeeds();
             if (sweep.firstFailurePlan().isEmpty()) {
                 return Status.VALID.status();
@@ -216,8 +226,43 @@ final class TestDispatcher {
         return result.ending().status();
     }
 
-    private SeedSweep sweep(ResolvedCommand command, TestPlan plan) {
-        return new SeedSweep(cli, plan, command.flags().search, command.commandOfSweep());
+    /** Tries every way to lose or delay the messages of a scenario, and saves the first run that fails. */
+    private Status searchExhaustively(TestPlan plan, SearchOptions.Bounds bounds)
+            throws IOException, InterruptedException {
+        boolean canBeChecked = SeriesPrinter.printCoverage(service.series(plan), context.out());
+        if (!canBeChecked) {
+            return Status.UNKNOWN;
+        }
+
+        ExhaustivePrinter printer = new ExhaustivePrinter(context);
+        Investigation investigation = service.investigate(plan, TestListener.NONE);
+        ExhaustiveResult result =
+                investigation.searchExhaustively(bounds.messages(), bounds.time(), printer::showProgress);
+        printer.print(result);
+
+        if (result.counterexample().isPresent()) {
+            TestOptions failing = plan.spec().options().withPlan(result.counterexample().get().plan());
+            new PrintedInvestigation(service, plan.withOptions(failing)).saveScenario(Optional.empty());
+        }
+        printer.printClosingLine(result);
+        return result.status();
+    }
+
+    /** Runs one seed in two JVMs, and compares the events. */
+    private Status checkDeterminism(TestPlan plan) throws IOException, InterruptedException {
+        TestOptions options = plan.spec().options();
+        Series series = Series.of(plan.spec().program(), Variants.only(options));
+        DeterminismCheck check = DeterminismCheck.run(() -> cli.seedPool(series), options.seed());
+
+        DeterminismPrinter printer = new DeterminismPrinter(context, options);
+        printer.printComparison(check);
+        printer.printEngine(plan.request().host().isInProcess());
+        printer.printVerdict(check, service.series(plan).findQuietRunFailure());
+        return check.status();
+    }
+
+    private SeedSweep sweep(ResolvedCommand command, TestPlan plan, Seeds seeds) {
+        return new SeedSweep(cli, plan, seeds, command.flags().search, command.commandOfSweep());
     }
 
     /** Builds the node for many simulated runs, and prints the notes that hold for all of them. */

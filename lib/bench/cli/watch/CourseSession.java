@@ -255,9 +255,8 @@ final class CourseSession implements WatchLoop.Session {
 
     private void createStarterFile() {
         Path file = context.resolve(state.exercise.fileName());
-        boolean isRaft = false;
         try {
-            NewCommand.create(context, file, state.exercise.challenge().workload(), isRaft);
+            NewCommand.create(context, file, state.exercise.challenge().workload(), NewCommand.Algorithm.ANY);
         } catch (IOException | UsageException e) {
             context.err().println(e.getMessage());
         }

@@ -11,6 +11,7 @@ import bench.course.ReferenceRun;
 import bench.course.Solution;
 import bench.search.pool.Worker;
 import bench.search.pool.WorkerMessage;
+import bench.search.pool.WorkerMessage.Channel;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
 
@@ -32,7 +33,7 @@ public final class WatchRunner implements AutoCloseable {
 
     /** Copies what the worker has printed to this command's own stdout or stderr. */
     private static void forward(WorkerMessage.Output output, Context context) {
-        TerminalStream stream = output.isStderr() ? context.err() : context.out();
+        TerminalStream stream = output.channel() == Channel.STDERR ? context.err() : context.out();
         stream.writeBytes(output.bytes());
     }
 

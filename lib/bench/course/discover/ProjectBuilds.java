@@ -137,9 +137,7 @@ final class ProjectBuilds {
 
     /** Whether this is a source file without a main function, in a project whose build has been tried. */
     private boolean isModuleOfBuiltProject(FoundProgram program) {
-        return program.kind() == Kind.UNBUILT
-                && hasTriedToBuild(program)
-                && !NodeRecognizer.isUnbuiltMain(program);
+        return program.kind() == Kind.UNBUILT && hasTriedToBuild(program) && !NodeRecognizer.isUnbuiltMain(program);
     }
 
     /** Whether the project of this source file has been built, successfully or not. */

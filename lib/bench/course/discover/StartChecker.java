@@ -29,8 +29,12 @@ final class StartChecker {
     /** Matches the prefixes {@code --bin: }, an option that the user has not typed, and Go's {@code # package} line. */
     private static final Pattern IRRELEVANT_PREFIX = Pattern.compile("^(--bin: |# \\S+\n)");
 
+    /** The context of the command, relative to which messages show paths. */
     private final Context context;
+
+    /** Has the repository as its working directory. */
     private final Builder builder;
+
     private final ProjectBuilds builds;
     private final Map<FoundProgram, Result> results = new ConcurrentHashMap<>();
     private final Map<FoundProgram, WorkloadProbe> probes = new ConcurrentHashMap<>();
@@ -217,7 +221,8 @@ final class StartChecker {
     /** Returns a command that ignores a script's shebang line, and uses the usual interpreter for its extension. */
     private Optional<List<String>> withUsualInterpreter(FoundProgram program) {
         Optional<List<String>> interpreter = ExecDiagnostics.usualInterpreter(program.file(), builder.context());
-        boolean isInstalled = interpreter.isPresent() && builder.context().onPath(interpreter.get().getFirst()).isPresent();
+        boolean isInstalled =
+                interpreter.isPresent() && builder.context().onPath(interpreter.get().getFirst()).isPresent();
         if (!isInstalled) {
             return Optional.empty();
         }
@@ -239,8 +244,7 @@ final class StartChecker {
                 builds.errorOf(program).or(() -> ExecDiagnostics.platformMismatch(program.file(), context));
 
         // Such a program may work all the same, for example because of an earlier build, so it is tried.
-        Result start =
-                buildError.isPresent() ? check(program) : cachedResult(program);
+        Result start = buildError.isPresent() ? check(program) : cachedResult(program);
         if (start.answersInit()) {
             return Optional.empty();
         }

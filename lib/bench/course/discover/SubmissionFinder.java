@@ -90,8 +90,7 @@ public final class SubmissionFinder {
         return find(isCopy, Demos.NEVER);
     }
 
-    private List<Submission> find(Predicate<Path> isCopy, Demos useOfDemos)
-            throws IOException, InterruptedException {
+    private List<Submission> find(Predicate<Path> isCopy, Demos useOfDemos) throws IOException, InterruptedException {
         List<Submission> found = findAmong(excludeCopies(builds.buildPrograms(), isCopy));
 
         Optional<Path> demos = ProgramFinder.upstreamDemos(top);

@@ -30,7 +30,13 @@ public record Explanation(
         String repeat) {
 
     /** What an explanation says of its finding, apart from the trace and the source lines. */
-    public record Sentences(String label, List<String> text, List<String> hint, String value, List<String> log) {}
+    public record Sentences(String label, List<String> text, List<String> hint, String value, List<String> log) {
+
+        /** Returns sentences that follow no value through the trace, and quote no log. */
+        public static Sentences of(String label, List<String> text, List<String> hint) {
+            return new Sentences(label, text, hint, "", List.of());
+        }
+    }
 
     /** Returns the same explanation for another finding, such as one with a lower severity. */
     Explanation about(Finding other) {

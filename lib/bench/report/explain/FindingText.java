@@ -107,7 +107,7 @@ public record FindingText(Finding finding, Map<String, Object> values) {
         List<String> text = filledText.isEmpty() ? List.of(finding.code()) : filledText;
         List<String> filledLabel = fill(template.label);
         String label = filledLabel.isEmpty() ? text.getFirst() : filledLabel.getFirst();
-        return new Sentences(label, text, fill(adviceLines), /* value= */ "", /* log= */ List.of());
+        return Sentences.of(label, text, fill(adviceLines));
     }
 
     /** Fills in the lines that have all their values, and drops the others. A value may span several lines. */

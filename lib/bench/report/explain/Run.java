@@ -16,6 +16,7 @@ import bench.history.format.Json;
 import bench.net.Message;
 import bench.report.cost.Profiler;
 import bench.report.cost.ValuePropagation;
+import bench.report.explain.trace.Trace;
 import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;
 import bench.run.log.LoggedNodeErrors;
@@ -187,12 +188,13 @@ public final class Run {
                 .flatMap(client -> log.droppedReply(client, history.invocationOf(end).time(), end.time()));
     }
 
-    /** @param names what a trace calls the client of each invocation, by its index */
-    Clients clients(boolean areTraced, Map<Integer, String> names) {
+    /** Returns how sentences name the clients beside this trace, which may be {@link Trace#NONE}. */
+    Clients clients(Trace trace) {
+        Map<Integer, String> names = trace.clients();
         return new Clients() {
             @Override
             public boolean areTraced() {
-                return areTraced;
+                return !trace.steps().isEmpty();
             }
 
             @Override

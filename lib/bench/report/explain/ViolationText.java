@@ -54,8 +54,7 @@ record ViolationText(Run run, Finding finding, ViolationDetail detail) {
 
     /** Returns the checker's claim and its reasons. A node that keeps refusing a commit only looks stuck to it. */
     private List<String> describeProof(Trace trace) {
-        boolean areTraced = !trace.steps().isEmpty();
-        List<String> proof = detail.violation().proof().lines(run.clients(areTraced, trace.clients()));
+        List<String> proof = detail.violation().proof().lines(run.clients(trace));
         if (detail.refusedCommit().isEmpty() || !Recovery.isRecoveryViolation(detail.violation())) {
             return proof;
         }
@@ -193,8 +192,7 @@ record ViolationText(Run run, Finding finding, ViolationDetail detail) {
         }
         Optional<Violation> leftOver = run.leftOver();
         if (leftOver.isPresent() && !detail.violation().anomaly().equals("left-over")) {
-            boolean areTraced = false;
-            facts.add(leftOver.get().proof().lines(run.clients(areTraced, Map.of())).getFirst());
+            facts.add(leftOver.get().proof().lines(run.clients(Trace.NONE)).getFirst());
         }
         return facts;
     }

@@ -32,14 +32,18 @@ public final class SeedPool implements AutoCloseable {
     private volatile Series.Run failedCheck;
 
     /**
-     * Asks a worker process to make one run. The answer is a {@link Tally}, or a {@link Stored} if the run is to be
-     * stored.
+     * Asks a worker process to make one run.
      *
      * @param run the run's number in its series, which is not always its seed
      */
-    public record SeedJob(
-            NodeProgram program, long run, PortableOptions test, Series.Origin origin, boolean isToBeStored)
+    public record SeedJob(NodeProgram program, long run, PortableOptions test, Series.Origin origin, Answer answer)
             implements WorkerMessage.Job {}
+
+    /** What a worker answers a job with: the run's {@link Tally}, or where it has {@link Stored} the run. */
+    public enum Answer {
+        TALLY,
+        STORED
+    }
 
     /** A run that a worker has stored in a folder, with its verdict. */
     public record Stored(Path folder, Reason reason) {
@@ -106,7 +110,7 @@ public final class SeedPool implements AutoCloseable {
 
     /** Lets a worker make a run. A run that ends the worker's process counts as broken. */
     private Tally simulate(long number, Series.Run run) throws IOException, InterruptedException {
-        Optional<String> answer = sendJob(number, run, /* isToBeStored= */ false);
+        Optional<String> answer = sendJob(number, run, Answer.TALLY);
         if (answer.isEmpty()) {
             Tally.Failure failure = new Tally.Failure(number, Reason.broken(), "a node ended the whole process");
             return Tally.ofFailure(failure, Tally.Counts.NONE);
@@ -135,7 +139,7 @@ public final class SeedPool implements AutoCloseable {
      * process.
      */
     public Optional<Stored> store(long number) throws IOException, InterruptedException {
-        return sendJob(number, runToShow(number), /* isToBeStored= */ true).map(Stored::parse);
+        return sendJob(number, runToShow(number), Answer.STORED).map(Stored::parse);
     }
 
     /**
@@ -143,9 +147,9 @@ public final class SeedPool implements AutoCloseable {
      *
      * @throws IOException if the process has ended before it was ready, so that the run is not to blame
      */
-    private Optional<String> sendJob(long number, Series.Run run, boolean isToBeStored)
+    private Optional<String> sendJob(long number, Series.Run run, Answer wanted)
             throws IOException, InterruptedException {
-        SeedJob job = new SeedJob(series.program(), number, PortableOptions.of(run.test()), run.origin(), isToBeStored);
+        SeedJob job = new SeedJob(series.program(), number, PortableOptions.of(run.test()), run.origin(), wanted);
         Worker worker = idleWorkers.takeFirst();
         try {
             return Optional.of(worker.run(job, Worker.NO_TIMEOUT));

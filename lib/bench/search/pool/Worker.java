@@ -11,6 +11,7 @@ import bench.check.Status;
 import bench.launch.BenchJvm.Lifetime;
 import bench.program.java.OwnJvm;
 import bench.search.pool.WorkerMessage.Cancel;
+import bench.search.pool.WorkerMessage.Channel;
 import bench.search.pool.WorkerMessage.Done;
 import bench.search.pool.WorkerMessage.Failed;
 import bench.search.pool.WorkerMessage.Job;
@@ -204,7 +205,7 @@ public final class Worker implements AutoCloseable {
         }
 
         private void forwardStderr() {
-            process.errorReader(UTF_8).lines().forEach(line -> forward(line, /* isStderr= */ true));
+            process.errorReader(UTF_8).lines().forEach(line -> forward(line, Channel.STDERR));
         }
 
         void send(WorkerMessage message) {
@@ -243,7 +244,7 @@ public final class Worker implements AutoCloseable {
                 int messageStart = line.lastIndexOf(WorkerMessage.SEPARATOR);
                 boolean hasMessage = messageStart >= 0;
                 String otherText = hasMessage ? line.substring(0, messageStart) : line;
-                forward(otherText, /* isStderr= */ false);
+                forward(otherText, Channel.STDOUT);
                 if (hasMessage && line.endsWith("}")) { // a process may die in the middle of a message
                     return WorkerMessage.parse(line.substring(messageStart));
                 }
@@ -256,10 +257,10 @@ public final class Worker implements AutoCloseable {
         }
 
         /** Passes on a line that the process has printed outside the protocol. */
-        private void forward(String line, boolean isStderr) {
+        private void forward(String line, Channel channel) {
             if (!line.isEmpty()) {
                 lastLine = line;
-                onOutput.accept(new Output((line + "\n").getBytes(UTF_8), isStderr));
+                onOutput.accept(new Output((line + "\n").getBytes(UTF_8), channel));
             }
         }
     }

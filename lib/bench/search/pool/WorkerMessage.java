@@ -28,7 +28,12 @@ public interface WorkerMessage {
     record Ready() implements WorkerMessage {}
 
     /** Text that a job has printed. */
-    record Output(byte[] bytes, boolean isStderr) implements WorkerMessage {}
+    record Output(byte[] bytes, Channel channel) implements WorkerMessage {}
+
+    enum Channel {
+        STDOUT,
+        STDERR
+    }
 
     /** A report on the progress of a job that is still running. */
     interface Update extends WorkerMessage {}

@@ -61,10 +61,14 @@ public final class SeriesRunner implements AutoCloseable {
      * The runs to make of one series.
      *
      * @param command identifies the series in its results
-     * @param keepsGoing whether the runs go on after a failure
      * @param onPiece gets the sum of each piece as soon as that has ended
      */
-    public record Task(List<String> command, List<Seeds> pieces, boolean keepsGoing, Listener onPiece) {}
+    public record Task(List<String> command, List<Seeds> pieces, AfterFailure afterFailure, Listener onPiece) {}
+
+    public enum AfterFailure {
+        STOP,
+        KEEP_GOING
+    }
 
     public interface Listener {
         void accept(Tally piece) throws IOException;
@@ -112,7 +116,7 @@ public final class SeriesRunner implements AutoCloseable {
             return new EndedRun(result, Instant.now());
         }
 
-        if (!task.keepsGoing) {
+        if (task.afterFailure == AfterFailure.STOP) {
             unstarted.clear(); // all of them come after this run, so none would be counted
         }
         if (!Tally.isSweep(task.command)) {
@@ -168,7 +172,7 @@ public final class SeriesRunner implements AutoCloseable {
     }
 
     private boolean hasStopped(Task task) {
-        return !task.keepsGoing && hasFailure;
+        return task.afterFailure == AfterFailure.STOP && hasFailure;
     }
 
     private Tally sumOfOpenRuns() {

@@ -4,12 +4,13 @@ import module java.base;
 import bench.base.Version;
 import bench.base.text.Printable;
 import bench.run.result.Reason;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The line of JSON in which a {@link Tally} is stored, or sent to another process. Its components are the JSON fields:
@@ -37,6 +38,7 @@ public record TallyLine(
     /** The value of {@code cause} by which the format marks a failure that may be chance. */
     private static final String CHANCE_MARK = "a single duplicate can be chance";
 
+    private static final List<String> COUNT_FIELDS = List.of("operations", "messages", "faults");
     private static final int SHOWN_CHARACTERS = 60;
     private static final JsonMapper JSON = JsonMapper.builder().enable(JsonReadFeature.ALLOW_TRAILING_COMMA).build();
 
@@ -82,21 +84,28 @@ public record TallyLine(
         }
     }
 
+    /** Returns the line of a tally. That of a sweep has no counts. */
     public static String write(Tally tally) {
+        ObjectNode json = JSON.valueToTree(of(tally));
+        if (tally.isOfSweep()) {
+            json.remove(COUNT_FIELDS);
+        }
+        return JSON.writeValueAsString(json);
+    }
+
+    private static TallyLine of(Tally tally) {
         Seeds seeds = tally.seeds();
-        boolean hasCounts = !tally.isOfSweep();
-        return JSON.writeValueAsString(
-                new TallyLine(
-                        tally.command(),
-                        seeds.range(),
-                        seeds.shard() + "/" + seeds.shards(),
-                        tally.ran(),
-                        tally.failures().stream().map(FailedRun::of).toList(),
-                        tally.warnings(),
-                        Version.FILES,
-                        hasCounts ? tally.counts().operations() : null,
-                        hasCounts ? tally.counts().messages() : null,
-                        hasCounts ? tally.counts().faults() : null));
+        return new TallyLine(
+                tally.command(),
+                seeds.range(),
+                seeds.shard() + "/" + seeds.shards(),
+                tally.ran(),
+                tally.failures().stream().map(FailedRun::of).toList(),
+                tally.warnings(),
+                Version.FILES,
+                tally.counts().operations(),
+                tally.counts().messages(),
+                tally.counts().faults());
     }
 
     /** Reads what {@link #write} has made. Throws an {@link IllegalArgumentException} for anything else. */

@@ -38,19 +38,18 @@ final class ShrinkBudget {
     private final BooleanSupplier isOutOfTime;
 
     /** The factor by which the budget has been enlarged, or 1. */
-    private final int enlargement;
+    private int enlargement = 1;
 
     private double spentFraction;
 
-    private ShrinkBudget(ToDoubleFunction<RunResult> costOfRun, BooleanSupplier isOutOfTime, int enlargement) {
+    private ShrinkBudget(ToDoubleFunction<RunResult> costOfRun, BooleanSupplier isOutOfTime) {
         this.costOfRun = costOfRun;
         this.isOutOfTime = isOutOfTime;
-        this.enlargement = enlargement;
     }
 
     /** Returns a budget that allows any amount of work until a deadline. */
     static ShrinkBudget until(Deadline deadline) {
-        return new ShrinkBudget(_ -> 0, deadline::hasPassed, /* enlargement= */ 1);
+        return new ShrinkBudget(_ -> 0, deadline::hasPassed);
     }
 
     /** Returns a budget of work for shrinking this run. It also ends when the user's time limit is over. */
@@ -58,7 +57,7 @@ final class ShrinkBudget {
         double budgetMillis = budgetMillis(original, costs);
         ToDoubleFunction<RunResult> costOfRun =
                 run -> run.wasStopped() ? 1.0 / MAX_STOPPED_RUNS : costs.millis(run) / budgetMillis;
-        return new ShrinkBudget(costOfRun, isOutOfTime, /* enlargement= */ 1);
+        return new ShrinkBudget(costOfRun, isOutOfTime);
     }
 
     private static double budgetMillis(RecordedRun original, CostModel costs) {
@@ -70,12 +69,13 @@ final class ShrinkBudget {
         return Math.clamp(sizeSearchMillis, usualMillis, MAX_SIZE_SEARCH_FACTOR * usualMillis);
     }
 
-    /** Returns a budget with the same deadline, and with more work if few candidates will repeat this failure. */
-    ShrinkBudget enlargedFor(RunResult failure, boolean dependsOnElections) {
+    /** Allows more work, within the same deadline, if few candidates will repeat this failure. */
+    void enlargeFor(RunResult failure, boolean dependsOnElections) {
         if (failure.hasFailedProbe()) {
-            return new ShrinkBudget(costOfRun, isOutOfTime, PROBES_FACTOR);
+            enlargement = PROBES_FACTOR;
+        } else if (dependsOnElections) {
+            enlargement = ELECTIONS_FACTOR;
         }
-        return dependsOnElections ? new ShrinkBudget(costOfRun, isOutOfTime, ELECTIONS_FACTOR) : this;
     }
 
     void charge(RunResult run) {

@@ -63,7 +63,7 @@ public record IdEntropyEstimator(String odds, boolean areProvenTooShort) {
     /** Returns about this many ids. The run lasts as long as the test, because ids may begin with the time. */
     private static List<Object> sampleIds(double count, TestOptions test, Player player) {
         long seconds = test.timeLimitSeconds();
-        TestOptions sample = test.stressed(seconds, count / seconds, /* nemesisIntervalSeconds= */ 1);
+        TestOptions sample = Pace.forSeconds(seconds).atRate(count / seconds).applyTo(test);
         return idsOf(player.play(sample, Journal.NOBODY));
     }
 

@@ -21,6 +21,14 @@ import bench.workload.larger.Sizes;
  */
 record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
 
+    private static final double NO_EARLIER_COST = 0;
+
+    /** Which attempt at a metered run this is; see {@link #runMetered}. */
+    private enum Attempt {
+        FIRST,
+        AS_PROCESSES
+    }
+
     /** Simulates the run with this index in the plan. */
     RunOutcome execute(int index, Player player) {
         RunKind kind = plan.kind(index);
@@ -28,7 +36,7 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
         return switch (kind.size()) {
             case USUAL -> runUnmetered(options, player);
             case END_OF_RANGE -> runAsLargeAsAffordable(kind, options, player);
-            case DRAWN -> runMetered(kind, options, player, /* hasFallenBack= */ false, /* earlierSizeMillis= */ 0);
+            case DRAWN -> runMetered(kind, options, player, Attempt.FIRST, NO_EARLIER_COST);
         };
     }
 
@@ -42,9 +50,9 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
     /** Repeats a run with fewer and fewer writes, until it is no longer stopped for its cost or cannot get smaller. */
     private RunOutcome runAsLargeAsAffordable(RunKind kind, TestOptions largest, Player player) {
         TestOptions options = largest;
-        double earlierSizeMillis = 0;
+        double earlierSizeMillis = NO_EARLIER_COST;
         while (true) {
-            RunOutcome outcome = runMetered(kind, options, player, /* hasFallenBack= */ false, earlierSizeMillis);
+            RunOutcome outcome = runMetered(kind, options, player, Attempt.FIRST, earlierSizeMillis);
             Optional<TestOptions> smaller = LargerRuns.withFewerWrites(options);
             if (outcome.ending() != Ending.STOPPED_FOR_COST || smaller.isEmpty()) {
                 return outcome;
@@ -61,11 +69,11 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
      * then holds all events back until it knows which attempt counts. The meter must see events as they happen, so this
      * method makes the second attempt itself, with a new meter.
      *
-     * @param hasFallenBack whether this is that second attempt
      * @param earlierSizeMillis what large messages have cost in earlier attempts with more writes
      */
     private RunOutcome runMetered(
-            RunKind kind, TestOptions options, Player player, boolean hasFallenBack, double earlierSizeMillis) {
+            RunKind kind, TestOptions options, Player player, Attempt attempt, double earlierSizeMillis) {
+        boolean hasFallenBack = attempt == Attempt.AS_PROCESSES;
         CostModel nodeCosts = hasFallenBack ? CostModel.MANAGED : budget.costs;
         double limitMillis = kind.size().maxExcess * budget.costs.searchBudgetMillis() + nodeCosts.millis(options);
         CostMeter meter = new CostMeter(nodeCosts, limitMillis, earlierSizeMillis);
@@ -80,7 +88,7 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
 
         Optional<Player> processes = player.replacementAfter(run.result());
         if (processes.isPresent()) {
-            return runMetered(kind, options, processes.get(), /* hasFallenBack= */ true, earlierSizeMillis);
+            return runMetered(kind, options, processes.get(), Attempt.AS_PROCESSES, earlierSizeMillis);
         }
         if (SwarmSearch.isOverwhelmed(run.result())) {
             return RunOutcome.withoutVerdict(Ending.STOPPED_FOR_COST, meter.cost());

@@ -98,12 +98,12 @@ public final class Investigation {
 
     /** Returns the counterexample of a test, with a stored replay. The caller writes the HTML report. */
     Counterexample explainInStore(RecordedRun failed) throws IOException, InterruptedException {
-        return explain(failed, Counterexample.shouldShrink(spec, failed.result()), runs::simulate);
+        return explain(failed, shrinkIf(Counterexample.shouldShrink(spec, failed.result()), failed), runs::simulate);
     }
 
     /** Explains a failing run as it is, and leaves no files. */
     public Counterexample explainWithoutStoring(RecordedRun failed) throws IOException, InterruptedException {
-        return explainInScratchFolder(failed, /* shrinks= */ false);
+        return explainInScratchFolder(failed, Shrinking.NONE);
     }
 
     /**
@@ -115,10 +115,10 @@ public final class Investigation {
     public SavedScenario saveScenario(RecordedRun failed, Optional<Path> wholeRun)
             throws IOException, InterruptedException {
         if (wholeRun.isEmpty()) {
-            return saveWithReplay(explain(failed, /* shrinks= */ false, runs::simulate), failed);
+            return saveWithReplay(explain(failed, Shrinking.NONE, runs::simulate), failed);
         }
         boolean shrinks = spec.asksForShrink();
-        Counterexample counterexample = explainInScratchFolder(failed, shrinks);
+        Counterexample counterexample = explainInScratchFolder(failed, shrinkIf(shrinks, failed));
         Scenario scenario = scenarioOf(counterexample, failed);
         TraceFile traceFile = shrinks ? TraceFile.ofShrunkRunIn(wholeRun.get()) : TraceFile.in(wholeRun.get());
         return new SavedScenario(counterexample, scenario, save(scenario, wholeRun.get()), traceFile, Optional.empty());
@@ -129,7 +129,7 @@ public final class Investigation {
      * already is not shrunk, because the user asks about exactly that run.
      */
     public Why explainWhy(RecordedRun failed) throws IOException, InterruptedException {
-        Counterexample counterexample = explain(failed, !failed.test().hasPlan(), runs::simulate);
+        Counterexample counterexample = explain(failed, shrinkIf(!failed.test().hasPlan(), failed), runs::simulate);
         DecisiveStep step = findDecisiveStep(replayedScenario(counterexample, failed), failed.result());
         step.write(counterexample.replay().folder()); // the HTML report reads this file
         return new Why(saveWithReplay(counterexample, failed), step);
@@ -152,11 +152,13 @@ public final class Investigation {
 
     // ---- shrink, replay, explain ----
 
-    private Counterexample explain(RecordedRun failed, boolean shrinks, Replayer replayer)
+    private Shrinking shrinkIf(boolean isWanted, RecordedRun failed) {
+        return isWanted ? shrink(failed) : Shrinking.NONE;
+    }
+
+    private Counterexample explain(RecordedRun failed, Shrinking shrinking, Replayer replayer)
             throws IOException, InterruptedException {
         RunResult original = failed.result();
-        Shrinking shrinking = shrinks ? shrink(failed) : Shrinking.NONE;
-
         RunResult replay;
         if (shrinking.result().isPresent()) {
             replay = replayer.replay(shrinking.result().get().after());
@@ -178,12 +180,12 @@ public final class Investigation {
         return new Counterexample(original, shrinking, report, report.failsByStaleRead() ? Optional.empty() : race);
     }
 
-    private Counterexample explainInScratchFolder(RecordedRun failed, boolean shrinks)
+    private Counterexample explainInScratchFolder(RecordedRun failed, Shrinking shrinking)
             throws IOException, InterruptedException {
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
             Replayer inScratchFolder =
                     options -> runs.engines.sim().run(runs.requestWith(options), scratch.path(), Engine.Observer.NONE);
-            Counterexample counterexample = explain(failed, shrinks, inScratchFolder);
+            Counterexample counterexample = explain(failed, shrinking, inScratchFolder);
             if (counterexample.replay().failsByCost()) {
                 counterexample.replay().profile().get(); // compute the lazy profile while the journal still exists
             }

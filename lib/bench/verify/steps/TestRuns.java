@@ -105,7 +105,7 @@ public final class TestRuns {
                 var _ = context.activities().begin("running the quiet run")) {
             RunResult run = engine.run(request, scratch.path(), (_, event) -> watchForStart(event));
             reportFallbacks(engine, request);
-            return explainer.explainOfficial(run, /* isReplayed= */ false);
+            return explainer.explainWithoutReplay(run);
         }
     }
 
@@ -217,7 +217,8 @@ public final class TestRuns {
     private RunReport explain(Engine engine, RunResult run, boolean getsShrunk) throws IOException {
         boolean isReplaced = getsShrunk || plan.spec().testsElectionsAfter(run);
         boolean isSeen = !isReplaced || plan.request().has(RunFlag.JSON_RESULT);
-        return explainer.explainOfficial(run, engine.isRepeatable() && isSeen);
+        boolean isReplayed = engine.isRepeatable() && isSeen;
+        return isReplayed ? explainer.explainOfficial(run) : explainer.explainWithoutReplay(run);
     }
 
     // ---- HTML reports ----

@@ -6,12 +6,14 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.Children;
 import bench.run.result.Reason;
+import bench.search.SearchProgress;
 import bench.search.pool.NodeProgram;
 import bench.search.pool.SeedPool;
 import bench.search.pool.WorkerMessage;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
 import bench.search.seeds.SeriesRunner;
+import bench.search.seeds.SeriesRunner.AfterFailure;
 import bench.search.seeds.Tally;
 import bench.search.seeds.TallyLine;
 import bench.search.seeds.Variants;
@@ -48,10 +50,10 @@ class SeedPoolTest {
     }
 
     /** Sweeps these pieces, and returns the result. */
-    private SeriesRunner.Result sweep(SeedPool pool, boolean keepsGoing, String... pieces) throws Exception {
+    private SeriesRunner.Result sweep(SeedPool pool, AfterFailure afterFailure, String... pieces) throws Exception {
         List<Seeds> ranges = Stream.of(pieces).map(Seeds::parse).toList();
         try (SeriesRunner runner = new SeriesRunner((runs, _) -> shownRuns.add(runs), _ -> { })) {
-            runner.run(pool, new SeriesRunner.Task(List.of("test"), ranges, keepsGoing, reportedPieces::add));
+            runner.run(pool, new SeriesRunner.Task(List.of("test"), ranges, afterFailure, reportedPieces::add));
             return runner.result();
         }
     }
@@ -92,7 +94,7 @@ class SeedPoolTest {
     @Test
     void aWorkerThatCannotStartIsNotBlamedOnANode() throws Exception {
         try (SeedPool pool = pool("read -r order; echo 'no memory'")) {
-            String message = assertThrows(IOException.class, () -> sweep(pool, true, "1..1")).getMessage();
+            String message = assertThrows(IOException.class, () -> sweep(pool, AfterFailure.STOP, "1..1")).getMessage();
             assertTrue(message.endsWith("no memory"), message);
         }
     }
@@ -103,7 +105,7 @@ class SeedPoolTest {
         Path started = folder.resolve("started");
         try (SeedPool pool = pool("echo >>'%s'; while read -r order; do printf %%s '%s'; done"
                 .formatted(started, done(ANSWER)))) {
-            assertEquals(1500, sweep(pool, true, "1..1500").ran());
+            assertEquals(1500, sweep(pool, AfterFailure.KEEP_GOING, "1..1500").ran());
             assertEquals(pool.size(), Files.readAllLines(started).size());
         }
     }
@@ -112,7 +114,8 @@ class SeedPoolTest {
     @Test
     void aWorkerThatBreaksBreaksTheWholeWork() throws Exception {
         try (SeedPool pool = pool("while read -r order; do printf %%s '%s'; done".formatted(done("no result")))) {
-            Throwable bug = assertThrows(IllegalStateException.class, () -> sweep(pool, true, "1..2")).getCause();
+            Throwable bug = assertThrows(IllegalStateException.class,
+                    () -> sweep(pool, AfterFailure.KEEP_GOING, "1..2")).getCause();
             assertTrue(bug.getMessage().endsWith("no result"), bug::toString);
         }
     }
@@ -122,7 +125,7 @@ class SeedPoolTest {
         Path started = folder.resolve("started");
         // Each run ends its worker.
         try (SeedPool pool = pool("echo >>'%s'; read -r order; printf %%s '%s'".formatted(started, READY))) {
-            Tally piece = sweep(pool, false, "1..999999999999999").pieces().getFirst();
+            Tally piece = sweep(pool, AfterFailure.STOP, "1..999999999999999").pieces().getFirst();
             assertEquals(1, piece.ran());
             assertEquals(1, piece.failures().getFirst().seed());
         }
@@ -133,9 +136,24 @@ class SeedPoolTest {
     @Test
     void piecesAreReportedInOrderWithTheirOwnRuns() throws Exception {
         try (SeedPool pool = pool("read -r order; printf %%s '%s'".formatted(READY))) {
-            assertEquals(reportedPieces, sweep(pool, true, "1..3", "7..8").pieces());
+            assertEquals(reportedPieces, sweep(pool, AfterFailure.KEEP_GOING, "1..3", "7..8").pieces());
         }
         assertEquals(List.of(List.of(1L, 2L, 3L), List.of(7L, 8L)), reportedPieces.stream()
                 .map(piece -> piece.failures().stream().map(Tally.Failure::seed).toList()).toList());
+    }
+
+    /** A signal's handler prints this result. */
+    @Test
+    void theResultSoFarHasTheRunsOfAnOpenPiece() throws Exception {
+        AtomicReference<SeriesRunner> running = new AtomicReference<>();
+        List<Long> runsSoFar = new ArrayList<>();
+        SearchProgress look = (_, _) -> runsSoFar.add(running.get().result().pieces().getFirst().ran());
+        try (SeedPool pool = pool("while read -r order; do printf %%s '%s'; done".formatted(done(ANSWER)));
+                SeriesRunner runner = new SeriesRunner(look, _ -> { })) {
+            running.set(runner);
+            List<Seeds> pieces = List.of(Seeds.parse("1..3"));
+            runner.run(pool, new SeriesRunner.Task(List.of("test"), pieces, AfterFailure.STOP, _ -> { }));
+        }
+        assertEquals(List.of(1L, 2L, 3L), runsSoFar);
     }
 }

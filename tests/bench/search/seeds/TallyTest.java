@@ -73,7 +73,7 @@ class TallyTest {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         Ledger ledger = new Ledger();
         ledger.add(tally);
-        new SeriesPrinter(Contexts.printingTo(printed, Contexts.in(Shell.home())), false).printMerged(ledger);
+        SeriesPrinter.printMerged(Contexts.printingTo(printed, Contexts.in(Shell.home())), ledger);
         assertEquals(List.of("Reason      n0 did not answer init within 10 s (seed 1v1)",
                 "Note        upstream Maelstrom does not compare what the nodes have at the end, so it would not "
                         + "report diverged-replicas (1 of the 2 runs that are not valid)"),

@@ -3,6 +3,7 @@ package bench.cli.print.series;
 import module java.base;
 import bench.base.Context;
 import bench.base.shell.Arguments;
+import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.check.Anomaly;
@@ -27,6 +28,7 @@ import bench.search.seeds.Series;
 import bench.search.seeds.SeriesRunner;
 import bench.search.seeds.Tally;
 import bench.search.seeds.TallyLine;
+import bench.verify.plan.SeriesPlanner;
 
 /**
  * Prints the result of {@code --seeds}, of a soak, or of their merged shards. A sweep is summed up in a sentence with
@@ -38,6 +40,21 @@ import bench.search.seeds.TallyLine;
 public record SeriesPrinter(Context context, boolean isShard) {
 
     private static final int MAX_NAMED_SEEDS = 10;
+
+    /** The columns by which the continuation lines of a warning are indented. */
+    private static final int WRAP_INDENT = 2;
+
+    /**
+     * Prints how much {@code --invariants raft} can check of these nodes, if the test has that option.
+     *
+     * @return false if it can check nothing, so that no run would have a verdict
+     */
+    public static boolean printCoverage(SeriesPlanner planner, TerminalStream out) {
+        SeriesPlanner.Coverage coverage = planner.measureRaftCoverage();
+        Page.builder().notices(coverage.notes()).print(out);
+        coverage.complaint().ifPresent(why -> out.println(out.doubtful(out.fitted("? " + why, WRAP_INDENT))));
+        return coverage.complaint().isEmpty();
+    }
 
     /**
      * Prints the result of a sweep that this command has run to its end.
@@ -79,7 +96,7 @@ public record SeriesPrinter(Context context, boolean isShard) {
         if (isShard) {
             return;
         }
-        soakTable(ledger, known).print(context.out());
+        soakTable(context, ledger, known).print(context.out());
         Page.builder().gap().add(speed(result.ran(), result.seconds())).print(context.out());
         if (result.ran() < planned) {
             printInterruption(result.ran(), Nouns.count(planned, "run"));
@@ -87,10 +104,10 @@ public record SeriesPrinter(Context context, boolean isShard) {
     }
 
     /** Prints the sum of the lines of one sweep or of some soaks, and what is missing from them. */
-    public void printMerged(Ledger ledger) {
+    public static void printMerged(Context context, Ledger ledger) {
         Tally first = ledger.totals().getFirst();
         if (!first.isOfSweep()) {
-            SoakTable table = soakTable(ledger, Map.of());
+            SoakTable table = soakTable(context, ledger, Map.of());
             table.print(context.out());
             table.printMissing(context.out());
             return;
@@ -105,7 +122,7 @@ public record SeriesPrinter(Context context, boolean isShard) {
         page.print(context.out());
     }
 
-    private SoakTable soakTable(Ledger ledger, Map<List<String>, Series> known) {
+    private static SoakTable soakTable(Context context, Ledger ledger, Map<List<String>, Series> known) {
         return new SoakTable(
                 command -> Optional.ofNullable(known.get(command)).or(() -> LevelSoak.storedSeries(context, command)),
                 ledger.totals());

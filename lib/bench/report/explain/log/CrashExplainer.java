@@ -99,14 +99,14 @@ public final class CrashExplainer implements Abort {
     @Override
     public Optional<Crash> crash() {
         Optional<Crash> logged =
-                lastException.map(printed -> new Crash(failure.node(), printed.nanos(), /* isLogged= */ true));
+                lastException.map(printed -> new Crash(failure.node(), printed.nanos(), Crash.Sign.LOGGED_EXCEPTION));
         if (!hasExited()) {
             boolean hasThrown =
                     exceptionInsteadOfAnswer().isPresent() || errorType() == NodeError.Type.THREW_BEFORE_ANSWER;
             return hasThrown ? logged : Optional.empty();
         }
         boolean isExplainedByLog = logged.isPresent() && failure.exit().orElseThrow().cause().isEmpty();
-        return isExplainedByLog ? logged : Optional.of(new Crash(failure.node(), exitNanos(), /* isLogged= */ false));
+        return isExplainedByLog ? logged : Optional.of(new Crash(failure.node(), exitNanos(), Crash.Sign.EXIT));
     }
 
     /**

@@ -226,7 +226,7 @@ public final class RunawayExplainer implements Abort {
             text.add(describeSelfLoop());
         }
         usualReply().map(this::describeUsualReply).ifPresent(text::addAll);
-        return new Sentences(text.getFirst(), text, /* hint= */ List.of(), /* value= */ "", /* log= */ List.of());
+        return Sentences.of(text.getFirst(), text, List.of());
     }
 
     private String describeShare(Series ofType) {

@@ -10,10 +10,15 @@ import bench.report.explain.trace.timeline.Entry;
  * <p>The step that a trace marks as failing can come seconds later, when a client gives up or the test is aborted. A
  * shortened trace needs this moment to keep the steps that led to the crash.
  *
- * @param nanos    the time since the start of the run
- * @param isLogged whether the node logged an exception at that time
+ * @param nanos the time since the start of the run
  */
-public record Crash(String node, long nanos, boolean isLogged) {
+public record Crash(String node, long nanos, Sign sign) {
+
+    /** What shows the crash at that time. */
+    public enum Sign {
+        LOGGED_EXCEPTION,
+        EXIT
+    }
 
     /**
      * Returns the step with the logged exception, or else the last step up to the time of the crash. Empty if all steps
@@ -22,7 +27,7 @@ public record Crash(String node, long nanos, boolean isLogged) {
     Optional<Fold> stepAmong(List<Fold> steps) {
         Optional<Fold> lastBeforeCrash = Optional.empty();
         for (Fold step : steps) {
-            if (isLogged && step.entries().stream().anyMatch(this::isLoggedException)) {
+            if (sign == Sign.LOGGED_EXCEPTION && step.entries().stream().anyMatch(this::isLoggedException)) {
                 return Optional.of(step);
             }
             if (step.first().nanos() <= nanos) {

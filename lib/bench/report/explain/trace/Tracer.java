@@ -61,7 +61,8 @@ public final class Tracer {
         if (!isLogged || finding.nanos().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Crash(finding.nodes().getFirst(), finding.nanos().getAsLong(), isLogged));
+        return Optional.of(
+                new Crash(finding.nodes().getFirst(), finding.nanos().getAsLong(), Crash.Sign.LOGGED_EXCEPTION));
     }
 
     /**

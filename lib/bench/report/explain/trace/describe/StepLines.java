@@ -68,7 +68,9 @@ record StepLines(Replay replay, TurnEntries turnEntries) {
                 quote(lineThatSent(message), message.src + " sent " + type + " to " + receiver, numbers);
 
         List<Optional<SourceExcerpt>> bestFirst = new ArrayList<>();
-        bestFirst.add(sending.filter(_ -> message.storeOutcome().hasRemark()));
+        if (message.storeOutcome().hasRemark()) {
+            bestFirst.add(sending);
+        }
         bestFirst.add(quote(lineOfFirstChange(step), "This step made its first change", numbers));
         bestFirst.add(quote(lineThatIgnored(step), node + " ignored " + type, numbers));
         bestFirst.add(quote(finalLine, node + " handled " + type, numbers));

@@ -6,11 +6,12 @@ import bench.base.text.Printable;
 import bench.finding.Frame;
 import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Trace.Extent;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.Trace.Step;
-import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.choose.Selection;
+import bench.report.explain.trace.print.StepRows.FileNames;
 import bench.report.explain.trace.print.TraceTable.Block;
 
 /**
@@ -182,7 +183,7 @@ public final class ExplanationLayout {
     }
 
     private List<Block> stepRows(int columns) {
-        StepRows fullLayout = new StepRows(trace, columns, /* showsFileNames= */ true);
+        StepRows fullLayout = new StepRows(trace, columns, FileNames.SHOWN);
         StepRows compactLayout = compactLayout(columns);
         Set<Step> gapFillers = stepsInPlaceOfGaps();
 
@@ -215,7 +216,7 @@ public final class ExplanationLayout {
 
     /** Returns a layout that leaves out the name of the source file, if the whole trace has only one. */
     private StepRows compactLayout(int columns) {
-        return new StepRows(trace, columns, /* showsFileNames= */ !hasOneFile());
+        return new StepRows(trace, columns, hasOneFile() ? FileNames.OMITTED : FileNames.SHOWN);
     }
 
     private boolean hasOneFile() {

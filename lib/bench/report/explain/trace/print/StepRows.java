@@ -32,8 +32,7 @@ final class StepRows {
     private final Trace trace;
     private final int columns;
 
-    /** Whether a source line is shown as {@code node.java:21}, and not just as {@code :21}. */
-    private final boolean showsFileNames;
+    private final FileNames fileNames;
 
     /** The names that several files have. Those files are shown with their paths. */
     private final Set<String> ambiguousFileNames;
@@ -46,10 +45,16 @@ final class StepRows {
     /** The width of the column with the source lines. */
     private final int locationColumns;
 
-    StepRows(Trace trace, int columns, boolean showsFileNames) {
+    /** Whether a source line is shown as {@code node.java:21}, or just as {@code :21}. */
+    enum FileNames {
+        SHOWN,
+        OMITTED
+    }
+
+    StepRows(Trace trace, int columns, FileNames fileNames) {
         this.trace = trace;
         this.columns = columns;
-        this.showsFileNames = showsFileNames;
+        this.fileNames = fileNames;
         this.ambiguousFileNames = findAmbiguousFileNames();
 
         int timeColumns = widest(trace.steps().stream().map(StepRows::timeOf));
@@ -173,7 +178,7 @@ final class StepRows {
     }
 
     private String locationOf(Frame line) {
-        if (!showsFileNames) {
+        if (fileNames == FileNames.OMITTED) {
             return ":" + line.line();
         }
         String name = fileNameOf(line.file());
