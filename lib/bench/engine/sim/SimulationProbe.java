@@ -1,7 +1,6 @@
 package bench.engine.sim;
 
 import module java.base;
-import bench.base.Lazy;
 import bench.base.io.FileTree;
 import bench.engine.BuiltProgram;
 import bench.engine.sim.NodeRuntime.PatchedGo;
@@ -62,9 +61,6 @@ public final class SimulationProbe {
 
     private final Map<GoVariant, LaunchSpec> goVariants = new HashMap<>();
 
-    /** The build of the preloaded library that also reports each fsync, for nodes that can lose power. */
-    private final Supplier<Path> syncReportingLibrary;
-
     /** A program and the time at which its file was written. The user may rebuild the program between two tests. */
     private record ProgramVersion(LaunchSpec launch, FileTime written) {
 
@@ -73,8 +69,8 @@ public final class SimulationProbe {
         }
     }
 
-    /** Identifies a special build of a Go program, whose goroutines stall at some lines, or which reports syncs. */
-    private record GoVariant(ProgramVersion ordinaryBuild, List<String> stallAt, boolean reportsSyncs) {}
+    /** Identifies a build of a Go program whose goroutines stall at some lines. */
+    private record GoVariant(ProgramVersion ordinaryBuild, List<String> stallAt) {}
 
     /**
      * Why a Go program cannot use the patched runtime.
@@ -108,8 +104,6 @@ public final class SimulationProbe {
 
     public SimulationProbe(Builder builder) {
         this.builder = builder;
-        this.syncReportingLibrary =
-                new Lazy<>(() -> new ShimBuild(builder.context(), builder.cache()).buildSyncReportingLibrary());
     }
 
     public Builder builder() {
@@ -125,64 +119,19 @@ public final class SimulationProbe {
      * @param director empty if the seed alone decides where goroutines stall
      */
     public NodeFactory nodesOf(PatchedGo go, List<String> stallAt, Optional<StallDirector> director) {
-        return reportingSyncsIfNeeded(
-                reportsSyncs -> ExternalSimNode.patchedGo(launchOf(go, stallAt, reportsSyncs), director));
+        return ExternalSimNode.patchedGo(stallAt.isEmpty() ? go.launch() : buildWithStalls(go, stallAt), director);
     }
 
     /** Returns the factory for the nodes of a program with the preloaded library. */
     public NodeFactory nodesOf(Preloaded process) {
-        return reportingSyncsIfNeeded(
-                reportsSyncs -> ExternalSimNode.preloaded(process.launch(), libraryOf(process, reportsSyncs)));
+        return ExternalSimNode.preloaded(process.launch(), process.library());
     }
 
-    /**
-     * Returns a factory that uses the build which reports syncs only for nodes that can lose power. It decides for each
-     * node, because one search has runs with and without power loss.
-     *
-     * @param factories takes whether the nodes must report syncs, and returns their factory
-     */
-    private static NodeFactory reportingSyncsIfNeeded(Function<Boolean, NodeFactory> factories) {
-        NodeFactory ordinary = factories.apply(false);
-        Supplier<NodeFactory> reporting = new Lazy<>(() -> factories.apply(true));
-        return ordinary.madeBy(nodeContext -> {
-            NodeFactory factory = nodeContext.faults().lossyDisk().isPresent() ? reporting.get() : ordinary;
-            return factory.create(nodeContext);
-        });
-    }
-
-    /**
-     * Returns how to start a Go program, and first builds the variant that is asked for, if necessary.
-     *
-     * @param stallAt the source lines at which goroutines stall; may be empty
-     */
-    private synchronized LaunchSpec launchOf(PatchedGo go, List<String> stallAt, boolean reportsSyncs) {
-        if (stallAt.isEmpty() && !reportsSyncs) {
-            return go.launch();
-        }
-        GoVariant variant = new GoVariant(ProgramVersion.of(go.launch()), stallAt, reportsSyncs);
-        return goVariants.computeIfAbsent(variant, _ -> go.launch().of(buildVariant(go.source(), variant)));
-    }
-
-    private Path buildVariant(Program.GoPackage source, GoVariant variant) {
-        if (variant.stallAt.isEmpty()) {
-            return PatchedGoBuild.onPath(builder.context(), builder.cache()).buildReportingSyncs(source);
-        }
-        return new StallingBuild(builder.context(), builder.cache(), source)
-                .build(variant.stallAt, variant.reportsSyncs);
-    }
-
-    /** Returns the library to preload, and first builds the variant that reports syncs, if necessary. */
-    public Path libraryOf(Preloaded process, boolean reportsSyncs) {
-        return reportsSyncs ? syncReportingLibrary.get() : process.library();
-    }
-
-    /** Builds the variant of the Go program or of the preloaded library that reports syncs. Throws if that fails. */
-    public void buildSyncReporting(NodeRuntime runtime) {
-        if (runtime instanceof PatchedGo go) {
-            launchOf(go, List.of(), /* reportsSyncs= */ true);
-        } else if (runtime instanceof Preloaded) {
-            syncReportingLibrary.get();
-        }
+    /** Returns how to start a Go program whose goroutines stall at these lines, and builds it unless that was done. */
+    private synchronized LaunchSpec buildWithStalls(PatchedGo go, List<String> stallAt) {
+        StallingBuild build = new StallingBuild(builder.context(), builder.cache(), go.source());
+        GoVariant variant = new GoVariant(ProgramVersion.of(go.launch()), stallAt);
+        return goVariants.computeIfAbsent(variant, _ -> go.launch().of(build.build(stallAt)));
     }
 
     // ---- finding the runtime ----

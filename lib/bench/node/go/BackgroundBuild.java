@@ -43,14 +43,11 @@ record BackgroundBuild(Path folder) {
 
     /** Returns the first error of the last command that has ended; empty if that succeeded, or none has ended. */
     Optional<String> readLastError() throws IOException {
-        String errors;
         try {
-            errors = Files.readString(folder.resolve("failure"));
+            return Optional.of(GoCommand.firstErrorIn(Files.readString(folder.resolve("failure"))));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
-        boolean isSuccess = false;
-        return Optional.of(new GoCommand.Result(isSuccess, "", errors).firstError());
     }
 
     /** Whether the process with this identity still runs. The identity comes from {@link #identityOf}. */

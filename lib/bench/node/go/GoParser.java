@@ -3,6 +3,7 @@ package bench.node.go;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.Resource;
+import bench.base.os.Children;
 import bench.base.os.Platform;
 import bench.program.BuildException;
 import bench.program.Cache;
@@ -75,9 +76,8 @@ public record GoParser(Context context, Cache cache, Path folder) {
     }
 
     private Path buildIfMissing() throws IOException {
-        GoCommand go = PatchedGoBuild.onPath(context, cache).commandIn(folder);
-        GoToolchain toolchain = GoToolchain.createPatched(go, cache);
-        Path parser = toolchain.overlay().resolveSibling("parser-" + Cache.key(List.of(PARSER_SOURCE)));
+        GoToolchain toolchain = PatchedGoBuild.onPath(context, cache).toolchainFor(folder);
+        Path parser = toolchain.folder().resolve("parser-" + Cache.key(List.of(PARSER_SOURCE)));
         if (Files.exists(parser)) {
             return parser;
         }
@@ -95,11 +95,15 @@ public record GoParser(Context context, Cache cache, Path folder) {
     /** Runs a subcommand of the parser, which prints a JSON object with one result per file name. */
     private <T> Map<Path, T> run(List<String> subcommand, List<Path> files, TypeReference<Map<String, T>> outputType)
             throws IOException {
-        List<String> arguments = Stream.concat(subcommand.stream(), files.stream().map(Path::toString)).toList();
-        GoCommand parser = new GoCommand(context, build(), Map.of()); // a GoCommand can run any executable
-        String json = GoToolchain.runForStdout(parser, arguments);
+        List<String> command = new ArrayList<>(List.of(build().toString()));
+        command.addAll(subcommand);
+        files.forEach(file -> command.add(file.toString()));
+        Children.Output output = Children.capture(context.process(command));
+        if (!output.isSuccess()) {
+            throw new GoPatchException("the parser for Go's source failed: " + GoCommand.firstErrorIn(output.err()));
+        }
 
-        Map<String, T> resultsByName = JsonMapper.shared().readValue(json, outputType);
+        Map<String, T> resultsByName = JsonMapper.shared().readValue(output.out(), outputType);
         Map<Path, T> results = new TreeMap<>();
         resultsByName.forEach((name, result) -> results.put(Path.of(name), result));
         return results;

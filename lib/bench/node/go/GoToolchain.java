@@ -1,33 +1,68 @@
 package bench.node.go;
 
 import module java.base;
-import bench.base.io.AtomicFile;
 import bench.base.io.Resource;
 import bench.program.Cache;
+import bench.program.Program;
 import bench.program.go.GoCommand;
+import bench.program.go.GoOverlay;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An installed Go toolchain, together with a patched version of its standard library.
+ * An installed Go toolchain with a patched standard library, and the arguments with which it builds a program.
  *
- * <p>The installation itself is never changed. The patched files are copies in the bench's cache. An overlay, which is
- * a JSON file for {@code go build -overlay}, maps each original path to its copy.
+ * <p>The installation itself is never changed. The patched files are copies in the bench's cache, and a {@link
+ * GoOverlay} puts them in place of the originals.
  *
- * @param go      runs this toolchain, with cgo turned off except in race builds
- * @param version such as {@code go1.26.3}
- * @param system  the operating system that it builds for, which is the value of {@code GOOS}
- * @param goFlags the value of {@code GOFLAGS}
- * @param overlay the overlay file. Its folder has the copies, and other files that belong to this toolchain
+ * <p>A patch may apply to a new version of Go, and still not compile. Finding that out takes seconds, so the last
+ * result is kept in a marker file: {@code ready}, or {@code failure} with the compiler's error.
  */
-record GoToolchain(GoCommand go, String version, String system, String goFlags, Path overlay) {
+final class GoToolchain {
+
+    /** The two ways in which the standard library is patched and compiled. */
+    enum Variant {
+        /** Has virtual time. */
+        ORDINARY(
+                List.of("go_changes.txt"),
+                Map.of("time_fake.go", "virtual_time.go", "virtual_trace.go", "virtual_trace.go"),
+                List.of()),
+
+        /** Also has Go's race detector, with changes that make the detector useful in virtual time. */
+        RACE_DETECTOR(
+                List.of("go_changes.txt", "race_changes.txt"),
+                Map.of(
+                        "time_fake.go", "virtual_time.go",
+                        "virtual_trace.go", "virtual_trace.go",
+                        "zz_race_hooks.go", "race_hooks.go"),
+                List.of("-race"));
+
+        private final String patch;
+        private final SortedMap<String, String> runtimeFiles = new TreeMap<>();
+        private final List<String> flags;
+
+        /**
+         * @param patches the resources with the changes to the library, in the order in which they are applied
+         * @param runtimeFiles the whole files to put into Go's package {@code runtime}, each with its resource
+         * @param flags what the variant adds to each {@code go build}
+         */
+        Variant(List<String> patches, Map<String, String> runtimeFiles, List<String> flags) {
+            this.patch = patches.stream().map(Variant::read).collect(Collectors.joining("\n"));
+            runtimeFiles.forEach((name, resource) -> this.runtimeFiles.put(name, read(resource)));
+            this.flags = flags;
+        }
+
+        private static String read(String resource) {
+            return Resource.text("bench/node/go/" + resource);
+        }
+    }
+
+    /** Turns off version stamping. With it, Go runs Git in each build, and relinks the program after each commit. */
+    static final String NO_VERSION_STAMP = "-buildvcs=false";
 
     /** The build tag that leaves the real clock out of Go's runtime. */
-    static final String BUILD_TAG = "faketime";
-
-    /** The field of an overlay file that maps paths to their replacements. */
-    static final String REPLACE_FIELD = "Replace";
+    private static final String BUILD_TAG = "faketime";
 
     /** {@code virtual_time.go} uses the built-in functions {@code min} and {@code max}, which came with Go 1.21. */
     private static final int OLDEST_MINOR_VERSION = 21;
@@ -41,39 +76,59 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
     /** A template for {@code go list} that prints each file of a package, such as {@code sync/mutex.go}. */
     private static final String FILES_TEMPLATE = "{{range .GoFiles}}{{$.ImportPath}}/{{println .}}{{end}}";
 
-    private static final JsonMapper JSON = new JsonMapper();
+    /** Matches a source position such as {@code proc.go:12:}, which tells a compiler error from a full disk. */
+    private static final Pattern COMPILER_ERROR = Pattern.compile("\\.go:\\d+:");
+
+    /** Matches a flag that must be merged, as {@code -tags=a,b}, or as {@code --tags} with a separate value. */
+    private static final Pattern MERGED_FLAG =
+            Pattern.compile("--?(?<name>tags|overlay)(?:=(?<value>.*))?", Pattern.DOTALL);
+
+    /** The C compilers to try if the one that Go is configured for is not installed. */
+    private static final List<String> FALLBACK_COMPILERS = List.of("cc", "gcc", "clang");
+
+    private final Variant variant;
+    private final GoCommand go;
+    private final String version;
+    private final boolean isLinux;
+    private final String goFlags;
+    private final Path library;
+    private final Path folder;
 
     /**
-     * Returns the toolchain that a command uses, with the patch for virtual time. This writes the patched files unless
-     * they are in the cache, but compiles nothing.
+     * Patches the toolchain that a command uses. This writes the patched files unless they are in the cache, but
+     * compiles nothing.
      *
-     * @throws GoPatchException if the patch does not support this toolchain
+     * @throws GoPatchException if the patch does not support this toolchain, or the variant needs a missing compiler
      */
-    static GoToolchain createPatched(GoCommand command, Cache cache) throws IOException {
-        GoCommand go = command.with("CGO_ENABLED", "0");
-        String settingsJson = runForStdout(go, GoArguments.concat(List.of("env", "-json"), SETTINGS));
-        JsonNode settings = JSON.readTree(settingsJson);
-        String version = settings.path("GOVERSION").asString();
+    GoToolchain(GoCommand installedGo, Cache cache, Variant variant) throws IOException {
+        GoCommand command = installedGo.with("CGO_ENABLED", "0");
+        String settingsJson = runForStdout(command, concat(List.of("env", "-json"), SETTINGS));
+        JsonNode settings = JsonMapper.shared().readTree(settingsJson);
         String system = settings.path("GOOS").asString();
+        this.variant = variant;
+        this.version = settings.path("GOVERSION").asString();
+        this.isLinux = system.equals("linux");
+        this.goFlags = settings.path("GOFLAGS").asString();
         checkIsSupported(version, system);
-
-        String key = Cache.key(List.of(GoOverlay.VIRTUAL_TIME_INPUTS, settingsJson));
-        Path folder = cache.goFolder("library-" + key);
+        this.folder =
+                cache.goFolder("library-" + Cache.key(List.of(variant.patch, variant.runtimeFiles, settingsJson)));
 
         Path goRoot = Path.of(settings.path("GOROOT").asString());
         boolean wasDownloadedByGo = goRoot.startsWith(settings.path("GOMODCACHE").asString());
         if (wasDownloadedByGo) {
             // Go refuses to overlay files below GOMODCACHE. It only compares paths, so a symbolic link avoids that.
             goRoot = createLinkIfMissing(folder.resolve("goroot"), goRoot);
-            go = commandOfInstallation(goRoot, go);
+            command = commandOfInstallation(goRoot, command);
         }
+        if (variant == Variant.RACE_DETECTOR && isLinux) { // only there does the detector need cgo
+            command = command.with("CGO_ENABLED", "1").with("CC", findCompiler(command));
+        }
+        this.go = command;
+        this.library = goRoot.resolve("src");
 
-        String goFlags = settings.path("GOFLAGS").asString();
-        GoToolchain toolchain = new GoToolchain(go, version, system, goFlags, folder.resolve("overlay.json"));
-        if (!Files.exists(toolchain.overlay)) {
-            toolchain.writeVirtualTimeOverlay(goRoot.resolve("src"));
+        if (!Files.exists(overlayFile())) {
+            GoOverlay.ofTexts(patchLibrary(), folder).writeTo(overlayFile());
         }
-        return toolchain;
     }
 
     private static void checkIsSupported(String version, String system) {
@@ -83,7 +138,7 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
             String message = "the patch needs Go 1.%d or newer, and this is %s. Update Go: https://go.dev/dl";
             throw new GoPatchException(message.formatted(OLDEST_MINOR_VERSION, version.isEmpty() ? "older" : version));
         }
-        if (!GoOverlay.SYSTEMS.contains(system)) {
+        if (!PatchedGoBuild.SYSTEMS.contains(system)) {
             throw new GoPatchException("the patch supports Linux and macOS, and GOOS is " + system);
         }
     }
@@ -98,50 +153,203 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
         return go.with("GOROOT", goRoot.toString()).with("GOTOOLCHAIN", "local");
     }
 
-    /**
-     * Returns a variant of this toolchain whose programs report the files that they sync, for {@code --power-loss}.
-     *
-     * @throws GoPatchException if the further patch, {@code sync_changes.txt}, does not support this toolchain
-     */
-    GoToolchain createSyncReportingVariant() throws IOException {
-        if (!isLinux()) {
-            throw new GoPatchException("a Go program reports its syncs only on Linux");
+    /** Returns the command of the C compiler that Go is configured for, or else of any that is installed. */
+    private static String findCompiler(GoCommand go) throws IOException {
+        String configured = runForStdout(go, List.of("env", "CC")).strip();
+        for (String command : concat(List.of(configured), FALLBACK_COMPILERS)) {
+            String executable = command.split(" ")[0]; // CC may have arguments, as in "zig cc"
+            if (go.context().onPath(executable).isPresent()) {
+                return command;
+            }
         }
-        String patch = Resource.text("bench/node/go/sync_changes.txt");
-        GoToolchain reporting = createVariant(go, "syncs-" + Cache.key(List.of(patch)));
-        if (!Files.exists(reporting.overlay)) {
-            reporting.writeOverlayOnTopOf(overlay, patch, Map.of(), List.of());
-        }
-        return reporting;
+        throw new GoPatchException(
+                "Go's race detector needs a C compiler, and there is none on the PATH. Install gcc or clang");
     }
 
-    /** Returns a copy of this toolchain whose overlay is in a subfolder. The caller must write that overlay. */
-    GoToolchain createVariant(GoCommand command, String folderName) throws IOException {
-        Path folder = Files.createDirectories(overlay.resolveSibling(folderName));
-        return new GoToolchain(command, version, system, goFlags, folder.resolve("overlay.json"));
+    /** Returns the command that runs this toolchain. It has cgo turned off, unless the race detector needs it. */
+    GoCommand go() {
+        return go;
     }
 
-    boolean isLinux() {
-        return system.equals("linux");
+    /** Returns the version, such as {@code go1.26.3}. */
+    String version() {
+        return version;
     }
 
     /** Returns the folder with the source of the standard library, as stack traces name it. */
-    Path queryLibraryFolder() throws IOException {
-        return Path.of(runForStdout(go, List.of("env", "GOROOT")).strip(), "src");
+    Path library() {
+        return library;
     }
 
-    /** Returns the flags that compile the library as a program's build does, so that Go's cache serves that build. */
-    List<String> libraryFlags() {
-        return GoArguments.concat(compilerFlags(), List.of("-tags", BUILD_TAG, "-overlay", overlay.toString()));
+    /** Returns the folder in the cache that has the patched files, and may hold other files of this toolchain. */
+    Path folder() {
+        return folder;
+    }
+
+    private Path overlayFile() {
+        return folder.resolve("overlay.json");
+    }
+
+    // ---- patching the library ----
+
+    /**
+     * Returns the text of each file of the library that the variant changes or adds.
+     *
+     * <p>Go compiles the full path into a replaced file, but its cache ignores where the library is. So each text ends
+     * with a comment that has this path. Otherwise, stacks would name the files of another installation of the same Go.
+     */
+    private Map<Path, String> patchLibrary() throws IOException {
+        GoPatch patch = new GoPatch(variant.patch);
+        Map<Path, String> sources = readSources(patch.packages());
+
+        Map<Path, String> files = new TreeMap<>();
+        variant.runtimeFiles.forEach((name, text) -> files.put(library.resolve("runtime", name), text));
+        try {
+            files.putAll(patch.apply(library, sources));
+        } catch (GoPatchException e) {
+            throw unsupportedVersionException("apply to", e.getMessage());
+        }
+        files.replaceAll((original, text) -> text + "\n// Replaces " + original.toUri() + "\n");
+        return files;
     }
 
     /**
-     * Returns the flag that turns off DWARF debug information for the library, which then compiles a tenth faster. The
-     * list is empty if the user has compiler flags in {@code GOFLAGS}, because this flag would replace them.
+     * Returns the text of each file that Go compiles for these packages on this system. A package that this version of
+     * Go lacks has no files.
      */
-    List<String> compilerFlags() {
-        return goFlags.contains("-gcflags") ? List.of() : List.of("-gcflags=std=-dwarf=false");
+    private Map<Path, String> readSources(List<String> packages) throws IOException {
+        List<String> arguments = concat(List.of("list", "-e", "-tags", BUILD_TAG, "-f", FILES_TEMPLATE), packages);
+        Map<Path, String> sources = new HashMap<>();
+        for (String name : runForLines(go, arguments)) {
+            sources.put(library.resolve(name), Files.readString(library.resolve(name)));
+        }
+        return sources;
     }
+
+    // ---- compiling the library ----
+
+    /** Returns the arguments that compile packages as a program's build does, so that Go's cache serves that build. */
+    List<String> libraryArguments(List<String> packages) {
+        // Unlike the build of a program, this has no -buildmode=exe, with which Go ignores all packages but main.
+        List<String> arguments =
+                concat(compilerFlags(), List.of("-tags", BUILD_TAG, "-overlay", overlayFile().toString()));
+        return concat(arguments, packages);
+    }
+
+    /**
+     * Returns the variant's flags, and one that turns off DWARF debug information for the library, which then compiles
+     * a tenth faster. That flag is left out if the user has compiler flags in {@code GOFLAGS}, which it would replace.
+     */
+    private List<String> compilerFlags() {
+        return goFlags.contains("-gcflags")
+                ? variant.flags
+                : concat(variant.flags, List.of("-gcflags=std=-dwarf=false"));
+    }
+
+    /**
+     * Compiles packages of the library into Go's build cache, and records whether they compile.
+     *
+     * @throws GoPatchException if the go command fails
+     */
+    void compileLibrary(List<String> packages) throws IOException {
+        GoCommand.Result result = go.run(concat(List.of("build"), libraryArguments(packages)));
+        if (result.isSuccess()) {
+            markReady();
+            return;
+        }
+
+        if (COMPILER_ERROR.matcher(result.errors()).find()) {
+            Files.writeString(folder.resolve("failure"), result.firstError());
+            throw unsupportedVersionException("compile with", result.firstError());
+        }
+        throw new GoPatchException("go build failed: " + result.firstError());
+    }
+
+    /** Records that the library compiles. */
+    void markReady() throws IOException {
+        Files.writeString(folder.resolve("ready"), "");
+        Files.deleteIfExists(folder.resolve("failure"));
+    }
+
+    /** Whether an earlier build has recorded a result, good or bad. */
+    boolean hasBeenTried() {
+        return Files.exists(folder.resolve("ready")) || Files.exists(folder.resolve("failure"));
+    }
+
+    /** Throws a {@link GoPatchException} with the compiler's error if the library failed to compile the last time. */
+    void checkHasNotFailed() throws IOException {
+        if (Files.exists(folder.resolve("failure"))) {
+            throw unsupportedVersionException("compile with", Files.readString(folder.resolve("failure")));
+        }
+    }
+
+    private GoPatchException unsupportedVersionException(String verb, String detail) {
+        return new GoPatchException(
+                "the patch does not %s %s: %s. Update maelstrom, or use an older Go".formatted(verb, version, detail));
+    }
+
+    // ---- building a program ----
+
+    /**
+     * Returns the flags and targets with which {@code go build} builds a program with this library.
+     *
+     * <p>The patch needs the flags {@code -tags} and {@code -overlay}. The user may have set these too, in {@code
+     * GOFLAGS} or for the program, and Go heeds only the last occurrence of each. So the user's values are merged in.
+     *
+     * @param newTexts the texts to compile in place of some of the program's files
+     * @param buildFolder receives those texts, and the merged overlay
+     */
+    List<String> programArguments(Program.GoPackage source, Map<Path, String> newTexts, Path buildFolder)
+            throws IOException {
+        List<String> userFlags = concat(List.of(goFlags.strip().split("\\s+")), source.flags());
+        Optional<String> userTags = lastValue("tags", userFlags);
+        String tags = userTags.isPresent() ? userTags.get().replaceAll("\\s+", ",") + "," + BUILD_TAG : BUILD_TAG;
+
+        GoOverlay overlay = GoOverlay.ofTexts(newTexts, buildFolder);
+        Optional<String> userOverlay = lastValue("overlay", userFlags);
+        if (userOverlay.isPresent()) {
+            overlay = overlay.with(readUserOverlay(source.folder().resolve(userOverlay.get())));
+        }
+        Path mergedOverlay = overlay.with(GoOverlay.read(overlayFile())).writeTo(buildFolder.resolve("overlay.json"));
+
+        List<String> arguments = new ArrayList<>(List.of(NO_VERSION_STAMP));
+        arguments.addAll(compilerFlags());
+        if (!goFlags.contains("-ldflags")) {
+            // Links faster, without DWARF, which stacks do not need. The program's own flags follow, and override this.
+            arguments.add("-ldflags=-w");
+        }
+        arguments.addAll(source.flags());
+        arguments.addAll(List.of("-tags", tags, "-overlay", mergedOverlay.toString()));
+        if (isLinux) {
+            // Gives the program the same addresses in every run. The order of some maps depends on them.
+            arguments.add("-buildmode=exe");
+        }
+        arguments.addAll(source.targets());
+        return arguments;
+    }
+
+    private static GoOverlay readUserOverlay(Path file) {
+        try {
+            return GoOverlay.read(file);
+        } catch (JacksonException e) {
+            throw new GoPatchException("its overlay %s cannot be read: %s".formatted(file, e.getOriginalMessage()));
+        }
+    }
+
+    /** Returns the value of the last occurrence of a flag; empty if there is none, or its value is missing or blank. */
+    private static Optional<String> lastValue(String name, List<String> flags) {
+        for (int i = flags.size() - 1; i >= 0; i--) {
+            Matcher flag = MERGED_FLAG.matcher(flags.get(i));
+            if (flag.matches() && flag.group("name").equals(name)) {
+                String nextArgument = i + 1 < flags.size() ? flags.get(i + 1) : "";
+                String value = Objects.requireNonNullElse(flag.group("value"), nextArgument);
+                return value.isBlank() ? Optional.empty() : Optional.of(value);
+            }
+        }
+        return Optional.empty();
+    }
+
+    // ---- running go ----
 
     /**
      * Runs a command and returns its stdout.
@@ -156,90 +364,12 @@ record GoToolchain(GoCommand go, String version, String system, String goFlags, 
         return result.out();
     }
 
-    private void writeVirtualTimeOverlay(Path library) throws IOException {
-        GoOverlay patch = GoOverlay.virtualTimePatch();
-        ObjectNode noReplacements = JSON.createObjectNode();
-        Map<Path, String> sources = readSources(library, patch.packages(), List.of(), noReplacements);
-
-        Map<Path, String> files = new TreeMap<>(GoOverlay.virtualTimeFiles(library));
-        files.putAll(apply(patch, library, sources));
-        writeOverlay(library, files, noReplacements);
+    /** Runs a command such as {@code go list}, and returns the lines of its stdout that are not blank. */
+    static List<String> runForLines(GoCommand go, List<String> arguments) throws IOException {
+        return runForStdout(go, arguments).lines().filter(line -> !line.isBlank()).toList();
     }
 
-    /**
-     * Writes this toolchain's overlay, by applying a further patch to the library of another overlay.
-     *
-     * @param patchText  a patch in the format of {@code go_changes.txt}
-     * @param addedFiles the text of whole files to add to the library, by their paths
-     * @param buildFlags flags that affect which files Go compiles, such as {@code -race}
-     */
-    void writeOverlayOnTopOf(Path baseOverlay, String patchText, Map<Path, String> addedFiles, List<String> buildFlags)
-            throws IOException {
-        ObjectNode baseReplacements = (ObjectNode) JSON.readTree(Files.readString(baseOverlay)).get(REPLACE_FIELD);
-        Path library = queryLibraryFolder();
-        GoOverlay patch = new GoOverlay(patchText);
-        List<String> listFlags = GoArguments.concat(buildFlags, List.of("-overlay", baseOverlay.toString()));
-        Map<Path, String> sources = readSources(library, patch.packages(), listFlags, baseReplacements);
-
-        Map<Path, String> files = new TreeMap<>(addedFiles);
-        files.putAll(apply(patch, library, sources));
-        writeOverlay(library, files, baseReplacements);
-    }
-
-    /**
-     * Returns the text of each file that Go compiles for these packages on this system. A package that this version of
-     * Go lacks has no files.
-     *
-     * @param replacements maps the paths of files that are already patched to their copies, which are read instead
-     */
-    private Map<Path, String> readSources(
-            Path library, List<String> packages, List<String> buildFlags, ObjectNode replacements) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("list", "-e", "-tags", BUILD_TAG, "-f", FILES_TEMPLATE));
-        arguments.addAll(buildFlags);
-        arguments.addAll(packages);
-        List<String> names = runForStdout(go, arguments).lines().filter(line -> !line.isBlank()).toList();
-
-        Map<Path, String> sources = new HashMap<>();
-        for (String name : names) {
-            String original = library.resolve(name).toString();
-            String copyOrOriginal = replacements.path(original).asString(original);
-            sources.put(Path.of(original), Files.readString(Path.of(copyOrOriginal)));
-        }
-        return sources;
-    }
-
-    private Map<Path, String> apply(GoOverlay patch, Path library, Map<Path, String> sources) {
-        try {
-            return patch.apply(library, sources);
-        } catch (GoPatchException e) {
-            throw unsupportedVersionException("apply to", e.getMessage());
-        }
-    }
-
-    /**
-     * Writes a copy of each patched file, and an overlay that lists these copies in addition to earlier replacements.
-     *
-     * <p>Go compiles the full path into a replaced file, but its cache ignores where the library is. So each copy ends
-     * with a comment that has this path. Otherwise, stacks would name the files of another installation of the same Go.
-     */
-    private void writeOverlay(Path library, Map<Path, String> files, ObjectNode baseReplacements) throws IOException {
-        ObjectNode replacements = baseReplacements.deepCopy();
-        for (Map.Entry<Path, String> file : files.entrySet()) {
-            Path original = file.getKey();
-            Path copy = overlay.resolveSibling(library.relativize(original).toString().replace('/', '_'));
-            Files.writeString(copy, file.getValue() + "\n// Replaces " + original.toUri() + "\n");
-            replacements.put(original.toString(), copy.toString());
-        }
-        AtomicFile.write(overlay, JSON.createObjectNode().set(REPLACE_FIELD, replacements).toString());
-    }
-
-    /** Returns the exception for a patched library that this toolchain fails to compile. */
-    GoPatchException patchDoesNotCompile(String compilerError) {
-        return unsupportedVersionException("compile with", compilerError);
-    }
-
-    private GoPatchException unsupportedVersionException(String verb, String detail) {
-        return new GoPatchException(
-                "the patch does not %s %s: %s. Update maelstrom, or use an older Go".formatted(verb, version, detail));
+    static List<String> concat(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

@@ -78,7 +78,7 @@ final class GoTrace {
     /** The goroutines at the end of the run, in the order in which the program listed them. */
     private final Map<Long, Goroutine> liveGoroutines = new LinkedHashMap<>();
 
-    /** Whether the program has reported an executed line, as only a {@link CoverageBuild} does. */
+    /** Whether the program has reported an executed line, as only a build with probes does. */
     private boolean reportsLines;
 
     /** @param toProgram the real stdin of the program */

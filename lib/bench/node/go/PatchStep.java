@@ -55,6 +55,9 @@ record PatchStep(Action action, String importPath, String function, String remov
     /** The new file in a package that collects the code of all "declare" steps. */
     private static final String DECLARATIONS_FILE = "zz_virtual.go";
 
+    /** The start of that file. The variable keeps Go from rejecting the import if no declaration uses it. */
+    private static final String DECLARATIONS_HEADER = "package %s\n\nimport \"unsafe\"\n\nvar _ unsafe.Pointer\n";
+
     /** Returns the steps in a part of a patch, in order. */
     static List<PatchStep> parseAll(String text) {
         return STEP.matcher(text).results().map(PatchStep::parse).toList();
@@ -117,7 +120,7 @@ record PatchStep(Action action, String importPath, String function, String remov
 
     private Map<Path, String> declare(Path packageFolder, Map<Path, String> files) {
         Path file = packageFolder.resolve(DECLARATIONS_FILE);
-        String header = "package %s\n\nimport _ \"unsafe\" // for go:linkname\n".formatted(packageFolder.getFileName());
+        String header = DECLARATIONS_HEADER.formatted(packageFolder.getFileName());
         return Map.of(file, files.getOrDefault(file, header) + "\n" + added + "\n");
     }
 

@@ -1,32 +1,39 @@
 package bench.node.go;
 
 import module java.base;
+import bench.base.ActivityListener;
 import bench.base.Context;
 import bench.base.os.BackgroundTask;
 import bench.program.Cache;
 import bench.program.Program;
 import bench.program.go.GoBuild;
 import bench.program.go.GoCommand;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Builds Go programs with a patched runtime, which takes its time from the simulator: see {@code virtual_time.go}.
  * Unlike a preloaded library, this needs no C compiler, and no permission that a container may lack.
  *
- * @param go          the executable of the {@code go} command
- * @param environment additional environment variables for that command
+ * <p>Besides the ordinary build, a program can have variants in which some of its files have other texts: with probes
+ * that report the executed lines, or with the stalls of a {@link StallingBuild}.
  */
-public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, String> environment) {
+public record PatchedGoBuild(GoCommand go, Cache cache) {
 
-    private static final JsonMapper JSON = new JsonMapper();
-
-    /** Names the folder of the build from the unchanged source. */
-    private static final String ORDINARY_VARIANT = "clock";
+    /** The operating systems that the patch supports, by Go's names. */
+    public static final Set<String> SYSTEMS = Set.of("linux", "darwin");
 
     /** A template for {@code go list} that prints the packages that need cgo. The standard library works without it. */
     private static final String CGO_PACKAGES_TEMPLATE = "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}";
 
-    /** The name of {@code unix.Sync} as it appears in the function table of an executable. */
+    /**
+     * A template for {@code go list} that prints the paths of the user's files, one per line. These are the files of
+     * the main package, which may have no module, and of all packages in a main module.
+     */
+    private static final String USER_FILES_TEMPLATE =
+            "{{if or (not .DepOnly) (and .Module .Module.Main)}}"
+                    + "{{range .GoFiles}}{{$.Dir}}/{{println .}}{{end}}{{end}}";
+
+    // Names as they appear in the function table of an executable.
+    private static final String SYNC_REPORT_SYMBOL = "syscall.virtualSync\0";
     private static final String UNIX_SYNC_SYMBOL = "golang.org/x/sys/unix.Sync\0";
 
     /** The packages that nodes commonly import, directly or through others. They are worth compiling in advance. */
@@ -51,11 +58,11 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      * @throws GoPatchException if there is none
      */
     public static PatchedGoBuild onPath(Context context, Cache cache) {
-        Optional<Path> go = context.onPath("go");
+        Optional<GoCommand> go = GoCommand.onPath(context);
         if (go.isEmpty()) {
             throw new GoPatchException("there is no go on the PATH. Install it: https://go.dev/dl");
         }
-        return new PatchedGoBuild(context, cache, go.get(), Map.of());
+        return new PatchedGoBuild(go.get(), cache);
     }
 
     /**
@@ -64,59 +71,83 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      * @throws GoPatchException if the program needs cgo or does not compile, or if the patch does not support this Go
      */
     public Path build(Program.GoPackage source) {
-        return cache.memo().get(List.of(source, environment), Path.class, () -> buildIntoCache(source));
+        return cache.memo()
+                .get(List.of(source, go.environment()), Path.class, () -> buildVariant(source, "clock", Map.of()));
     }
 
-    private Path buildIntoCache(Program.GoPackage source) {
-        return cache.exclusively(() -> build(source, cachedExecutable(source, ORDINARY_VARIANT)));
+    /**
+     * Builds a program so that it reports each line of the user's code that it executes, for the trace of a failure.
+     * Before each statement, the build inserts a probe, which is a call into the patched runtime.
+     *
+     * <p>The probes change the program's addresses and stack frames, so it may behave differently from the ordinary build,
+     * and must never decide a verdict. If this build fails, or sends other messages than the ordinary one, a trace shows
+     * only the stacks of sends and waits. If a node handles several messages at once, as after a pause, those steps of the
+     * trace have only the lines that send.
+     *
+     * <p>The user's code is the program's module, or all modules of its {@code go.work}. Other modules get no probes, even
+     * if they are vendored or replaced.
+     *
+     * @return the executable; empty if the parser that inserts the probes, or the program with them, does not build
+     */
+    public Optional<Path> buildWithProbes(Program.GoPackage source) throws IOException {
+        try {
+            GoCommand withoutCgo = go.in(source.folder()).with("CGO_ENABLED", "0");
+            List<String> files = GoToolchain.runForLines(withoutCgo, listArguments(source, USER_FILES_TEMPLATE));
+            GoParser parser = new GoParser(go.context(), cache, source.folder());
+            Map<Path, String> probedTexts = parser.insertProbes(files.stream().map(Path::of).toList());
+            return Optional.of(buildVariant(source, "clock-lines", probedTexts));
+        } catch (GoPatchException e) {
+            return Optional.empty();
+        }
     }
 
-    private Path cachedExecutable(Program.GoPackage source, String variant) throws IOException {
-        return new GoBuild(context, cache).patchedBinaryPath(source, variant);
+    /** Builds a variant of a program into the cache, where each name has a folder. Returns the executable. */
+    Path buildVariant(Program.GoPackage source, String name, Map<Path, String> newTexts) {
+        return cache.exclusively(() -> build(source, newTexts, GoBuild.patchedBinaryPath(cache, source, name)));
     }
 
     /**
      * Builds a program into a file of the caller's choice, and returns that file. This does not take the cache's lock.
      *
-     * @param overlays further files for {@code go build -overlay}, which replace source files
+     * @param newTexts the texts to compile in place of some of the program's files, which stay as they are
      */
-    public Path build(Program.GoPackage source, Path executable, Path... overlays) throws IOException {
-        return build(toolchainFor(source.folder()), source, executable, overlays);
-    }
-
-    private Path build(GoToolchain toolchain, Program.GoPackage source, Path executable, Path... overlays)
-            throws IOException {
-        BackgroundTask<GoCommand.Result> cgoPackages = BackgroundTask.start(() -> listCgoPackages(source));
-        PatchedLibrary library = new PatchedLibrary(toolchain);
-        if (!library.hasBeenTried()) {
-            context.activities()
-                    .note("maelstrom: compiling Go's standard library for virtual time (once; it takes some seconds)");
+    public Path build(Program.GoPackage source, Map<Path, String> newTexts, Path executable) throws IOException {
+        GoToolchain toolchain = toolchainFor(source.folder());
+        BackgroundTask<GoCommand.Result> cgoPackages =
+                BackgroundTask.start(() -> go.in(source.folder()).run(listArguments(source, CGO_PACKAGES_TEMPLATE)));
+        ActivityListener activities = go.context().activities();
+        if (!toolchain.hasBeenTried()) {
+            activities.note(
+                    "maelstrom: compiling Go's standard library for virtual time (once; it takes some seconds)");
         }
 
-        Path mergedOverlay = executable.resolveSibling("overlay.json");
         List<String> arguments = new ArrayList<>(List.of("build", "-o", executable.toString()));
-        arguments.addAll(GoArguments.buildFlags(source, toolchain, mergedOverlay, overlays));
-        arguments.addAll(source.targets());
+        arguments.addAll(toolchain.programArguments(source, newTexts, executable.getParent()));
         GoCommand.Result result;
-        try (var _ = context.activities().begin("building the program")) {
+        try (var _ = activities.begin("building the program")) {
             result = toolchain.go().run(arguments);
         }
 
         checkHasNoCgo(cgoPackages.await());
         if (!result.isSuccess()) {
             // The package os imports all patched packages, so this throws if the patch is to blame for the failure.
-            library.compile(List.of("os"));
+            toolchain.compileLibrary(List.of("os"));
             throw new GoPatchException("the build with that runtime, and without cgo, fails: " + result.firstError());
         }
         if (!Files.isExecutable(executable)) {
             throw new GoPatchException("it has no package main");
         }
-        library.markReady();
+        toolchain.markReady();
         return executable;
     }
 
-    private GoCommand.Result listCgoPackages(Program.GoPackage source) throws IOException {
-        return commandIn(source.folder()).run(GoArguments.listPackages(source, CGO_PACKAGES_TEMPLATE));
+    /** Returns the arguments that print a template for each package of a program, including its dependencies. */
+    private static List<String> listArguments(Program.GoPackage source, String template) {
+        List<String> arguments =
+                new ArrayList<>(List.of("list", GoToolchain.NO_VERSION_STAMP, "-deps", "-f", template));
+        arguments.addAll(source.flags());
+        arguments.addAll(source.targets());
+        return arguments;
     }
 
     /** Throws if the listing names a package. A failed listing is ignored, because the build reports the same error. */
@@ -128,61 +159,26 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     }
 
     /**
-     * Builds a program in which some source files have new texts, and returns its executable. The texts are passed to
-     * Go in an overlay, so the user's files stay as they are.
-     *
-     * @param variant      names the folder of this build, beside that of the ordinary one
-     * @param newTexts     the text to compile in place of each of these files
-     * @param reportsSyncs whether the program reports the files that it syncs, for {@code --power-loss}
-     */
-    Path buildRewritten(Program.GoPackage source, String variant, Map<Path, String> newTexts, boolean reportsSyncs) {
-        String folderName = reportsSyncs ? variant + "-syncs" : variant;
-        return cache.exclusively(() -> {
-            Path executable = cachedExecutable(source, folderName);
-            Path overlay = writeOverlay(executable.getParent(), newTexts);
-
-            GoToolchain ordinaryToolchain = toolchainFor(source.folder());
-            GoToolchain toolchain = reportsSyncs ? ordinaryToolchain.createSyncReportingVariant() : ordinaryToolchain;
-            return build(toolchain, source, executable, overlay);
-        });
-    }
-
-    /** Writes the texts into a folder as 0.go, 1.go and so on, and returns an overlay that maps their paths to them. */
-    private static Path writeOverlay(Path folder, Map<Path, String> newTexts) throws IOException {
-        Map<String, String> replacements = new TreeMap<>();
-        for (Map.Entry<Path, String> file : newTexts.entrySet()) {
-            Path copy = Files.writeString(folder.resolve(replacements.size() + ".go"), file.getValue());
-            replacements.put(file.getKey().toString(), copy.toString());
-        }
-        String json = JSON.writeValueAsString(Map.of(GoToolchain.REPLACE_FIELD, replacements));
-        return Files.writeString(folder.resolve("copies.json"), json);
-    }
-
-    /**
-     * Builds a program that reports the files that it syncs, for {@code --power-loss}, and returns its executable.
+     * Returns why an executable of this class would not report all its syncs, as {@code --power-loss} needs. Empty if
+     * it would.
      *
      * <p>The patch sees only system calls that pass through the package {@code syscall}. The module {@code x/sys} makes
      * those that cannot fail in its own assembly code, and {@code unix.Sync} is one of them.
-     *
-     * @throws GoPatchException if the program contains {@code unix.Sync}
      */
-    public Path buildReportingSyncs(Program.GoPackage source) {
-        Map<Path, String> noNewTexts = Map.of();
-        boolean reportsSyncs = true;
-        Path executable = buildRewritten(source, ORDINARY_VARIANT, noNewTexts, reportsSyncs);
-        if (containsUnixSync(executable)) {
-            throw new GoPatchException(
-                    "the program calls unix.Sync, which bypasses Go's runtime. Call syscall.Sync instead");
-        }
-        return executable;
-    }
-
-    private static boolean containsUnixSync(Path executable) {
+    public static Optional<String> whySyncsAreUnseen(Path executable) {
+        String bytes;
         try {
-            return Files.readString(executable, StandardCharsets.ISO_8859_1).contains(UNIX_SYNC_SYMBOL);
+            bytes = Files.readString(executable, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        if (!bytes.contains(SYNC_REPORT_SYMBOL)) { // the patch has left out the change "reporting syncs"
+            return Optional.of("a Go program reports its syncs only on Linux, and only with a Go that maelstrom knows");
+        }
+        if (bytes.contains(UNIX_SYNC_SYMBOL)) {
+            return Optional.of("the program calls unix.Sync, which bypasses Go's runtime. Call syscall.Sync instead");
+        }
+        return Optional.empty();
     }
 
     /**
@@ -192,7 +188,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      */
     public void precompileLibrary(Path folder) {
         cache.exclusively(() -> {
-            new PatchedLibrary(toolchainFor(folder)).compile(COMMON_PACKAGES);
+            toolchainFor(folder).compileLibrary(COMMON_PACKAGES);
             return folder; // ignored, but the action must have a result
         });
     }
@@ -205,17 +201,13 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     public String checkSupportedVersion(Path folder) {
         return cache.exclusively(() -> {
             GoToolchain toolchain = toolchainFor(folder);
-            new PatchedLibrary(toolchain).checkHasNotFailed();
+            toolchain.checkHasNotFailed();
             return toolchain.version();
         });
     }
 
-    /** Returns the {@code go} command in a folder, whose {@code go.mod} may select another toolchain. */
-    GoCommand commandIn(Path folder) {
-        return new GoCommand(context.in(folder), go, environment);
-    }
-
-    private GoToolchain toolchainFor(Path folder) throws IOException {
-        return GoToolchain.createPatched(commandIn(folder), cache);
+    /** Returns the ordinary patched toolchain for a folder, whose {@code go.mod} may select the version of Go. */
+    GoToolchain toolchainFor(Path folder) throws IOException {
+        return new GoToolchain(go.in(folder), cache, GoToolchain.Variant.ORDINARY);
     }
 }

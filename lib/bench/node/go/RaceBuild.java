@@ -1,6 +1,6 @@
 package bench.node.go;
 
-import static bench.node.go.GoArguments.concat;
+import static bench.node.go.GoToolchain.concat;
 
 import module java.base;
 import bench.base.Context;
@@ -44,31 +44,28 @@ public record RaceBuild(Context context, Cache cache) {
      * @param waitsForLibrary if false, the library is compiled in the background, and this build fails until it is done
      */
     public Binary build(Program.GoPackage source, boolean waitsForLibrary) {
-        return cache.memo().get(List.of(source), Binary.class, () -> compileUnchecked(source, waitsForLibrary));
-    }
-
-    private Binary compileUnchecked(Program.GoPackage source, boolean waitsForLibrary) {
-        try {
-            return compile(source, waitsForLibrary);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return cache.memo()
+                .get(
+                        List.of(source),
+                        Binary.class,
+                        () -> {
+                            try {
+                                return compile(source, waitsForLibrary);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        });
     }
 
     private Binary compile(Program.GoPackage source, boolean waitsForLibrary) throws IOException {
         GoToolchain toolchain = toolchainFor(source.folder());
-        Path executable = new GoBuild(context, cache).patchedBinaryPath(source, "clock-race");
-
-        Path mergedOverlay = executable.resolveSibling("overlay.json");
-        List<String> arguments = new ArrayList<>(List.of("-race"));
-        arguments.addAll(cache.exclusively(() -> GoArguments.buildFlags(source, toolchain, mergedOverlay)));
-        arguments.addAll(source.targets());
-
+        Path executable = GoBuild.patchedBinaryPath(cache, source, "clock-race");
+        List<String> arguments = toolchain.programArguments(source, Map.of(), executable.getParent());
         if (!isLibraryCompiled(toolchain, arguments)) {
             compileLibrary(toolchain, arguments, waitsForLibrary);
         }
         cache.exclusively(() -> run(toolchain, concat(List.of("build", "-o", executable.toString()), arguments)));
-        return new Binary(executable, toolchain.queryLibraryFolder());
+        return new Binary(executable, toolchain.library());
     }
 
     /**
@@ -109,13 +106,13 @@ public record RaceBuild(Context context, Cache cache) {
     /** Compiles the common packages of the standard library in advance, so that the first race search can use them. */
     public void precompileLibrary(Path folder) throws IOException {
         GoToolchain toolchain = toolchainFor(folder);
-        run(toolchain, concat(List.of("build"), libraryArguments(toolchain, PatchedGoBuild.COMMON_PACKAGES)));
+        run(toolchain, concat(List.of("build"), toolchain.libraryArguments(PatchedGoBuild.COMMON_PACKAGES)));
     }
 
     /** Checks, without compiling, that race builds are possible. Returns whether the library is compiled for them. */
     public boolean checkLibraryReady(Path folder) throws IOException {
         GoToolchain toolchain = toolchainFor(folder);
-        if (isLibraryCompiled(toolchain, libraryArguments(toolchain, List.of("encoding/json")))) {
+        if (isLibraryCompiled(toolchain, toolchain.libraryArguments(List.of("encoding/json")))) {
             return true;
         }
 
@@ -131,14 +128,8 @@ public record RaceBuild(Context context, Cache cache) {
         if ("off".equals(context.environment().get(SWITCH_VARIABLE))) {
             throw new GoPatchException(SWITCH_VARIABLE + " is off. Unset that variable to check them");
         }
-        GoCommand go = PatchedGoBuild.onPath(context, cache).commandIn(folder);
-        return cache.exclusively(() -> RaceToolchain.of(GoToolchain.createPatched(go, cache)));
-    }
-
-    /** Returns the arguments that select these packages of the patched library, with the race detector. */
-    private static List<String> libraryArguments(GoToolchain toolchain, List<String> packages) {
-        List<String> flags = concat(List.of("-race"), toolchain.libraryFlags());
-        return concat(flags, packages);
+        GoCommand go = PatchedGoBuild.onPath(context, cache).go().in(folder);
+        return cache.exclusively(() -> new GoToolchain(go, cache, GoToolchain.Variant.RACE_DETECTOR));
     }
 
     /**
@@ -147,13 +138,11 @@ public record RaceBuild(Context context, Cache cache) {
      */
     private static boolean isLibraryCompiled(GoToolchain toolchain, List<String> buildArguments) throws IOException {
         List<String> arguments = concat(List.of("list", "-deps", "-f", UNCOMPILED_TEMPLATE), buildArguments);
-        String listing = GoToolchain.runForStdout(toolchain.go(), arguments);
-        long uncompiledPackages = listing.lines().filter(line -> !line.isBlank()).count();
-        return uncompiledPackages <= MAX_UNCOMPILED_PACKAGES;
+        return GoToolchain.runForLines(toolchain.go(), arguments).size() <= MAX_UNCOMPILED_PACKAGES;
     }
 
     private static BackgroundBuild backgroundBuild(GoToolchain toolchain) {
-        return new BackgroundBuild(toolchain.overlay().resolveSibling("background"));
+        return new BackgroundBuild(toolchain.folder().resolve("background"));
     }
 
     private static GoCommand.Result run(GoToolchain toolchain, List<String> arguments) throws IOException {

@@ -6,6 +6,7 @@ import bench.node.go.GoParser.StalledSource;
 import bench.program.BuildException;
 import bench.program.Cache;
 import bench.program.Program;
+import bench.program.go.GoModules;
 
 /**
  * Builds a Go program whose goroutines stall at the lines that {@code --stall-at} names. A stall is a short sleep that
@@ -15,15 +16,14 @@ import bench.program.Program;
  */
 public record StallingBuild(Context context, Cache cache, Program.GoPackage source) {
 
-    /** A part of every path in Go's module cache, whose files an overlay cannot replace. */
-    private static final String MODULE_CACHE = "/pkg/mod/";
-
     /**
      * Returns how {@code --stall-at} names a source line, such as {@code main.go:42}. Empty if no stall can be inserted
      * there.
      */
     public Optional<String> stallLocationOf(Path file, int line) {
-        boolean isRewritable = file.isAbsolute() && !file.toString().contains(MODULE_CACHE) && Files.isReadable(file);
+        // An overlay cannot replace a file in the module cache.
+        boolean isRewritable =
+                file.isAbsolute() && !GoModules.isInModuleCache(file.toString()) && Files.isReadable(file);
         if (!isRewritable || !canStall(file, line)) {
             return Optional.empty();
         }
@@ -37,18 +37,17 @@ public record StallingBuild(Context context, Cache cache, Program.GoPackage sour
     /**
      * Builds the program, and returns its executable.
      *
-     * @param locations    where to stall, each as {@code FILE:LINE} with a path relative to the program's folder
-     * @param reportsSyncs whether the program also reports the files that it syncs, for {@code --power-loss}
+     * @param locations where to stall, each as {@code FILE:LINE} with a path relative to the program's folder
      * @throws BuildException if no statement begins at a location, or the program does not build with the stalls
      */
-    public Path build(List<String> locations, boolean reportsSyncs) {
+    public Path build(List<String> locations) {
         Map<Path, Set<Integer>> linesByFile = parseLocations(locations);
         Map<Path, String> newTexts = new TreeMap<>();
         linesByFile.forEach((file, lines) -> newTexts.put(file, textWithStalls(file, lines)));
 
         String variant = Cache.key(List.of(linesByFile));
         try {
-            return PatchedGoBuild.onPath(context, cache).buildRewritten(source, variant, newTexts, reportsSyncs);
+            return PatchedGoBuild.onPath(context, cache).buildVariant(source, variant, newTexts);
         } catch (GoPatchException e) {
             throw new BuildException("--stall-at: " + e.getMessage());
         }

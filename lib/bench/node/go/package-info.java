@@ -5,7 +5,7 @@
  *   <li>{@code virtual_time.go} and {@code go_changes.txt} are the patch. {@link PatchedGoBuild} builds a program with
  *       it, and {@link GoRuntimeProcess} talks to the running program.
  *   <li>In the replay of a failure, {@code virtual_trace.go} reports the program's stacks to {@link GoTrace}. A
- *       {@link CoverageBuild} also reports the executed lines, through probes that {@link GoParser} inserts.
+ *       variant of the build also reports the executed lines, through probes that {@link GoParser} inserts.
  *   <li>{@link GoStalls} names the stalls in those reports, so that a {@link StallDirector} can repeat a few of them.
  *   <li>A {@link RaceBuild} adds Go's race detector, and a {@link StallingBuild} delays goroutines at chosen lines,
  *       through stalls that the same parser inserts.

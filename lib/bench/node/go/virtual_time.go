@@ -508,3 +508,10 @@ func virtualRandom(p []byte) {
 
 //go:linkname overrideWrite
 var overrideWrite func(fd uintptr, p unsafe.Pointer, n int32) int32
+
+// Unlike syscall.Getenv, this allocates nothing, so the size of the environment does not shift the heap.
+//
+//go:linkname virtualGetenv syscall.virtualGetenv
+func virtualGetenv(name string) string {
+	return gogetenv(name)
+}

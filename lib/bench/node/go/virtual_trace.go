@@ -285,7 +285,7 @@ func virtualTraceOutput(p unsafe.Pointer, size int) {
 	}
 }
 
-// VirtualLine is called before each statement of a CoverageBuild, and other programs do not contain it.
+// VirtualLine is called before each statement of a build with probes, and other programs do not contain it.
 //
 //go:noinline
 //go:nosplit

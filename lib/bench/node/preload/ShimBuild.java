@@ -76,7 +76,7 @@ public record ShimBuild(Context context, Cache cache) {
         List<NotSimulatableException> failures = new ArrayList<>();
         for (Path compiler : installedCompilers(hostArchitecture())) {
             try {
-                return compileAndTest(compiler, SHIM_OPTIONS);
+                return compileAndTest(compiler);
             } catch (NotSimulatableException e) {
                 failures.add(e);
             }
@@ -101,23 +101,6 @@ public record ShimBuild(Context context, Cache cache) {
         if (!Capability.PRELOADED_LIBRARY.isAvailable() || !CROSS_COMPILERS.containsKey(hostArchitecture())) {
             throw new NotSimulatableException("runs in virtual time only on Linux, on x64 and arm64");
         }
-    }
-
-    /**
-     * Returns the variant of the shim for {@code --power-loss}, which also reports the files that a node syncs. A
-     * release package has no prebuilt copy of it.
-     *
-     * @throws NotSimulatableException if there is no compiler, or the preferred one does not build a working library
-     */
-    public Path buildSyncReportingLibrary() {
-        List<String> options = Stream.concat(Stream.of("-DREPORTS_SYNCS"), SHIM_OPTIONS.stream()).toList();
-        return cache.exclusively(() -> {
-            List<Path> compilers = installedCompilers(hostArchitecture());
-            if (compilers.isEmpty()) {
-                throw new NotSimulatableException("needs a C compiler once: install gcc");
-            }
-            return compileAndTest(compilers.getFirst(), options).file();
-        });
     }
 
     /** Builds another library from this C source text, to be preloaded beside the shim, and returns its file. */
@@ -156,8 +139,8 @@ public record ShimBuild(Context context, Cache cache) {
         return packed;
     }
 
-    private Library compileAndTest(Path compiler, List<String> options) throws IOException {
-        Path library = libraryCache().getOrCompile(compiler, shimSource(), options);
+    private Library compileAndTest(Path compiler) throws IOException {
+        Path library = libraryCache().getOrCompile(compiler, shimSource(), SHIM_OPTIONS);
         return runSelfTest(library, "that " + compiler + " has built");
     }
 

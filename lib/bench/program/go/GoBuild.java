@@ -96,14 +96,9 @@ public record GoBuild(Context context, Cache cache) {
     /** Writes and returns an overlay that makes Go see the cgo file at this path, relative to the source folder. */
     private Path writeOverlay(GoPackage source, Path cgoFile) throws IOException {
         Path folder = outputFolder(source);
-        Path actualFile = Files.writeString(folder.resolve("dynamic.go"), CGO_FILE_CONTENT);
         Path apparentFile = source.folder().resolve(cgoFile).normalize();
-        String json = "{\"Replace\":{%s:%s}}".formatted(jsonString(apparentFile), jsonString(actualFile));
-        return Files.writeString(folder.resolve("overlay.json"), json);
-    }
-
-    private static String jsonString(Path path) {
-        return "\"" + path.toString().replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+        GoOverlay overlay = GoOverlay.ofTexts(Map.of(apparentFile, CGO_FILE_CONTENT), folder);
+        return overlay.writeTo(folder.resolve("overlay.json"));
     }
 
     /**
@@ -111,17 +106,17 @@ public record GoBuild(Context context, Cache cache) {
      *
      * @param variant distinguishes the builds of one program. Each has a folder of its own, which is pruned by itself
      */
-    public Path patchedBinaryPath(GoPackage source, String variant) throws IOException {
+    public static Path patchedBinaryPath(Cache cache, GoPackage source, String variant) throws IOException {
         return cache.goFolder(cacheKey(source) + "-" + variant).resolve(binaryName(source));
     }
 
     private GoCommand goCommand(GoPackage source) {
-        Optional<Path> go = context.onPath("go");
+        Optional<GoCommand> go = GoCommand.onPath(context);
         if (go.isEmpty()) {
             String problem = "%s is a program in Go, and there is no go on the PATH to build it: https://go.dev/dl";
             throw new BuildException(problem.formatted(context.shown(source.file())));
         }
-        return new GoCommand(context.in(source.folder()), go.get(), Map.of());
+        return go.get().in(source.folder());
     }
 
     /**

@@ -22,14 +22,28 @@ public record GoCommand(Context context, Path go, Map<String, String> environmen
     /** How the command ended, with its stdout and its stderr. */
     public record Result(boolean isSuccess, String out, String errors) {
 
-        /** Returns the first line of stderr that reports an error. */
         public String firstError() {
-            return errors.lines()
-                    .filter(NOT_AN_ERROR.asMatchPredicate().negate())
-                    .findFirst()
-                    .orElse("go failed without a message")
-                    .strip();
+            return firstErrorIn(errors);
         }
+    }
+
+    /** Returns the command for the {@code go} on the PATH, or empty if there is none. */
+    public static Optional<GoCommand> onPath(Context context) {
+        return context.onPath("go").map(go -> new GoCommand(context, go, Map.of()));
+    }
+
+    /** Returns the first line of a command's stderr that reports an error. */
+    public static String firstErrorIn(String stderr) {
+        return stderr.lines()
+                .filter(NOT_AN_ERROR.asMatchPredicate().negate())
+                .findFirst()
+                .orElse("go failed without a message")
+                .strip();
+    }
+
+    /** Returns a copy of this command that runs in another folder. */
+    public GoCommand in(Path folder) {
+        return new GoCommand(context.in(folder), go, environment);
     }
 
     /** Returns a copy of this command that also sets an environment variable. */

@@ -29,6 +29,16 @@ public final class GoModules {
         return moduleOf(file).map(module -> new GoModules(module, context));
     }
 
+    /** Whether a path is in the folder where Go keeps downloaded modules. */
+    public static boolean isInModuleCache(String file) {
+        return file.contains("/pkg/mod/");
+    }
+
+    /** Whether a path shows its file to be part of a third-party module, which is downloaded or vendored. */
+    public static boolean isDependency(String file) {
+        return isInModuleCache(file) || file.contains("/vendor/");
+    }
+
     /** Whether a source file belongs to one of the user's modules. */
     public boolean contains(Path file) {
         Optional<Path> module = moduleOf(file);
@@ -43,13 +53,12 @@ public final class GoModules {
      * {@code GOWORK} can name another workspace, or turn workspaces off.
      */
     private boolean isInWorkspace(Path module) {
-        Optional<Path> go = context.onPath("go");
+        Optional<GoCommand> go = GoCommand.onPath(context);
         if (go.isEmpty()) {
             return false;
         }
         try {
-            GoCommand command = new GoCommand(context.in(mainModule), go.get(), Map.of());
-            String moduleFolders = command.run(List.of("list", "-m", "-f", "{{.Dir}}")).out();
+            String moduleFolders = go.get().in(mainModule).run(List.of("list", "-m", "-f", "{{.Dir}}")).out();
             return moduleFolders.lines().anyMatch(folder -> FileTree.isSameFile(Path.of(folder), module));
         } catch (IOException e) {
             return false; // the module then counts as a library, so reports do not show its source lines

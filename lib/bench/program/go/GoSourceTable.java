@@ -11,9 +11,6 @@ final class GoSourceTable {
     /** A file of the standard library that is part of every binary. Its path shows where that library lies. */
     private static final String RUNTIME_FILE = "/runtime/proc.go";
 
-    /** Go keeps downloaded modules below this folder. */
-    private static final String MODULE_CACHE = "/pkg/mod/";
-
     private GoSourceTable() {}
 
     /**
@@ -26,7 +23,7 @@ final class GoSourceTable {
         Optional<String> standardLibrary = standardLibraryFolder(files);
         return files.stream()
                 .filter(file -> standardLibrary.isEmpty() || !file.startsWith(standardLibrary.get()))
-                .filter(file -> !file.contains(MODULE_CACHE))
+                .filter(file -> !GoModules.isInModuleCache(file))
                 .map(Path::of)
                 .toList();
     }

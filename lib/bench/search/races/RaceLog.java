@@ -1,6 +1,7 @@
 package bench.search.races;
 
 import module java.base;
+import bench.program.go.GoModules;
 
 /**
  * Parses the log that Go's race detector has written for one process. Each report in the log has the stacks of two
@@ -37,9 +38,6 @@ public record RaceLog(Path library) {
             Pattern.compile(
                     "(?:runtime|reflect|maps)\\.(?:reflect_)?map(?i:access|assign|delete|clear|iter).*"
                             + "|internal/runtime/maps\\..*");
-
-    /** Occurs in the path of a dependency's source file: in the module cache, or in a vendor folder. */
-    private static final Pattern DEPENDENCY = Pattern.compile("/pkg/mod/|/vendor/");
 
     private record Frame(String function, String file, int line) {}
 
@@ -115,7 +113,7 @@ public record RaceLog(Path library) {
         if (outsideLibrary.isEmpty()) {
             return frames;
         }
-        List<Frame> ofUser = outsideLibrary.stream().filter(frame -> !DEPENDENCY.matcher(frame.file).find()).toList();
+        List<Frame> ofUser = outsideLibrary.stream().filter(frame -> !GoModules.isDependency(frame.file)).toList();
         return ofUser.isEmpty() ? outsideLibrary : ofUser;
     }
 

@@ -84,7 +84,7 @@ final class RaceCheck {
         try (var _ = context.activities().begin("building and running with the race detector");
                 SimulationPool pool = runs.newPool(cores, options)) {
             RaceSearch search = new RaceSearch(program.launch(), raceBuild.await(), context.stuckTimeout());
-            return search.findRaces(options.reset(TestOption.POWER_LOSS), pool); // a race build reports no syncs
+            return search.findRaces(options.reset(TestOption.POWER_LOSS), pool); // lost data causes no race
         }
     }
 

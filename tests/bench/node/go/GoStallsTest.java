@@ -117,7 +117,7 @@ class GoStallsTest {
             location.ifPresent(locations::add);
         }
 
-        Path executable = build.build(locations, /* reportsSyncs= */ false);
+        Path executable = build.build(locations);
         assertTrue(Files.isExecutable(executable));
     }
 }

@@ -57,7 +57,7 @@ class GoTraceTest implements StackListener {
         Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("stacks.go"), flags);
         Path program =
                 PatchedGoBuild.onPath(Contexts.in(folder), Contexts.cache(folder.resolve("cache")))
-                        .build(source, folder.resolve(name));
+                        .build(source, Map.of(), folder.resolve(name));
         return new LaunchSpec(List.of(program.toString()), folder, Map.of());
     }
 

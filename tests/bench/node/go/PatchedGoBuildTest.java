@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.io.FileTree;
-import bench.node.go.GoOverlay;
 import bench.node.go.PatchedGoBuild;
 import bench.program.Program;
+import bench.program.go.GoCommand;
 import bench.program.go.GoSideEffects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,8 +61,8 @@ class PatchedGoBuildTest {
     private PatchedGoBuild clock(Path go, Map<String, String> variables) {
         Map<String, String> environment = new HashMap<>(variables);
         environment.putAll(Map.of("GOROOT", go.toString(), "GOTOOLCHAIN", "local"));
-        return new PatchedGoBuild(
-                Contexts.in(folder), Contexts.cache(folder.resolve("cache")), go.resolve("bin/go"), environment);
+        GoCommand command = new GoCommand(Contexts.in(folder), go.resolve("bin/go"), environment);
+        return new PatchedGoBuild(command, Contexts.cache(folder.resolve("cache")));
     }
 
     private byte[] build(PatchedGoBuild clock) throws IOException {
@@ -75,7 +77,7 @@ class PatchedGoBuildTest {
                 func main() { os.Stdout.WriteString(time.Now().String()) }
                 """);
         Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("main.go"), List.of());
-        return Files.readAllBytes(clock.build(source, folder.resolve("node")));
+        return Files.readAllBytes(clock.build(source, Map.of(), folder.resolve("node")));
     }
 
     @ParameterizedTest
@@ -145,12 +147,10 @@ class PatchedGoBuildTest {
                         exec "$GOROOT/bin/go" build -n -a "$@" 2>"$PLAN"
                         """);
         assertTrue(go.toFile().setExecutable(true));
-        new PatchedGoBuild(
-                        Contexts.in(folder),
-                        Contexts.cache(folder.resolve("cache")),
-                        go,
-                        Map.of("GOROOT", installation.toString(), "GOTOOLCHAIN", "local", "PLAN", plan.toString()))
-                .precompileLibrary(folder);
+        Map<String, String> environment =
+                Map.of("GOROOT", installation.toString(), "GOTOOLCHAIN", "local", "PLAN", plan.toString());
+        GoCommand command = new GoCommand(Contexts.in(folder), go, environment);
+        new PatchedGoBuild(command, Contexts.cache(folder.resolve("cache"))).precompileLibrary(folder);
         assertTrue(Files.readString(plan).contains("-p encoding/json"));
     }
 
@@ -158,10 +158,20 @@ class PatchedGoBuildTest {
     @Test
     void thePatchApplies() throws IOException {
         for (Path go : installations()) {
-            for (String system : GoOverlay.SYSTEMS) {
+            for (String system : PatchedGoBuild.SYSTEMS) {
                 String version = clock(go, Map.of("GOOS", system)).checkSupportedVersion(folder);
                 assertTrue(Files.readString(go.resolve("VERSION")).startsWith(version), version);
             }
+        }
+    }
+
+    /** The change "reporting syncs" is optional, so that only --power-loss fails if it does not fit a new Go. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anOrdinaryBuildCanReportItsSyncs() throws IOException {
+        for (Path go : installations()) {
+            build(clock(go, Map.of()));
+            assertEquals(Optional.empty(), PatchedGoBuild.whySyncsAreUnseen(folder.resolve("node")), go::toString);
         }
     }
 
@@ -200,6 +210,7 @@ class PatchedGoBuildTest {
         for (Path go : installations()) {
             byte[] program = build(clock(go, Map.of("GOOS", "darwin", "GOARCH", processor)));
             assertArrayEquals(PROGRAM_FOR_MACOS, Arrays.copyOf(program, PROGRAM_FOR_MACOS.length), go::toString);
+            assertTrue(PatchedGoBuild.whySyncsAreUnseen(folder.resolve("node")).isPresent(), go::toString);
         }
     }
 }

@@ -1,16 +1,12 @@
-/*
- * Reports syncs to LossyDisk.java. Only the library for --power-loss has this part, because its filter must catch
- * further calls, such as each openat.
- */
-#ifdef REPORTS_SYNCS
+/* Reports syncs to LossyDisk.java, for --power-loss. Without the variable VIRTUAL_TIME_SYNCS, nothing is reported. */
 
-/* Calls that the filter must catch, too, because libc makes them without our functions. */
+/* The filter also catches these calls, which libc makes without our functions. That is slow, so only if it must. */
+static const short callsThatMaySync[] = {
+    SYS_pwritev2, SYS_io_submit, SYS_openat,
 #ifdef __x86_64__
-#define CALLS_THAT_MAY_SYNC SYS_pwritev2, SYS_io_submit, SYS_openat, SYS_open,
-#else
-#define CALLS_THAT_MAY_SYNC SYS_pwritev2, SYS_io_submit, SYS_openat,
-#define SYS_open (-1)
+    SYS_open,
 #endif
+};
 
 enum { SYNCS_THIS_WRITE = 0x2 | 0x4 }; /* RWF_DSYNC, RWF_SYNC */
 
@@ -64,7 +60,9 @@ static int reportCall(long *result, long number, long a, long b, long c, long d,
         if (!(c & MS_ASYNC)) reportAll();
         return 0;
     case SYS_sync: case SYS_syncfs: case SYS_io_submit: case SYS_execve: case SYS_execveat: return reportAll(), 0;
+#ifdef __x86_64__
     case SYS_open: return *result = reportOpen(raw(number, a, withoutSync(b), c, 0, 0, 0), b), 1;
+#endif
     case SYS_openat: return *result = reportOpen(raw(number, a, b, withoutSync(c), d, 0, 0), c), 1;
     case SYS_pwritev2:
         *result = raw(number, a, b, c, d, e, f & ~SYNCS_THIS_WRITE);
@@ -73,9 +71,3 @@ static int reportCall(long *result, long number, long a, long b, long c, long d,
     default: return 0;
     }
 }
-
-#else
-#define CALLS_THAT_MAY_SYNC
-#define findReports() ((void) 0)
-#define reportOpen(fd, flags) (fd)
-#endif

@@ -53,7 +53,7 @@ static const short caught[] = {
     SYS_prlimit64, SYS_getpgid, SYS_setpgid, SYS_getsid, SYS_sched_setaffinity, SYS_sched_getparam, SYS_sched_setparam,
     SYS_sched_getscheduler, SYS_sched_setscheduler, SYS_getpriority, SYS_setpriority, SYS_ioprio_get, SYS_ioprio_set,
     SYS_sched_getaffinity, SYS_io_uring_setup, SYS_rt_sigsuspend, SYS_rt_sigtimedwait, SYS_epoll_pwait2,
-    SYS_execve, SYS_execveat, SYS_fsync, SYS_fdatasync, SYS_syncfs, SYS_msync, SYS_sync, CALLS_THAT_MAY_SYNC
+    SYS_execve, SYS_execveat, SYS_fsync, SYS_fdatasync, SYS_syncfs, SYS_msync, SYS_sync,
 #ifdef __x86_64__
     SYS_epoll_wait, SYS_poll, SYS_select, SYS_time, SYS_alarm, SYS_pause,
 #endif
@@ -80,9 +80,7 @@ static long doCall(long number, long a, long b, long c, long d, long e, long f) 
     if (number == SYS_rt_sigaction || number == SYS_rt_sigprocmask) return protectSignal(number, a, b, c, d);
     if (simulator >= 0 && !isKnown) misfit = HAS_OTHER_THREADS;
     long n;
-#ifdef REPORTS_SYNCS
-    if (reportCall(&n, number, a, b, c, d, e, f)) return n;
-#endif
+    if (*reports && reportCall(&n, number, a, b, c, d, e, f)) return n;
     if (!isSimulated()) return raw(number, a, b, c, d, e, f);
     switch (number) {
     case SYS_futex: return futex((int *) a, b, c, (void *) d, f);
@@ -238,15 +236,19 @@ static int findCode(struct dl_phdr_info *object, size_t size, void *given) {
 static void filterCalls(void) {
     Code code = {.libc = (uint64_t) dlsym(RTLD_NEXT, "read")};
     dl_iterate_phdr(findCode, &code);
-    enum { CALLS = sizeof caught / sizeof *caught };
-    struct sock_filter filter[8 * 4 + CALLS + 6];
+    enum { CALLS = sizeof caught / sizeof *caught, SYNC_CALLS = sizeof callsThatMaySync / sizeof *callsThatMaySync };
+    struct sock_filter filter[8 * 4 + CALLS + SYNC_CALLS + 6];
     int n = 0;
 #define STEP(...) filter[n++] = (struct sock_filter) __VA_ARGS__
     STEP(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)));
     /* With clone3, libc starts programs without any handler of signals: SIGSYS would end them. It then uses clone. */
     STEP(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_clone3, 0, 1));
     STEP(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS));
-    for (int i = 0; i < CALLS; i++) STEP(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, caught[i], CALLS - i, 0));
+    int count = *reports ? CALLS + SYNC_CALLS : CALLS;
+    for (int i = 0; i < count; i++) {
+        int call = i < CALLS ? caught[i] : callsThatMaySync[i - CALLS];
+        STEP(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, call, count - i, 0));
+    }
     STEP(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW));
     for (int i = 0; i < code.count; i++) {
         STEP(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, instruction_pointer) + 4));

@@ -13,8 +13,8 @@ import bench.engine.sim.NodeRuntime.ThreadedJvm;
 import bench.engine.sim.Player;
 import bench.node.NodeFactory;
 import bench.node.external.ExternalSimNode;
-import bench.node.go.CoverageBuild;
 import bench.node.go.GoParser;
+import bench.node.go.PatchedGoBuild;
 import bench.node.go.StallDirector;
 import bench.node.preload.hook.StackHook;
 import bench.node.threads.stall.ExactStall;
@@ -74,7 +74,7 @@ record Replayer(SimEngine engine, Request request) {
     }
 
     /**
-     * Replays a run for a trace, and records as much as possible. For Go, it first tries a {@link CoverageBuild}, which
+     * Replays a run for a trace, and records as much as possible. For Go, it first tries a coverage build, which
      * also reports each executed line. If that build behaves differently, the original build is replayed instead.
      *
      * @param loopingTurn identifies the turn in which a node looped in the original run, if one did
@@ -103,9 +103,9 @@ record Replayer(SimEngine engine, Request request) {
         if (!isShort || !ExactStall.plainLines(options.stallAt()).isEmpty()) {
             return Optional.empty();
         }
-        CoverageBuild build = new CoverageBuild(engine.context(), cache(), go.source());
+        PatchedGoBuild build = PatchedGoBuild.onPath(engine.context(), cache());
         Optional<StallDirector> director = StallDirector.of(options.stallAt());
-        return build.build(options.losesPower())
+        return build.buildWithProbes(go.source())
                 .map(program -> ExternalSimNode.patchedGo(go.launch().of(program), director));
     }
 
@@ -115,8 +115,7 @@ record Replayer(SimEngine engine, Request request) {
             return replay(engine.player(request).nodes(), plan, loopingTurn);
         }
         try (StackHook hook = StackHook.open(process.launch(), engine.context(), cache())) {
-            Path library = engine.programs().libraryOf(process, request.options().losesPower());
-            NodeFactory nodes = ExternalSimNode.preloaded(process.launch(), library, Optional.of(hook));
+            NodeFactory nodes = ExternalSimNode.preloaded(process.launch(), process.library(), Optional.of(hook));
             Recording recording = replay(nodes, plan, loopingTurn);
             hook.report();
             return recording;

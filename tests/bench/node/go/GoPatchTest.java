@@ -2,14 +2,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import module java.base;
-import bench.node.go.GoOverlay;
+import bench.node.go.GoPatch;
 import bench.node.go.GoPatchException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A patch for Go's library finds its places by name, whatever file they are in and whatever surrounds them. */
-class GoOverlayTest {
+class GoPatchTest {
 
     private static final Path LIBRARY = Path.of("/go/src");
     private static final Path FILE = LIBRARY.resolve("sync/any.go");
@@ -30,7 +30,7 @@ class GoOverlayTest {
             """;
 
     private static Map<Path, String> patched(String change) {
-        return new GoOverlay("change locking\n" + change + "\n").apply(LIBRARY, Map.of(FILE, SOURCE));
+        return new GoPatch("change locking\n" + change + "\n").apply(LIBRARY, Map.of(FILE, SOURCE));
     }
 
     private static void assertReplaces(String before, String after, String change) {
