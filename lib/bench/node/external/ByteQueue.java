@@ -1,9 +1,7 @@
 package bench.node.external;
 
-import module java.base;
-
 /** A first-in, first-out buffer of bytes that grows as needed. Reading never blocks. It is not thread-safe. */
-public final class ByteQueue extends InputStream {
+public final class ByteQueue {
 
     private static final int INITIAL_CAPACITY_BYTES = 1 << 10;
 
@@ -33,20 +31,12 @@ public final class ByteQueue extends InputStream {
         end = queued;
     }
 
-    @Override
-    public int available() {
+    public int size() {
         return end - begin;
     }
 
-    /** Removes and returns the first byte, or returns -1 if the queue is empty. */
-    @Override
-    public int read() {
-        return begin == end ? -1 : Byte.toUnsignedInt(bytes[begin++]);
-    }
-
-    /** Removes up to {@code maxLength} bytes. Returns 0 if the queue is empty, not -1, because more may be added. */
-    @Override
-    public int read(byte[] target, int offset, int maxLength) {
+    /** Moves up to {@code maxLength} bytes from the front of the queue into the target. Returns their number. */
+    public int take(byte[] target, int offset, int maxLength) {
         int length = Math.min(maxLength, end - begin);
         System.arraycopy(bytes, begin, target, offset, length);
         begin += length;

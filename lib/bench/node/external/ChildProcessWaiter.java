@@ -80,8 +80,9 @@ final class ChildProcessWaiter {
         return isWaiting;
     }
 
-    /** Whether the node's program may still be being compiled, as by {@code make run}. */
-    boolean mayBeCompiling() {
-        return !hasFinishedStartup && System.nanoTime() - createdNanos < MAX_STARTUP_WAIT_NANOS;
+    /** Whether a child is computing while the node starts, as when {@code make run} compiles the program first. */
+    boolean isCompilerAtWork(ProcessHandle parent) {
+        boolean isStarting = !hasFinishedStartup && System.nanoTime() - createdNanos < MAX_STARTUP_WAIT_NANOS;
+        return isStarting && parent.descendants().anyMatch(cpuProbe::isComputing);
     }
 }

@@ -1,7 +1,9 @@
 package bench.node.external;
 
 import module java.base;
+import bench.base.os.CpuActivityProbe;
 import bench.base.os.CpuAffinity;
+import bench.base.text.Printable;
 import bench.finding.Code;
 import bench.finding.Frame;
 import bench.history.Cause;
@@ -94,8 +96,11 @@ public final class ExternalSimNode extends SimulatedNode {
     private boolean hadChildren;
 
     // For the watchdog, a thread that calls activity() to find stuck nodes.
-    private final ActivityProbe activityProbe = new ActivityProbe();
+    private final CpuActivityProbe cpuProbe = new CpuActivityProbe();
     private volatile boolean isInTurn;
+
+    /** The text of the last message that the process was given; empty before the first. */
+    private volatile String lastMessage = "";
 
     /** Starts a node's process, whose clock begins at {@code startNanos}. */
     private interface Starter {
@@ -133,17 +138,8 @@ public final class ExternalSimNode extends SimulatedNode {
      */
     public static NodeFactory preloaded(LaunchSpec launch, Path library, Optional<StackHook> stackHook) {
         Starter starter =
-                (context, startNanos, trace) -> {
-                    Consumer<Map<String, String>> installHook = environment -> installHook(trace, environment);
-                    return new PreloadProcess(context, launch, library, startNanos, installHook);
-                };
+                (context, startNanos, trace) -> PreloadProcess.start(context, launch, library, startNanos, trace);
         return factory(starter, stackHook);
-    }
-
-    private static void installHook(Optional<StackHook.Trace> trace, Map<String, String> environment) {
-        if (trace.isPresent()) {
-            trace.get().install(environment);
-        }
     }
 
     private static NodeFactory factory(Starter starter, Optional<StackHook> stackHook) {
@@ -247,7 +243,7 @@ public final class ExternalSimNode extends SimulatedNode {
                 awaitBoot();
             }
             if (!hasExited()) {
-                input.write(process.stdin(), lastQuestion.unreadBytes(), inboxLines);
+                input.write(process.stdin, lastQuestion.unreadBytes(), inboxLines);
                 resumeProcess();
                 runUntilIdle();
             }
@@ -322,7 +318,7 @@ public final class ExternalSimNode extends SimulatedNode {
             return null;
         }
         childWaiter.noteMessage();
-        activityProbe.noteMessage(next.message().text());
+        lastMessage = next.message().text();
         return next.message().line();
     }
 
@@ -357,15 +353,14 @@ public final class ExternalSimNode extends SimulatedNode {
     /** Aborts the simulation if the node's messages come from, or pass through, a program that runs in real time. */
     private void checkStaysInVirtualTime() throws IOException {
         if (lastQuestion.hasChildren() && output.hasStdoutFromChild()) {
-            throw notSimulatable("has started another program that answers for it, and that program runs in real time");
+            throw new SimulationAbortedException(
+                    context.id(),
+                    "has started another program that answers for it, and that program runs in real time");
         }
         if (!isStarting() && process.isInPipeline()) {
-            throw notSimulatable("passes its messages through a pipeline, which runs in real time");
+            throw new SimulationAbortedException(
+                    context.id(), "passes its messages through a pipeline, which runs in real time");
         }
-    }
-
-    private SimulationAbortedException notSimulatable(String reason) {
-        return new SimulationAbortedException(context.id(), reason);
     }
 
     /**
@@ -448,7 +443,23 @@ public final class ExternalSimNode extends SimulatedNode {
     /** Returns what the process is doing. Returns null outside its turn, and while it waits for its children. */
     @Override
     public Activity activity() {
-        return isInTurn ? activityProbe.sample(process, childWaiter, output) : null;
+        if (!isInTurn || childWaiter.isWaiting()) {
+            return null;
+        }
+        ProcessHandle program = process.program();
+        boolean isBlocked = !cpuProbe.isComputing(program);
+        if (isBlocked && childWaiter.isCompilerAtWork(program)) {
+            return null;
+        }
+
+        boolean wasSentMessage = !lastMessage.isEmpty();
+        boolean mayBeInStartScript = !isBlocked && !output.hasPrintedLine();
+        Optional<String> scriptWork =
+                mayBeInStartScript ? process.describeStartScript(wasSentMessage) : Optional.empty();
+        String ownWork =
+                wasSentMessage ? "while it handles " + Printable.brief(lastMessage) : "before its first message";
+        return new Activity(
+                scriptWork.orElse(ownWork), isBlocked, cpuProbe.processorTime(program), scriptWork.isPresent());
     }
 
     @Override

@@ -30,31 +30,41 @@ public final class OutputPipe extends InputStream {
         this.pipe = pipe;
     }
 
+    /** Creates a buffer without a real pipe behind it, which is filled through {@link #add}. */
+    public OutputPipe() {
+        this(InputStream.nullInputStream());
+    }
+
+    /** Appends the first {@code length} bytes to the buffer, without making them readable. */
+    public synchronized void add(byte[] bytes, int length) {
+        buffer.add(bytes, 0, length);
+    }
+
     /** Whether any output is waiting, in the buffer or still in the pipe. */
     public synchronized boolean hasUnreadBytes() throws IOException {
         return hasBufferedBytes() || pipe.available() > 0;
     }
 
     public synchronized boolean hasBufferedBytes() {
-        return buffer.available() > 0;
+        return buffer.size() > 0;
     }
 
     /** Whether the buffer is so large that it must be read before the process continues. */
     public synchronized boolean isBacklogged() {
-        return buffer.available() >= BACKLOG_THRESHOLD_BYTES;
+        return buffer.size() >= BACKLOG_THRESHOLD_BYTES;
     }
 
     /** Moves what is in the pipe into the buffer, without making it readable. */
     public synchronized void drain() throws IOException {
         byte[] bytes = new byte[pipe.available()];
         int length = pipe.readNBytes(bytes, 0, bytes.length);
-        buffer.add(bytes, 0, length);
+        add(bytes, length);
     }
 
     /** Makes everything readable that the process has written so far. */
     public synchronized void makeReadable() throws IOException {
         drain();
-        readableBytes = buffer.available();
+        readableBytes = buffer.size();
     }
 
     public long totalBytesRead() {
@@ -70,7 +80,7 @@ public final class OutputPipe extends InputStream {
     /** Reads up to {@code maxLength} bytes. Returns 0 if none are readable, and never -1. */
     @Override
     public synchronized int read(byte[] target, int offset, int maxLength) {
-        int length = buffer.read(target, offset, Math.min(readableBytes, maxLength));
+        int length = buffer.take(target, offset, Math.min(readableBytes, maxLength));
         readableBytes -= length;
         totalBytesRead += length;
         return length;

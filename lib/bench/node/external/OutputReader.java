@@ -32,8 +32,8 @@ final class OutputReader {
     OutputReader(SteppedProcess process, NodeContext context) {
         this.process = process;
         this.context = context;
-        this.stdoutLines = LineReader.ofStdout(process.stdout());
-        this.stderrLines = LineReader.ofStderr(process.stderr());
+        this.stdoutLines = LineReader.ofStdout(process.stdout);
+        this.stderrLines = LineReader.ofStderr(process.stderr);
     }
 
     /** Remembers which streams may hold output, as the process reports whenever it waits. */
@@ -45,18 +45,18 @@ final class OutputReader {
 
     /** Whether stdout holds output although the process has not written any, so that a child must have written it. */
     boolean hasStdoutFromChild() throws IOException {
-        return !wroteStdoutItself && process.stdout().hasUnreadBytes();
+        return !wroteStdoutItself && process.stdout.hasUnreadBytes();
     }
 
     /** Moves the output from the pipes into buffers. The process relies on empty pipes whenever it continues. */
     void drainPipes() throws IOException {
-        process.stdout().drain();
-        process.stderr().drain();
+        process.stdout.drain();
+        process.stderr.drain();
     }
 
     /** Whether so much output is buffered that it must be forwarded before the process continues. */
     boolean isBacklogged() {
-        return process.stdout().isBacklogged() || process.stderr().isBacklogged();
+        return process.stdout.isBacklogged() || process.stderr.isBacklogged();
     }
 
     /**
@@ -81,14 +81,14 @@ final class OutputReader {
     }
 
     private void forwardLog() throws IOException {
-        process.stderr().makeReadable();
+        process.stderr.makeReadable();
         for (String line = stderrLines.next(); line != null; line = stderrLines.next()) {
             context.log().accept(line);
         }
     }
 
     private void forwardMessages() throws IOException {
-        process.stdout().makeReadable();
+        process.stdout.makeReadable();
         for (String line = stdoutLines.next(); line != null; line = stdoutLines.next()) {
             hasPrintedLine = true;
             if (!dropsMessages) {
@@ -98,7 +98,7 @@ final class OutputReader {
     }
 
     private long totalBytesRead() {
-        return process.stdout().totalBytesRead() + process.stderr().totalBytesRead();
+        return process.stdout.totalBytesRead() + process.stderr.totalBytesRead();
     }
 
     /** Whether the process has ever printed a complete line on stdout. */

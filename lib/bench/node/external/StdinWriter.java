@@ -25,7 +25,7 @@ final class StdinWriter {
      * @param unreadBytes how much of the earlier input the process has not read yet
      * @param inbox       removes and returns the next message as a line of JSON, or returns null if there is none
      */
-    void write(OutputStream stdin, int unreadBytes, Supplier<String> inbox) {
+    void write(ByteQueue stdin, int unreadBytes, Supplier<String> inbox) {
         long freeBytes = PIPE_BYTES - unreadBytes;
         while (freeBytes > 0) {
             if (!message.hasRemaining()) {
@@ -37,21 +37,11 @@ final class StdinWriter {
             }
 
             int length = (int) Math.min(freeBytes, message.remaining());
-            writePart(stdin, length);
+            stdin.add(message.array(), message.position(), length);
+            message.position(message.position() + length);
+            writtenBytes += length;
             freeBytes -= length;
         }
-    }
-
-    /** Writes the next bytes of the current message. */
-    private void writePart(OutputStream stdin, int length) {
-        try {
-            stdin.write(message.array(), message.position(), length);
-            stdin.flush();
-        } catch (IOException e) {
-            // The process has closed its stdin, or has exited.
-        }
-        message.position(message.position() + length);
-        writtenBytes += length;
     }
 
     /** Whether a message has been written only in part. */

@@ -1,8 +1,10 @@
 package bench.node.external;
 
 import module java.base;
+import bench.base.os.Children;
 import bench.finding.Frame;
 import bench.node.LaunchSpec;
+import bench.node.NodeContext;
 
 /**
  * A node's process that runs in virtual time, by taking turns with the simulator.
@@ -12,7 +14,7 @@ import bench.node.LaunchSpec;
  * earlier if a message arrives, the simulator starts the next turn with an {@link #answer}, which tells the process the
  * new time.
  */
-public interface SteppedProcess {
+public abstract class SteppedProcess {
 
     /**
      * What a process reports at the end of a turn, when all its threads wait.
@@ -25,7 +27,7 @@ public interface SteppedProcess {
      * @param mayHaveStderr      whether there may be new output on stderr
      * @param wroteStdoutItself  whether the process itself is known to have written to stdout in this turn
      */
-    record Question(
+    public record Question(
             long untilNanos,
             int unreadBytes,
             boolean hasChildren,
@@ -41,12 +43,34 @@ public interface SteppedProcess {
         public static final Question UNASKED = new Question(0, 0, true, false, false, false, false);
     }
 
-    /** Returns the stream for the node's messages. The process sees them after the next {@link #answer}. */
-    OutputStream stdin();
+    protected final String nodeId;
 
-    OutputPipe stdout();
+    /** How far the node's wall clock is behind now, in nanoseconds. */
+    protected final LongSupplier wallLag;
 
-    OutputPipe stderr();
+    /** The process that the bench has started, which may be a shell script. */
+    protected final Process process;
+
+    /** The node's messages that have not been passed to the process yet. The next {@link #answer} does that. */
+    public final ByteQueue stdin = new ByteQueue();
+
+    // What the node has printed.
+    public final OutputPipe stdout;
+    public final OutputPipe stderr;
+
+    protected SteppedProcess(NodeContext context, Process process, OutputPipe stdout, OutputPipe stderr) {
+        this.nodeId = context.id();
+        this.wallLag = context.faults().wallClockLagNanos();
+        this.process = process;
+        this.stdout = stdout;
+        this.stderr = stderr;
+    }
+
+    /** Makes Go's runtime run one goroutine at a time, and keeps it from interrupting that one at random moments. */
+    protected static void disableGoPreemption(Map<String, String> environment) {
+        environment.put("GOMAXPROCS", "1");
+        environment.merge("GODEBUG", "asyncpreemptoff=1", (existing, added) -> existing + "," + added);
+    }
 
     /**
      * Starts the next turn of the process, and returns without waiting for its end.
@@ -54,20 +78,20 @@ public interface SteppedProcess {
      * @param nanos the current time by the node's clock
      * @param seed  the seed of the process's random numbers, which start again if it differs from the previous seed
      */
-    void answer(long nanos, long seed);
+    public abstract void answer(long nanos, long seed);
 
     /** Blocks until the process ends its turn, and returns its question. Returns null if the process has exited. */
-    Question listen() throws IOException, InterruptedException;
+    public abstract Question listen() throws IOException, InterruptedException;
 
     /**
      * Checks that the node's stdin has not gone to a program that runs in real time, such as a statically linked one.
      *
      * @throws bench.node.SimulationAbortedException if there is such a program, and it is already waiting
      */
-    default void checkForRealTimeReader() throws IOException {}
+    public void checkForRealTimeReader() throws IOException {}
 
     /** Whether the program in virtual time writes its stdout to another program, as in {@code ./node | tee log}. */
-    default boolean isInPipeline() {
+    public boolean isInPipeline() {
         return false;
     }
 
@@ -75,26 +99,30 @@ public interface SteppedProcess {
      * Whether several threads read or write the node's messages. The simulator runs one thread at a time, and no race
      * detector watches them, so their data races would go unnoticed.
      */
-    default boolean hasThreads() {
+    public boolean hasThreads() {
         return false;
     }
 
     /** Returns the exit status, once {@link #listen} has returned null. */
-    int exitValue();
+    int exitValue() {
+        return process.exitValue();
+    }
 
     /** Returns the process that runs in virtual time. It may be a child of the started process, such as a script. */
-    ProcessHandle program();
+    public ProcessHandle program() {
+        return process.toHandle();
+    }
 
     /**
      * Returns how to start {@link #program} directly, without any script around it. Empty if the process has exited or
      * cannot be inspected, or if this kind of process is always started directly.
      */
-    default Optional<LaunchSpec> directLaunch() {
+    public Optional<LaunchSpec> directLaunch() {
         return Optional.empty();
     }
 
     /** Returns the programs, other than shells, that ran in the process of {@link #program} until they called exec. */
-    default List<LaunchSpec> replacedPrograms() {
+    public List<LaunchSpec> replacedPrograms() {
         return List.of();
     }
 
@@ -104,7 +132,7 @@ public interface SteppedProcess {
      *
      * @param wasSentMessage whether the simulator has sent the node a message yet
      */
-    default Optional<String> describeStartScript(boolean wasSentMessage) {
+    public Optional<String> describeStartScript(boolean wasSentMessage) {
         return Optional.empty();
     }
 
@@ -113,7 +141,7 @@ public interface SteppedProcess {
      *
      * @return the frames in the user's source, innermost first; empty if they are unknown
      */
-    default List<Frame> interrupt() throws InterruptedException {
+    public List<Frame> interrupt() throws InterruptedException {
         return List.of();
     }
 
@@ -122,5 +150,11 @@ public interface SteppedProcess {
      *
      * @param hasNoChildren whether the process is known to have no children, which saves the slow search for them
      */
-    void kill(boolean hasNoChildren);
+    public void kill(boolean hasNoChildren) {
+        if (hasNoChildren) {
+            Children.killAlone(process);
+        } else {
+            Children.kill(process);
+        }
+    }
 }

@@ -4,12 +4,11 @@ import module java.base;
 import bench.base.os.Children;
 import bench.finding.Frame;
 import bench.node.LaunchSpec;
+import bench.node.NodeClock;
 import bench.node.NodeContext;
 import bench.node.SimulationAbortedException;
-import bench.node.external.ByteQueue;
 import bench.node.external.OutputPipe;
 import bench.node.external.SteppedProcess;
-import bench.node.preload.PreloadProcess;
 import bench.node.stack.StackListener;
 
 /**
@@ -21,10 +20,13 @@ import bench.node.stack.StackListener;
  * each of which begins with a 4-byte header. They carry what it has printed to stdout and stderr, and trace events if
  * stacks are being recorded. The last packet of a turn is a question, which says until when the program wants to wait.
  */
-public final class GoRuntimeProcess implements SteppedProcess {
+public final class GoRuntimeProcess extends SteppedProcess {
 
     /** The size of the program's buffers ({@code virtualRoom}), which limits the payload of an answer or a packet. */
     private static final int MAX_PAYLOAD_BYTES = 1 << 16;
+
+    /** The size of the struct {@code virtualAnswer}, which the program's input follows. */
+    private static final int ANSWER_HEADER_BYTES = 5 * Long.BYTES;
 
     // The command byte that precedes the first answer, and every answer while stacks are being recorded.
     private static final int COMMAND_STAY_QUIET = 0;
@@ -55,10 +57,15 @@ public final class GoRuntimeProcess implements SteppedProcess {
                     "has started another program that answers for it, and that program runs in real time",
                     "starts another program in its place, and that program runs in real time");
 
-    private final String nodeId;
+    /** Who decides where goroutines stall, in the order of the numbers in an answer. */
+    private enum Stalls {
+        NONE,
+        SEEDED,
+        /** The runtime asks a {@link StallDirector}. That needs trace events. */
+        DIRECTED
+    }
 
-    /** How far the node's wall clock is behind, in nanoseconds. */
-    private final LongSupplier wallLag;
+    private final Stalls stalls;
 
     /** The event loop's time in nanoseconds, from which the node's own clock may differ. */
     private final LongSupplier loopTime;
@@ -66,21 +73,15 @@ public final class GoRuntimeProcess implements SteppedProcess {
     /** Reads the trace events; empty unless stacks are being recorded, or stalls are being directed. */
     private final Optional<GoTrace> trace;
 
-    private final Process process;
-
     /** The real stdout of the process. */
     private final InputStream packets;
 
     /** The part of a packet that was read last. */
     private final ByteBuffer received = ByteBuffer.allocate(MAX_PAYLOAD_BYTES).order(ByteOrder.nativeOrder());
 
-    private final GoAnswer nextAnswer;
-
-    // What the program has printed, unpacked from the packets.
-    private final ByteQueue stdoutBytes = new ByteQueue();
-    private final ByteQueue stderrBytes = new ByteQueue();
-    private final OutputPipe stdout = new OutputPipe(stdoutBytes);
-    private final OutputPipe stderr = new OutputPipe(stderrBytes);
+    /** The answer that is being sent. One buffer serves all turns. */
+    private final ByteBuffer answer =
+            ByteBuffer.allocate(ANSWER_HEADER_BYTES + MAX_PAYLOAD_BYTES).order(ByteOrder.nativeOrder());
 
     /** Whether the program has asked a question, and is blocked until the simulator writes to it. */
     private volatile boolean awaitsAnswer;
@@ -94,15 +95,10 @@ public final class GoRuntimeProcess implements SteppedProcess {
      */
     public GoRuntimeProcess(NodeContext context, LaunchSpec launch, Optional<StallDirector> director, long startNanos)
             throws IOException {
-        nodeId = context.id();
-        GoAnswer.Stalls stalls = director.isPresent() ? GoAnswer.Stalls.DIRECTED : GoAnswer.Stalls.SEEDED;
-        nextAnswer = new GoAnswer(MAX_PAYLOAD_BYTES, context.faults().allowsStalls() ? stalls : GoAnswer.Stalls.NONE);
-        wallLag = context.faults().wallClockLagNanos();
+        super(context, startProgram(launch.builder(context)), new OutputPipe(), new OutputPipe());
+        Stalls allowedStalls = director.isPresent() ? Stalls.DIRECTED : Stalls.SEEDED;
+        stalls = context.faults().allowsStalls() ? allowedStalls : Stalls.NONE;
         loopTime = context.loop()::now;
-
-        ProcessBuilder builder = launch.builder(context);
-        PreloadProcess.disableGoPreemption(builder.environment());
-        process = Children.start(builder);
         packets = process.getInputStream();
 
         if (context.stacks().isPresent() || director.isPresent()) {
@@ -113,6 +109,11 @@ public final class GoRuntimeProcess implements SteppedProcess {
             process.getOutputStream().write(COMMAND_STAY_QUIET); // buffered until the answer is flushed
         }
         answer(startNanos, context.random().seed());
+    }
+
+    private static Process startProgram(ProcessBuilder builder) throws IOException {
+        disableGoPreemption(builder.environment());
+        return Children.start(builder);
     }
 
     /**
@@ -127,25 +128,16 @@ public final class GoRuntimeProcess implements SteppedProcess {
         return new LaunchSpec(launch.commandLine(), launch.folder(), environment);
     }
 
-    /** Returns a stream that appends to the next answer. */
-    @Override
-    public OutputStream stdin() {
-        return nextAnswer;
-    }
-
-    @Override
-    public OutputPipe stdout() {
-        return stdout;
-    }
-
-    @Override
-    public OutputPipe stderr() {
-        return stderr;
-    }
-
     @Override
     public void answer(long nanos, long seed) {
-        nextAnswer.fillHeader(nanos, seed, wallLag.getAsLong());
+        int inputBytes = stdin.take(answer.array(), ANSWER_HEADER_BYTES, MAX_PAYLOAD_BYTES);
+        long wallEpochNanos = NodeClock.WALL_EPOCH_NANOS - wallLag.getAsLong();
+        answer.clear()
+                .putLong(nanos)
+                .putLong(seed)
+                .putLong(inputBytes)
+                .putLong(stalls.ordinal())
+                .putLong(wallEpochNanos);
         awaitsAnswer = false;
 
         OutputStream toProgram = process.getOutputStream();
@@ -154,11 +146,11 @@ public final class GoRuntimeProcess implements SteppedProcess {
                 trace.get().beginTurn(loopTime.getAsLong());
                 toProgram.write(COMMAND_REPORT_EVENTS);
             }
-            nextAnswer.sendTo(toProgram);
+            toProgram.write(answer.array(), 0, ANSWER_HEADER_BYTES + inputBytes);
+            toProgram.flush();
         } catch (IOException e) {
             // The program has exited, which listen() will notice.
         }
-        nextAnswer.clearInput();
     }
 
     @Override
@@ -193,12 +185,12 @@ public final class GoRuntimeProcess implements SteppedProcess {
             }
 
             if (kind == KIND_STDOUT) {
-                stdoutBytes.add(received.array(), 0, size);
+                stdout.add(received.array(), size);
                 hasStdout = true;
             } else if (stackDump.isRequested()) {
                 stackDump.append(received.array(), size);
             } else {
-                stderrBytes.add(received.array(), 0, size);
+                stderr.add(received.array(), size);
                 hasStderr = true;
             }
         }
@@ -209,7 +201,8 @@ public final class GoRuntimeProcess implements SteppedProcess {
     private void checkIsOutputPacket(int kind, int size) {
         boolean isOutput = kind == KIND_STDOUT || kind == KIND_STDERR;
         if (!isOutput || size > MAX_PAYLOAD_BYTES) {
-            throw notSimulatable("writes to stdout in a way that is unusual for Go, or lets another program do so");
+            throw new SimulationAbortedException(
+                    nodeId, "writes to stdout in a way that is unusual for Go, or lets another program do so");
         }
     }
 
@@ -233,7 +226,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
         int children = received.getInt();
         int abortCode = received.getInt();
         if (abortCode != 0) {
-            throw notSimulatable(ABORT_REASONS.get(abortCode - 1));
+            throw new SimulationAbortedException(nodeId, ABORT_REASONS.get(abortCode - 1));
         }
         awaitsAnswer = true;
 
@@ -246,10 +239,6 @@ public final class GoRuntimeProcess implements SteppedProcess {
         boolean wroteStdoutItself = hasStdout; // only the program itself sends packets
         return new Question(
                 untilNanos, unreadBytes, hasChildren, areChildrenRunning, hasStdout, mayHaveStderr, wroteStdoutItself);
-    }
-
-    private SimulationAbortedException notSimulatable(String reason) {
-        return new SimulationAbortedException(nodeId, reason);
     }
 
     /** Waits for the exit of a program whose stdout has ended. */
@@ -268,18 +257,8 @@ public final class GoRuntimeProcess implements SteppedProcess {
     private int collectRealStderr() throws IOException {
         InputStream realStderr = process.getErrorStream();
         byte[] bytes = realStderr.readNBytes(realStderr.available());
-        stderrBytes.add(bytes, 0, bytes.length);
+        stderr.add(bytes, bytes.length);
         return bytes.length;
-    }
-
-    @Override
-    public int exitValue() {
-        return process.exitValue();
-    }
-
-    @Override
-    public ProcessHandle program() {
-        return process.toHandle();
     }
 
     /** Sends SIGQUIT, on which Go prints the stacks of its goroutines and exits. */
@@ -294,12 +273,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
             awaitsAnswer = false;
             trace.ifPresent(this::listGoroutines);
         }
-
-        if (hasNoChildren) {
-            Children.killAlone(process);
-        } else {
-            Children.kill(process);
-        }
+        super.kill(hasNoChildren);
         stackDump.noteKilled();
     }
 

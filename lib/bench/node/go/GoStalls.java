@@ -5,6 +5,7 @@ import bench.finding.Frame;
 import bench.history.Cause;
 import bench.node.stack.Stall;
 import bench.node.threads.stall.ExactStall;
+import bench.program.go.GoModules;
 
 /**
  * Follows the stalls of one running Go program. A stall is a short sleep that the patched runtime injects, as if a real
@@ -55,13 +56,26 @@ final class GoStalls {
 
     /** A step outside the user's code has no name, so a director allows no stall there. */
     private long askDirector(List<Frame> stack, long drawnNanos) {
-        Optional<Frame> userFrame = GoTraceback.innermostUserFrame(stack);
+        Optional<Frame> userFrame = innermostUserFrame(stack);
         if (userFrame.isEmpty()) {
             return 0;
         }
         String line = Path.of(userFrame.get().file()).getFileName() + ":" + userFrame.get().line();
         ExactStall.Step step = new ExactStall.Step(line, nodeId, stepCounts.merge(line, 1, Integer::sum));
         return director.orElseThrow().nanosOf(new ExactStall(step, drawnNanos));
+    }
+
+    /**
+     * Returns the innermost frame that belongs neither to Go's library nor to another module.
+     *
+     * @param stack a stack that begins in Go's package {@code runtime}, and so shows where the library is
+     */
+    private static Optional<Frame> innermostUserFrame(List<Frame> stack) {
+        String runtimeFile = stack.getFirst().file();
+        String library = runtimeFile.substring(0, runtimeFile.lastIndexOf("runtime/"));
+        return stack.stream()
+                .filter(frame -> !frame.file().startsWith(library) && !GoModules.isDependency(frame.file()))
+                .findFirst();
     }
 
     /** Reports the stall of a goroutine that goes on in the current turn. */

@@ -241,9 +241,10 @@ final class GoToolchain {
      * a tenth faster. That flag is left out if the user has compiler flags in {@code GOFLAGS}, which it would replace.
      */
     private List<String> compilerFlags() {
-        return goFlags.contains("-gcflags")
-                ? variant.flags
-                : concat(variant.flags, List.of("-gcflags=std=-dwarf=false"));
+        if (goFlags.contains("-gcflags")) {
+            return variant.flags;
+        }
+        return concat(variant.flags, List.of("-gcflags=std=-dwarf=false"));
     }
 
     /**

@@ -17,23 +17,19 @@ import module java.base;
  * @param removed    the code in the lines that begin with "-"
  * @param added      the code in the lines that begin with "+"
  */
-record PatchStep(Action action, String importPath, String function, String removed, String added) {
+record PatchStep(Verb verb, String importPath, String function, String removed, String added) {
 
-    /** What a step does. The verb and the form of the target decide that together. */
-    enum Action {
-        /** {@code declare pkg} adds code to the package. */
+    /** What a step does. For a whole package or a prefix, every verb but {@code declare} counts as {@code edit}. */
+    enum Verb {
+        /** Adds code to the package. */
         DECLARE,
-        /** {@code edit pkg} replaces a piece of code anywhere in the package. */
-        EDIT_PACKAGE,
-        /** {@code edit pkg.prefix*} replaces a piece of code in several functions. */
-        EDIT_FUNCTIONS_WITH_PREFIX,
-        /** {@code edit pkg.Func} replaces a piece of code in a function. */
-        EDIT_FUNCTION,
-        /** {@code prepend pkg.Func} adds code at the start of a function. */
+        /** Replaces a piece of code in a function, in several functions, or anywhere in the package. */
+        EDIT,
+        /** Adds code at the start of a function. */
         PREPEND,
-        /** {@code replace pkg.Func} gives a function a new body. */
+        /** Gives a function a new body. */
         REPLACE,
-        /** {@code require pkg.Func} only checks that a function has a piece of code. */
+        /** Only checks that a function has a piece of code. */
         REQUIRE
     }
 
@@ -66,29 +62,8 @@ record PatchStep(Action action, String importPath, String function, String remov
     private static PatchStep parse(MatchResult step) {
         String removed = stripMarkers(step.group("removed"));
         String added = stripMarkers(step.group("added"));
-        String function = step.group("function");
-        Action action = classify(step.group("verb"), function);
-        return new PatchStep(action, step.group("importPath"), function, removed, added);
-    }
-
-    /** Returns the action of a step. For a whole package or a prefix, every verb but "declare" counts as "edit". */
-    private static Action classify(String verb, String function) {
-        if (verb.equals("declare")) {
-            return Action.DECLARE;
-        }
-        if (function == null) {
-            return Action.EDIT_PACKAGE;
-        }
-        if (function.endsWith("*")) {
-            return Action.EDIT_FUNCTIONS_WITH_PREFIX;
-        }
-        return switch (verb) {
-            case "edit" -> Action.EDIT_FUNCTION;
-            case "prepend" -> Action.PREPEND;
-            case "replace" -> Action.REPLACE;
-            case "require" -> Action.REQUIRE;
-            default -> throw new AssertionError(verb);
-        };
+        Verb verb = Verb.valueOf(step.group("verb").toUpperCase(Locale.ROOT));
+        return new PatchStep(verb, step.group("importPath"), step.group("function"), removed, added);
     }
 
     private static String stripMarkers(String lines) {
@@ -104,18 +79,16 @@ record PatchStep(Action action, String importPath, String function, String remov
      */
     Map<Path, String> editedFiles(Path library, Map<Path, String> files) {
         Path folder = library.resolve(importPath);
-        return switch (action) {
-            case DECLARE -> declare(folder, files);
-            case EDIT_PACKAGE -> editPackage(filesIn(folder, files));
-            case EDIT_FUNCTIONS_WITH_PREFIX -> editFunctionsWithPrefix(filesIn(folder, files));
-            case EDIT_FUNCTION, PREPEND, REPLACE, REQUIRE -> changeNamedFunction(filesIn(folder, files));
-        };
-    }
+        if (verb == Verb.DECLARE) {
+            return declare(folder, files);
+        }
 
-    private static Map<Path, String> filesIn(Path folder, Map<Path, String> files) {
-        Map<Path, String> inFolder = new LinkedHashMap<>(files);
-        inFolder.keySet().removeIf(file -> !file.getParent().equals(folder));
-        return inFolder;
+        Map<Path, String> packageFiles = new LinkedHashMap<>(files);
+        packageFiles.keySet().removeIf(file -> !file.getParent().equals(folder));
+        if (function == null) {
+            return editPackage(packageFiles);
+        }
+        return function.endsWith("*") ? editFunctionsWithPrefix(packageFiles) : changeNamedFunction(packageFiles);
     }
 
     private Map<Path, String> declare(Path packageFolder, Map<Path, String> files) {
@@ -185,10 +158,10 @@ record PatchStep(Action action, String importPath, String function, String remov
         String body = target.body(source);
         String oldCode = target.substituteParameters(removed);
         String newCode = target.substituteParameters(added);
-        return switch (action) {
+        return switch (verb) {
             case PREPEND -> target.withBody(source, "\n" + newCode + "\n" + body);
             case REPLACE -> target.withReplacement(source, newCode);
-            case EDIT_FUNCTION -> {
+            case EDIT -> {
                 requireOnce(oldCode, countOccurrences(body, oldCode));
                 yield target.withBody(source, body.replace(oldCode, newCode));
             }
@@ -196,7 +169,7 @@ record PatchStep(Action action, String importPath, String function, String remov
                 requireOnce(oldCode, countOccurrences(body, oldCode));
                 yield source;
             }
-            default -> throw new AssertionError(action + " has no single function");
+            case DECLARE -> throw new AssertionError("a declaration changes no function");
         };
     }
 

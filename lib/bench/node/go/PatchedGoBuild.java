@@ -71,21 +71,21 @@ public record PatchedGoBuild(GoCommand go, Cache cache) {
      * @throws GoPatchException if the program needs cgo or does not compile, or if the patch does not support this Go
      */
     public Path build(Program.GoPackage source) {
-        return cache.memo()
-                .get(List.of(source, go.environment()), Path.class, () -> buildVariant(source, "clock", Map.of()));
+        List<?> inputs = List.of(source, go.environment());
+        return cache.memo().get(inputs, Path.class, () -> buildVariant(source, "clock", Map.of()));
     }
 
     /**
      * Builds a program so that it reports each line of the user's code that it executes, for the trace of a failure.
      * Before each statement, the build inserts a probe, which is a call into the patched runtime.
      *
-     * <p>The probes change the program's addresses and stack frames, so it may behave differently from the ordinary build,
-     * and must never decide a verdict. If this build fails, or sends other messages than the ordinary one, a trace shows
-     * only the stacks of sends and waits. If a node handles several messages at once, as after a pause, those steps of the
-     * trace have only the lines that send.
+     * <p>The probes change the program's addresses and stack frames, so it may behave differently from the ordinary
+     * build, and must never decide a verdict. If this build fails, or sends other messages than the ordinary one, a
+     * trace shows only the stacks of sends and waits. If a node handles several messages at once, as after a pause,
+     * those steps of the trace have only the lines that send.
      *
-     * <p>The user's code is the program's module, or all modules of its {@code go.work}. Other modules get no probes, even
-     * if they are vendored or replaced.
+     * <p>The user's code is the program's module, or all modules of its {@code go.work}. Other modules get no probes,
+     * even if they are vendored or replaced.
      *
      * @return the executable; empty if the parser that inserts the probes, or the program with them, does not build
      */
@@ -159,8 +159,8 @@ public record PatchedGoBuild(GoCommand go, Cache cache) {
     }
 
     /**
-     * Returns why an executable of this class would not report all its syncs, as {@code --power-loss} needs. Empty if
-     * it would.
+     * Returns why a program that was built with the patched runtime does not report all its syncs, which {@code
+     * --power-loss} needs. Empty if it does.
      *
      * <p>The patch sees only system calls that pass through the package {@code syscall}. The module {@code x/sys} makes
      * those that cannot fail in its own assembly code, and {@code unix.Sync} is one of them.

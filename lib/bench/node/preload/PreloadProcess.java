@@ -2,13 +2,15 @@ package bench.node.preload;
 
 import module java.base;
 import bench.base.os.Children;
+import bench.base.text.Printable;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
 import bench.node.SimulationAbortedException;
 import bench.node.external.OutputPipe;
 import bench.node.external.PipeDrainer;
-import bench.node.external.StdinBuffer;
 import bench.node.external.SteppedProcess;
+import bench.node.preload.ShimConnection.ShimQuestion;
+import bench.node.preload.hook.StackHook;
 import bench.program.ShellWords;
 
 /**
@@ -20,16 +22,16 @@ import bench.program.ShellWords;
  * {@link #listen} serves these connections one after the other. A process that runs in real time connects only when it
  * is about to read its stdin. If that is the node's stdin, the node cannot be simulated with this command.
  */
-public final class PreloadProcess implements SteppedProcess {
-
-    /** The size of the struct {@code Answer} in {@code virtual_time/conversation.c}. */
-    private static final int ANSWER_BYTES = 4 * Long.BYTES;
+public final class PreloadProcess extends SteppedProcess {
 
     /** While no program is connected, this is how often the simulator checks for one that runs without the shim. */
     private static final int POLL_INTERVAL_MILLIS = 100;
 
     /** Room for the ID of the process that enters virtual time. The shim writes it into the environment in place. */
     private static final String BLANK_PID = " ".repeat(10);
+
+    /** Matches the folders of an absolute path in a command, such as {@code /usr/bin/} in {@code /usr/bin/make}. */
+    private static final String FOLDER_PREFIX = "(?<!\\S)/\\S*/";
 
     /** Why a process cannot be simulated, in the order of the shim's codes, which begin at 1. */
     private static final List<String> ABORT_REASONS =
@@ -38,11 +40,7 @@ public final class PreloadProcess implements SteppedProcess {
                     "has threads that do not run in virtual time",
                     "runs on Erlang's virtual machine, which the simulator does not support");
 
-    private final String nodeId;
     private final long startNanos;
-
-    /** How far the node's wall clock is behind now, in nanoseconds. */
-    private final LongSupplier wallLag;
 
     /** How far the node's wall clock was behind when the process was started. */
     private final long startWallLagNanos;
@@ -50,19 +48,13 @@ public final class PreloadProcess implements SteppedProcess {
     /** The number by which {@link ShimSocket} routes connections to this object. */
     private final long registration;
 
-    /** The process that the bench has started, which may be a shell script. */
-    private final Process process;
+    private final RealTimeReaderGuard readerGuard;
 
     /**
-     * Held while {@link #process} is started and assigned. The program may connect before the constructor gets to the
-     * assignment, and {@link #accept} then needs the field on another thread.
+     * How many bytes can certainly be written to the real stdin without blocking, which would be a deadlock. Further
+     * input stays in its queue and counts as unread, so the size of the real pipe does not affect a run.
      */
-    private final Object startLock = new Object();
-
-    private final RealTimeReaderGuard readerGuard;
-    private final StdinBuffer stdin;
-    private final OutputPipe stdout;
-    private final OutputPipe stderr;
+    private int freeStdinBytes;
 
     /** The connections that have not been served yet. The exit adds {@link ShimConnection#PROCESS_EXITED}. */
     private final BlockingQueue<ShimConnection> pendingConnections = new LinkedBlockingQueue<>();
@@ -79,9 +71,6 @@ public final class PreloadProcess implements SteppedProcess {
     /** The programs that each process has run in virtual time, oldest first. Each exec adds one. */
     private final Map<Long, List<LaunchSpec>> programsByPid = new ConcurrentHashMap<>();
 
-    private final ShimQuestion question = new ShimQuestion();
-    private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES).order(ByteOrder.nativeOrder());
-
     // The last answer, which is repeated if the shim asks a question within a turn.
     private long answeredNanos;
     private long answeredSeed;
@@ -89,78 +78,50 @@ public final class PreloadProcess implements SteppedProcess {
     /** Whether more than one thread has read or written messages, as reported at the end of the last turn. */
     private boolean hasThreads;
 
-    /**
-     * Starts the process.
-     *
-     * @param library           the compiled shim
-     * @param startNanos        what the node's clock shows while the process starts
-     * @param adjustEnvironment makes the last changes to the environment variables of the process
-     */
-    public PreloadProcess(
-            NodeContext context,
-            LaunchSpec launch,
-            Path library,
-            long startNanos,
-            Consumer<Map<String, String>> adjustEnvironment)
-            throws IOException {
-        this.nodeId = context.id();
+    private PreloadProcess(NodeContext context, Process process, Path library, long startNanos, long registration) {
+        super(context, process, new OutputPipe(process.getInputStream()), new OutputPipe(process.getErrorStream()));
         this.startNanos = startNanos;
-        this.wallLag = context.faults().wallClockLagNanos();
         this.startWallLagNanos = wallLag.getAsLong();
-        ShimSocket socket = ShimSocket.open();
-        registration = socket.register(this::accept);
-
-        ProcessBuilder builder = launch.builder(context);
-        Map<String, String> environment = builder.environment();
-        configureShim(environment, library, socket.path(), context.random().seed());
-        disableGoPreemption(environment);
-        adjustEnvironment.accept(environment);
-
-        synchronized (startLock) {
-            process = Children.start(builder);
-        }
+        this.registration = registration;
+        this.readerGuard = new RealTimeReaderGuard(nodeId, library, process);
         process.onExit().thenRun(() -> pendingConnections.add(ShimConnection.PROCESS_EXITED));
-
-        readerGuard = new RealTimeReaderGuard(nodeId, library, process);
-        stdin = new StdinBuffer(process.getOutputStream());
-        stdout = new OutputPipe(process.getInputStream());
-        stderr = new OutputPipe(process.getErrorStream());
         PipeDrainer.add(stdout);
         PipeDrainer.add(stderr);
     }
 
     /**
-     * Sets the variables that load the shim and that it reads. The numbers are padded to a fixed width, because the
-     * size of the environment shifts addresses in the program, and some programs depend on their addresses.
+     * Starts the process.
+     *
+     * @param library the compiled shim
+     * @param startNanos what the node's clock shows while the process starts
+     * @param trace where the process records its stacks; empty if it records none
      */
-    private void configureShim(Map<String, String> environment, Path library, Path socket, long seed) {
+    public static PreloadProcess start(
+            NodeContext context, LaunchSpec launch, Path library, long startNanos, Optional<StackHook.Trace> trace)
+            throws IOException {
+        // The program may connect before this method has made the object that serves it.
+        CompletableFuture<PreloadProcess> started = new CompletableFuture<>();
+        ShimSocket socket = ShimSocket.open();
+        long registration = socket.register(incoming -> started.join().accept(incoming));
+
+        // The numbers are padded to a fixed width, because the size of the environment shifts addresses in the program,
+        // and some programs depend on their addresses.
+        long wallStartNanos = startNanos - context.faults().wallClockLagNanos().getAsLong();
+        ProcessBuilder builder = launch.builder(context);
+        Map<String, String> environment = builder.environment();
         environment.merge("LD_PRELOAD", library.toString(), (existing, shim) -> shim + ":" + existing);
-        environment.put("VIRTUAL_TIME_SOCKET", socket.toString());
+        environment.put("VIRTUAL_TIME_SOCKET", socket.path().toString());
         environment.put("VIRTUAL_TIME_NODE", "%020d".formatted(registration));
-        environment.put("VIRTUAL_TIME_SEED", "%20s".formatted(Long.toUnsignedString(seed)));
-        environment.put("VIRTUAL_TIME_START", "%20s".formatted(Long.toUnsignedString(startNanos - startWallLagNanos)));
+        environment.put("VIRTUAL_TIME_SEED", "%20s".formatted(Long.toUnsignedString(context.random().seed())));
+        environment.put("VIRTUAL_TIME_START", "%20s".formatted(Long.toUnsignedString(wallStartNanos)));
         environment.put("VIRTUAL_TIME_PID", BLANK_PID);
-    }
+        disableGoPreemption(environment);
+        if (trace.isPresent()) {
+            trace.get().install(environment);
+        }
 
-    /** Makes Go's runtime run one goroutine at a time, and keeps it from interrupting that one at random moments. */
-    public static void disableGoPreemption(Map<String, String> environment) {
-        environment.put("GOMAXPROCS", "1");
-        environment.merge("GODEBUG", "asyncpreemptoff=1", (existing, added) -> existing + "," + added);
-    }
-
-    @Override
-    public OutputStream stdin() {
-        return stdin;
-    }
-
-    @Override
-    public OutputPipe stdout() {
-        return stdout;
-    }
-
-    @Override
-    public OutputPipe stderr() {
-        return stderr;
+        started.complete(new PreloadProcess(context, Children.start(builder), library, startNanos, registration));
+        return started.join();
     }
 
     /**
@@ -183,30 +144,22 @@ public final class PreloadProcess implements SteppedProcess {
             incoming.leaveInRealTime();
             return;
         }
-        synchronized (startLock) {
-            // Only waits until the constructor has started the process.
-        }
         startInVirtualTime(incoming);
         pendingConnections.add(incoming);
     }
 
     /** Handles a program in real time that is about to read its stdin. */
     private void acceptRealTimeReader(ShimConnection incoming) {
-        synchronized (startLock) {
-            if (!sharesStdinWithNode(incoming.pid())) {
-                incoming.close(); // lets it continue with its read, which is harmless
-                return;
-            }
+        String nodeStdin = ProcessPipes.stdinName(process.pid());
+        if (!ProcessPipes.stdinName(incoming.pid()).equals(nodeStdin)) {
+            incoming.close(); // lets it continue with its read, which is harmless
+            return;
         }
         pendingConnections.add(incoming);
         ShimConnection current = connection; // the simulator's thread may clear the field at any time
         if (current != null && current != ShimConnection.PROCESS_EXITED) {
             current.close(); // wakes listen(), which may be waiting for the reader's parent
         }
-    }
-
-    private boolean sharesStdinWithNode(long pid) {
-        return ProcessPipes.stdinName(pid).equals(ProcessPipes.stdinName(process.pid()));
     }
 
     /** Records what kind of program has connected, and lets it run until its first question. */
@@ -233,10 +186,24 @@ public final class PreloadProcess implements SteppedProcess {
     public void answer(long nanos, long seed) {
         answeredNanos = nanos;
         answeredSeed = seed;
-        stdin.refill();
+        refillStdin();
+        connection.answer(nanos, seed, stdin.size(), wallLag.getAsLong());
+    }
 
-        answer.clear().putLong(nanos).putLong(seed).putLong(stdin.heldBytes()).putLong(wallLag.getAsLong()).flip();
-        connection.write(answer);
+    /** Moves as much input into the real pipe as is known to fit: see {@code virtual_time/pipes.c}. */
+    private void refillStdin() {
+        byte[] input = new byte[Math.clamp(freeStdinBytes, 0, stdin.size())];
+        if (input.length == 0) {
+            return;
+        }
+        stdin.take(input, 0, input.length);
+        freeStdinBytes = 0;
+        try {
+            process.getOutputStream().write(input);
+            process.getOutputStream().flush();
+        } catch (IOException e) {
+            // The process has closed its stdin, or has exited.
+        }
     }
 
     @Override
@@ -255,10 +222,9 @@ public final class PreloadProcess implements SteppedProcess {
                 readerGuard.rejectReportedReader(connection.pid());
                 dropConnection(); // the reader has exited meanwhile
             } else {
-                boolean hasTurnEnded = serveUntilEndOfTurn();
-                if (hasTurnEnded) {
-                    hasThreads = question.hasThreads();
-                    return describeEndOfTurn();
+                Optional<Question> endOfTurn = serveUntilEndOfTurn();
+                if (endOfTurn.isPresent()) {
+                    return endOfTurn.get();
                 }
                 dropConnection();
             }
@@ -269,41 +235,34 @@ public final class PreloadProcess implements SteppedProcess {
      * Reads the questions of the connected program until one ends its turn. Earlier questions only ask the simulator to
      * empty and refill the pipes, and are answered at once.
      *
-     * @return true at the end of the turn; false if the program has exited or called exec, or if another process is
-     *     about to read the node's messages
+     * @return the end of the turn; empty if the program has exited or called exec, or if another process is about to
+     *     read the node's messages
      */
-    private boolean serveUntilEndOfTurn() throws IOException {
+    private Optional<Question> serveUntilEndOfTurn() throws IOException {
         while (!hasPendingReader()) {
-            boolean isConnected = question.readFrom(connection);
-            if (!isConnected) {
-                return false;
+            ShimQuestion question = connection.readQuestion().orElse(null);
+            if (question == null) {
+                return Optional.empty();
             }
             if (question.abortCode() != 0) {
-                throw notSimulatable(ABORT_REASONS.get(question.abortCode() - 1));
+                throw new SimulationAbortedException(nodeId, ABORT_REASONS.get(question.abortCode() - 1));
             }
 
-            stdin.notePipeState(question.stdinUnreadBytes(), question.stdinCapacityBytes());
+            // A pipe that is not empty counts as full, because Linux may fill its pages only in part.
+            freeStdinBytes = question.stdinUnreadBytes() == 0 ? question.stdinCapacityBytes() : 0;
             if (question.endsTurn()) {
-                return true;
+                hasThreads = question.hasThreads();
+                return Optional.of(
+                        question.toEndOfTurn(stdin.size(), stdout.hasBufferedBytes(), stderr.hasBufferedBytes()));
             }
             if (question.announcesHandover()) {
-                receiveHandover();
+                connection.readHandover().ifPresent(handover -> handoversByPid.put(connection.pid(), handover));
             }
-            servicePipes();
+            stdout.drain();
+            stderr.drain();
+            answer(answeredNanos, answeredSeed); // the clock does not advance
         }
-        return false;
-    }
-
-    /** Combines the shim's last question with what the simulator holds in its own buffers. */
-    private Question describeEndOfTurn() {
-        return new Question(
-                question.untilNanos(),
-                question.stdinUnreadBytes() + stdin.heldBytes(),
-                question.hasChildren(),
-                question.areChildrenRunning(),
-                question.mayHaveStdout() || stdout.hasBufferedBytes(),
-                question.mayHaveStderr() || stderr.hasBufferedBytes(),
-                question.wroteStdoutItself());
+        return Optional.empty();
     }
 
     private void dropConnection() {
@@ -311,26 +270,10 @@ public final class PreloadProcess implements SteppedProcess {
         connection = null;
     }
 
-    /** Keeps the state that a program sends before it calls exec, for the next program of the same process. */
-    private void receiveHandover() {
-        ByteBuffer handover = ByteBuffer.allocate(ShimConnection.HANDOVER_BYTES);
-        boolean isComplete = connection.read(handover);
-        if (isComplete) {
-            handoversByPid.put(connection.pid(), handover.array());
-        }
-    }
-
     /** Whether a process in real time is about to read the node's messages. */
     private boolean hasPendingReader() {
         // Each turn asks this, and the queue is almost always empty, which is cheaper to test than to stream.
         return !pendingConnections.isEmpty() && pendingConnections.stream().anyMatch(ShimConnection::isRealTimeReader);
-    }
-
-    /** Empties stdout and stderr and refills stdin, without advancing the clock: see {@code virtual_time/pipes.c}. */
-    private void servicePipes() throws IOException {
-        stdout.drain();
-        stderr.drain();
-        answer(answeredNanos, answeredSeed);
     }
 
     @Override
@@ -341,15 +284,6 @@ public final class PreloadProcess implements SteppedProcess {
     @Override
     public void checkForRealTimeReader() throws IOException {
         readerGuard.checkForReaderWithoutShim();
-    }
-
-    private SimulationAbortedException notSimulatable(String reason) {
-        return new SimulationAbortedException(nodeId, reason);
-    }
-
-    @Override
-    public int exitValue() {
-        return process.exitValue();
     }
 
     @Override
@@ -383,7 +317,19 @@ public final class PreloadProcess implements SteppedProcess {
         if (hasReadMessage) {
             return Optional.empty();
         }
-        return Optional.of(StartScriptText.describe(started.get(), directLaunch()));
+
+        List<String> shellCommand = started.get().commandLine();
+        String script = abbreviate(shellCommand.subList(1, shellCommand.size()));
+        Optional<LaunchSpec> current = directLaunch();
+        if (current.isPresent() && !current.equals(started)) {
+            return Optional.of(script + " waits for " + abbreviate(current.get().commandLine()));
+        }
+        return Optional.of(script + " is still computing");
+    }
+
+    /** Shortens a command, and leaves out the folders of its absolute paths. */
+    private static String abbreviate(List<String> command) {
+        return Printable.brief(String.join(" ", command).replaceAll(FOLDER_PREFIX, ""));
     }
 
     /** Returns how a process was started; empty if it has exited, or if the bench may not inspect it. */
@@ -402,11 +348,7 @@ public final class PreloadProcess implements SteppedProcess {
         PipeDrainer.remove(stderr);
 
         // hasNoChildren describes the program in virtual time, which may itself be the child of a start script.
-        if (hasNoChildren && program().pid() == process.pid()) {
-            Children.killAlone(process);
-        } else {
-            Children.kill(process);
-        }
+        super.kill(hasNoChildren && program().pid() == process.pid());
 
         Stream.concat(Stream.ofNullable(connection), pendingConnections.stream())
                 .filter(open -> open != ShimConnection.PROCESS_EXITED)

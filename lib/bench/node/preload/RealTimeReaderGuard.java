@@ -12,23 +12,13 @@ import bench.node.SimulationAbortedException;
  * <p>There are two kinds of such readers. One has loaded the shim (the preloaded library for virtual time), but stays
  * in real time, like a helper that the node starts. It reports itself before it reads. The other has no shim, like a
  * statically linked program, so it must be searched for in {@code /proc}.
+ *
+ * @param process the process that the bench has started, which may be a shell script
  */
-final class RealTimeReaderGuard {
+record RealTimeReaderGuard(String nodeId, Path shim, Process process) {
 
     /** The state in {@code /proc/PID/stat} of a process that waits for an event. */
     private static final char SLEEPING = 'S';
-
-    private final String nodeId;
-    private final String shimFileName;
-
-    /** The process that the bench has started, which may be a shell script. */
-    private final Process process;
-
-    RealTimeReaderGuard(String nodeId, Path shim, Process process) {
-        this.nodeId = nodeId;
-        this.shimFileName = shim.getFileName().toString();
-        this.process = process;
-    }
 
     /**
      * Aborts the simulation because a process in real time has reported that it reads the node's messages. Returns
@@ -36,7 +26,8 @@ final class RealTimeReaderGuard {
      */
     void rejectReportedReader(long pid) {
         if (pid == process.pid()) {
-            throw notSimulatable("is a shell that reads its messages, and its child processes run in real time");
+            throw new SimulationAbortedException(
+                    nodeId, "is a shell that reads its messages, and its child processes run in real time");
         }
         abortUnlessExited(pid, "starts another program that reads its messages");
     }
@@ -69,14 +60,10 @@ final class RealTimeReaderGuard {
             if (hasExited) {
                 return;
             }
-            throw notSimulatable(reason); // the bench may not inspect the reader
+            throw new SimulationAbortedException(nodeId, reason); // the bench may not inspect the reader
         }
         NodeFailure failure = NodeFailure.notSimulatable(nodeId, reason);
-        throw new SimulationAbortedException(failure.withReader(Optional.ofNullable(reader)));
-    }
-
-    private SimulationAbortedException notSimulatable(String reason) {
-        return new SimulationAbortedException(nodeId, reason);
+        throw new SimulationAbortedException(failure.withReader(Optional.of(reader)));
     }
 
     /** Whether a process sleeps without having loaded the shim. A running process may still be about to load it. */
@@ -91,6 +78,6 @@ final class RealTimeReaderGuard {
     }
 
     private boolean lacksShim(Path procFolder) throws IOException {
-        return !Files.readString(procFolder.resolve("maps")).contains(shimFileName);
+        return !Files.readString(procFolder.resolve("maps")).contains(shim.getFileName().toString());
     }
 }

@@ -2,9 +2,13 @@ package bench.node.preload;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.FileTree;
 import bench.base.io.Resource;
 import bench.base.os.Capability;
+import bench.base.os.Children;
 import bench.program.Cache;
+import bench.program.ElfFile;
+import bench.program.ExecDiagnostics;
 import bench.program.NotSimulatableException;
 
 /**
@@ -16,7 +20,7 @@ import bench.program.NotSimulatableException;
 public record ShimBuild(Context context, Cache cache) {
 
     private static final String RESOURCE_FOLDER = "bench/node/preload/";
-    static final String MAIN_SOURCE = "virtual_time.c";
+    private static final String MAIN_SOURCE = "virtual_time.c";
 
     /** Matches a line that includes another of the shim's files, such as {@code #include "virtual_time/turns.c"}. */
     private static final Pattern LOCAL_INCLUDE = Pattern.compile("(?m)^#include \"(?<file>.+)\"$");
@@ -50,12 +54,31 @@ public record ShimBuild(Context context, Cache cache) {
     private static final Map<String, String> CROSS_COMPILERS =
             Map.of("amd64", "x86_64-linux-gnu-gcc", "aarch64", "aarch64-linux-gnu-gcc");
 
+    /** Programs that every Linux has. The test uses the first that is linked dynamically, and so loads libraries. */
+    private static final List<Path> SYSTEM_PROGRAMS = List.of(Path.of("/bin/sh"), Path.of("/usr/bin/env"));
+
+    private static final String RANDOM_ADDRESSES_WARNING =
+            "maelstrom: address randomization cannot be turned off here (Docker "
+                    + "forbids it by default), so a seed may not repeat the run of a program that depends on "
+                    + "addresses. lib/docs/install.md says more.";
+
+    private static final String NO_SECCOMP_ERROR =
+            "cannot run in virtual time, because seccomp filters do not work on this "
+                    + "system (emulators lack them, as in an amd64 container on Apple silicon)";
+
+    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+
     /**
      * A build of the shim that has passed its self-test.
      *
      * @param origin where it comes from, worded to follow "the library", as in "that /usr/bin/cc has built"
      */
     public record Library(Path file, String origin) {}
+
+    /** Creates a library, by compiling or copying it. */
+    private interface LibraryWriter {
+        void write(Path file) throws IOException;
+    }
 
     /**
      * Returns the first build of the shim that works on this machine. It tries each installed compiler, and then the
@@ -71,12 +94,13 @@ public record ShimBuild(Context context, Cache cache) {
 
     private Library firstWorkingLibrary() throws IOException {
         checkPlatform();
-        libraryCache().checkFolder();
+        checkCacheFolder();
 
         List<NotSimulatableException> failures = new ArrayList<>();
         for (Path compiler : installedCompilers(hostArchitecture())) {
             try {
-                return compileAndTest(compiler);
+                Path library = getOrCompile(compiler, shimSource(), SHIM_OPTIONS);
+                return selfTested(library, "that " + compiler + " has built");
             } catch (NotSimulatableException e) {
                 failures.add(e);
             }
@@ -85,7 +109,8 @@ public record ShimBuild(Context context, Cache cache) {
         Optional<Path> prebuilt = context.installation().built(prebuiltName(hostArchitecture()));
         if (prebuilt.isPresent()) {
             try {
-                return copyAndTest(prebuilt.get());
+                Path library = getOrCopy(prebuilt.get());
+                return selfTested(library, "of this package (install gcc to get one for this machine)");
             } catch (NotSimulatableException e) {
                 failures.add(e);
             }
@@ -103,6 +128,17 @@ public record ShimBuild(Context context, Cache cache) {
         }
     }
 
+    /** Checks that Linux can preload a library from the cache. In {@code LD_PRELOAD}, a space separates two paths. */
+    private void checkCacheFolder() throws IOException {
+        Path folder = cache.place("libraries", "");
+        if (folder.toString().contains(" ") || ExecDiagnostics.isMountedWithNoexec(folder)) {
+            throw new NotSimulatableException(
+                    "runs in virtual time only if the cache folder has no space in its name and allows "
+                            + "executables: set XDG_CACHE_HOME to a folder other than "
+                            + cache.folder());
+        }
+    }
+
     /** Builds another library from this C source text, to be preloaded beside the shim, and returns its file. */
     public Path buildCompanionLibrary(String source) throws IOException {
         List<Path> compilers = installedCompilers(hostArchitecture());
@@ -113,7 +149,7 @@ public record ShimBuild(Context context, Cache cache) {
         Path compiler = compilers.getFirst();
         byte[] sourceBytes = source.getBytes(StandardCharsets.UTF_8);
         try {
-            return cache.exclusively(() -> libraryCache().getOrCompile(compiler, sourceBytes, COMPANION_OPTIONS));
+            return cache.exclusively(() -> getOrCompile(compiler, sourceBytes, COMPANION_OPTIONS));
         } catch (NotSimulatableException e) {
             throw new IOException(compiler + " cannot build a library", e);
         }
@@ -131,7 +167,7 @@ public record ShimBuild(Context context, Cache cache) {
         for (String architecture : new TreeSet<>(CROSS_COMPILERS.keySet())) {
             List<Path> compilers = installedCompilers(architecture);
             if (!compilers.isEmpty()) {
-                Path library = libraryCache().getOrCompile(compilers.getFirst(), shimSource(), SHIM_OPTIONS);
+                Path library = getOrCompile(compilers.getFirst(), shimSource(), SHIM_OPTIONS);
                 Files.copy(library, folder.resolve(prebuiltName(architecture)));
                 packed.add(architecture);
             }
@@ -139,23 +175,115 @@ public record ShimBuild(Context context, Cache cache) {
         return packed;
     }
 
-    private Library compileAndTest(Path compiler) throws IOException {
-        Path library = libraryCache().getOrCompile(compiler, shimSource(), SHIM_OPTIONS);
-        return runSelfTest(library, "that " + compiler + " has built");
-    }
+    // ---- the self-test ----
 
-    private Library copyAndTest(Path prebuilt) throws IOException {
-        Path library = libraryCache().getOrCopy(prebuilt);
-        return runSelfTest(library, "of this package (install gcc to get one for this machine)");
-    }
-
-    private Library runSelfTest(Path library, String origin) throws IOException {
-        new ShimSelfTest(context).check(library, origin);
+    /**
+     * Checks that a build of the shim works on this machine, and warns once if addresses stay random.
+     *
+     * <p>The test preloads the shim into a program of the system, with a variable that makes the shim print one line
+     * and exit. That line is "no seccomp" if the shim cannot intercept system calls. Otherwise it is "fixed addresses"
+     * or "random addresses", depending on whether address randomization can be turned off. Any other output means that
+     * the shim did not load. There is no test if no system program loads libraries.
+     *
+     * @throws NotSimulatableException with the reason if the test fails
+     */
+    private Library selfTested(Path library, String origin) throws IOException {
+        for (Path program : SYSTEM_PROGRAMS) {
+            if (Files.exists(program) && !ElfFile.isStatic(program)) {
+                testIn(program, library, origin);
+                break;
+            }
+        }
         return new Library(library, origin);
     }
 
-    private LibraryCache libraryCache() {
-        return new LibraryCache(context, cache);
+    private void testIn(Path program, Path library, String origin) throws IOException {
+        ProcessBuilder builder = context.process(List.of(program.toString(), "--version")).redirectErrorStream(true);
+        builder.environment().putAll(Map.of("LD_PRELOAD", library.toString(), "VIRTUAL_TIME_SELF_TEST", "1"));
+        String output = Children.capture(builder).out().strip();
+        if (output.endsWith("no seccomp")) {
+            throw new NotSimulatableException(NO_SECCOMP_ERROR);
+        }
+
+        boolean hasRandomAddresses = output.endsWith("random addresses");
+        boolean hasLoaded = hasRandomAddresses || output.endsWith("fixed addresses");
+        if (!hasLoaded) {
+            String error = output.lines().findFirst().orElse("it crashes");
+            String message = "cannot run in virtual time, because %s does not start with the library %s: %s";
+            throw new NotSimulatableException(message.formatted(program, origin, error));
+        }
+        if (hasRandomAddresses) {
+            warnOnce();
+        }
+    }
+
+    private void warnOnce() {
+        boolean isWorkerProcess = context.environment().containsKey("MAELSTROM_WORKER");
+        if (isWorkerProcess) {
+            return; // the bench that has started this worker prints the warning
+        }
+        boolean hadWarned = HAS_WARNED.getAndSet(true);
+        if (!hadWarned) {
+            context.activities().note(RANDOM_ADDRESSES_WARNING);
+        }
+    }
+
+    // ---- the cache, where a library is named after a hash of its inputs ----
+
+    /** Returns a copy of a prebuilt library in the cache. */
+    private Path getOrCopy(Path prebuilt) throws IOException {
+        return getOrCreate(List.of(Files.readAllBytes(prebuilt)), file -> Files.copy(prebuilt, file));
+    }
+
+    /**
+     * Returns the library that a compiler makes of a source, and builds it unless it is in the cache. An update of the
+     * compiler's file causes a new build.
+     *
+     * @throws NotSimulatableException if the compiler fails
+     */
+    private Path getOrCompile(Path compiler, byte[] source, List<String> options) throws IOException {
+        Path executable = compiler.toRealPath();
+        long size = Files.size(executable);
+        FileTime modified = Files.getLastModifiedTime(executable);
+        List<?> inputs = List.of(source, options, compiler, executable, size, modified);
+        return getOrCreate(inputs, library -> compile(compiler, source, options, library));
+    }
+
+    /** Returns the library in the cache that is made from these inputs. If it is missing, the writer creates it. */
+    private Path getOrCreate(List<?> inputs, LibraryWriter writer) throws IOException {
+        Path library = cache.place("libraries", Cache.key(inputs) + ".so");
+        if (Files.exists(library)) {
+            return library;
+        }
+
+        Path workFolder = cache.workFolder();
+        try {
+            Path unfinished = workFolder.resolve("library");
+            writer.write(unfinished);
+            Files.move(unfinished, library, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            FileTree.delete(workFolder);
+        }
+        return library;
+    }
+
+    private void compile(Path compiler, byte[] source, List<String> options, Path library) throws IOException {
+        Path sourceFile = Files.write(library.resolveSibling(MAIN_SOURCE), source);
+        List<String> command =
+                new ArrayList<>(List.of(compiler.toString(), "-o", library.toString(), sourceFile.toString()));
+        command.addAll(options);
+
+        Children.Output output = Children.capture(context.process(command).redirectErrorStream(true));
+        if (!output.isSuccess()) {
+            String error = firstError(output.out());
+            throw new NotSimulatableException(
+                    "cannot run in virtual time, because %s failed: %s".formatted(compiler.getFileName(), error));
+        }
+    }
+
+    /** Returns the first line of a compiler's output that mentions an error, or all of it if no line does. */
+    private static String firstError(String output) {
+        return output.lines().filter(line -> line.contains("error")).findFirst().orElse(output).strip();
     }
 
     /** Returns the shim's source as one text, in which its own files stand in place of their includes. */

@@ -1,6 +1,7 @@
 package bench.node.preload;
 
 import module java.base;
+import bench.node.external.SteppedProcess.Question;
 
 /**
  * The simulator's connection to one program that has loaded the shim, the library that provides virtual time. The
@@ -24,7 +25,7 @@ final class ShimConnection {
     private static final int ANSWER_PIPE_OFFSET = 32; // PipeEnd answers
 
     /** The size of a handover: the clocks and the random state that a program saves before it calls exec. */
-    static final int HANDOVER_BYTES = 56;
+    private static final int HANDOVER_BYTES = 56;
 
     static final byte[] NO_HANDOVER = new byte[0];
 
@@ -33,6 +34,23 @@ final class ShimConnection {
 
     /** The start time in a welcome that tells the program to stay in real time. */
     private static final long NOT_THE_NODE = Long.MIN_VALUE;
+
+    // The sizes of the structs Question and Answer.
+    private static final int QUESTION_BYTES = 24;
+    private static final int ANSWER_BYTES = 4 * Long.BYTES;
+
+    // Values of a question's field "kind". Each kind but the end of a turn asks the simulator to service the pipes.
+    private static final int KIND_END_OF_TURN = 0;
+    private static final int KIND_HANDOVER = 2;
+
+    // Values of a question's field "children". It is 1 if the process has children, but one of them has exited.
+    private static final int NO_CHILDREN = 0;
+    private static final int ALL_CHILDREN_RUNNING = 2;
+
+    // Values of a question's field "hasSpoken". It is 2 if stdout may have been written by a child or through another
+    // file.
+    private static final int STDOUT_UNTOUCHED = 0;
+    private static final int STDOUT_WRITTEN_BY_PROCESS = 1;
 
     /** A marker in a queue of connections, which says that the node's process has exited. It has no socket. */
     static final ShimConnection PROCESS_EXITED = new ShimConnection(null, ByteBuffer.allocate(GREETING_BYTES));
@@ -43,9 +61,68 @@ final class ShimConnection {
     private final PipeEnd questionPipe;
     private final PipeEnd answerPipe;
 
+    // Reused, because the program asks in every turn.
+    private final ByteBuffer question = ByteBuffer.allocateDirect(QUESTION_BYTES).order(ByteOrder.nativeOrder());
+    private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES).order(ByteOrder.nativeOrder());
+
     // Both are the socket until admitToVirtualTime() has opened the pipes.
     private volatile ReadableByteChannel questions;
     private volatile WritableByteChannel answers;
+
+    /**
+     * The message with which the program asks the simulator to let it continue.
+     *
+     * @param untilNanos when its first thread wants to wake up, by the node's clock
+     * @param abortCode the number of the reason why the program cannot be simulated, counted from 1, or 0 if it can
+     * @param hasThreads whether more than one thread has read or written messages
+     */
+    record ShimQuestion(
+            long untilNanos,
+            int stdinUnreadBytes,
+            int children,
+            int stdout,
+            boolean mayHaveStderr,
+            int abortCode,
+            int stdinCapacityBytes,
+            int kind,
+            boolean hasThreads) {
+
+        /** Decodes the struct {@code Question}, which has no padding. */
+        private static ShimQuestion decode(ByteBuffer struct) {
+            return new ShimQuestion(
+                    struct.getLong(), // until
+                    struct.getInt(), // unread
+                    struct.get(), // children
+                    struct.get(), // hasSpoken
+                    struct.get() != 0, // hasLogged
+                    struct.get(), // misfit
+                    struct.getInt(), // capacity
+                    struct.getShort(), // kind
+                    struct.getShort() != 0); // hasThreads
+        }
+
+        /** Whether all threads of the process wait. Otherwise, the process is still in its turn. */
+        boolean endsTurn() {
+            return kind == KIND_END_OF_TURN;
+        }
+
+        /** Whether the process is about to call exec, and sends state for its next program after this question. */
+        boolean announcesHandover() {
+            return kind == KIND_HANDOVER;
+        }
+
+        /** Describes the end of the turn, including the input and output that the simulator holds in its buffers. */
+        Question toEndOfTurn(int heldInputBytes, boolean holdsStdout, boolean holdsStderr) {
+            return new Question(
+                    untilNanos,
+                    stdinUnreadBytes + heldInputBytes,
+                    children > NO_CHILDREN,
+                    children >= ALL_CHILDREN_RUNNING,
+                    stdout != STDOUT_UNTOUCHED || holdsStdout,
+                    mayHaveStderr || holdsStderr,
+                    stdout == STDOUT_WRITTEN_BY_PROCESS);
+        }
+    }
 
     /** A pipe that the program has open under this file descriptor. */
     private record PipeEnd(long descriptor, long inode) {
@@ -86,7 +163,7 @@ final class ShimConnection {
      */
     void admitToVirtualTime(long startNanos, long wallLagNanos, byte[] handover) {
         boolean usesPipes = tryToOpenPipes();
-        sendWelcome(startNanos, wallLagNanos, usesPipes, handover);
+        sendWelcome(startNanos, wallLagNanos, handover);
         if (usesPipes) {
             closeQuietly(socket);
         }
@@ -94,9 +171,7 @@ final class ShimConnection {
 
     /** Tells the program that it is not the node, and disconnects. The program then runs in real time. */
     void leaveInRealTime() {
-        long wallLagNanos = 0;
-        boolean usesPipes = false;
-        sendWelcome(NOT_THE_NODE, wallLagNanos, usesPipes, NO_HANDOVER);
+        sendWelcome(NOT_THE_NODE, 0, NO_HANDOVER);
         close();
     }
 
@@ -119,15 +194,27 @@ final class ShimConnection {
         return ProcessPipes.open(pid, pipe.descriptor(), pipe.inode(), mode);
     }
 
-    private void sendWelcome(long startNanos, long wallLagNanos, boolean usesPipes, byte[] handover) {
+    private void sendWelcome(long startNanos, long wallLagNanos, byte[] handover) {
+        boolean usesPipes = questions != socket;
         ByteBuffer welcome = ByteBuffer.allocate(WELCOME_BYTES).order(ByteOrder.nativeOrder());
         welcome.putLong(startNanos).putLong(wallLagNanos).putLong(usesPipes ? 1 : 0).put(handover);
         welcome.rewind(); // not flip: a missing handover is sent as zeros
         write(socket, welcome);
     }
 
+    /** Blocks until the program's next question has arrived. Empty if the connection ends first. */
+    Optional<ShimQuestion> readQuestion() {
+        return read(question) ? Optional.of(ShimQuestion.decode(question.flip())) : Optional.empty();
+    }
+
+    /** Reads the handover that a question has announced. Empty if the connection ends first. */
+    Optional<byte[]> readHandover() {
+        ByteBuffer handover = ByteBuffer.allocate(HANDOVER_BYTES);
+        return read(handover) ? Optional.of(handover.array()) : Optional.empty();
+    }
+
     /** Blocks until the program's next message fills the whole buffer. Returns false if the connection ends first. */
-    boolean read(ByteBuffer message) {
+    private boolean read(ByteBuffer message) {
         message.clear();
         try {
             return readFully(questions, message);
@@ -148,7 +235,8 @@ final class ShimConnection {
     }
 
     /** Sends the answer to the program's last question. Does nothing if the program has exited. */
-    void write(ByteBuffer answer) {
+    void answer(long nanos, long seed, int heldInputBytes, long wallLagNanos) {
+        answer.clear().putLong(nanos).putLong(seed).putLong(heldInputBytes).putLong(wallLagNanos).flip();
         write(answers, answer);
     }
 

@@ -13,27 +13,7 @@ import bench.history.Cause;
 public interface StackListener {
 
     /** Ignores all reports. */
-    StackListener NONE =
-            new StackListener() {
-                @Override
-                public void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin) {}
-
-                @Override
-                public void threadsAtEnd(List<ThreadState> threads) {}
-
-                @Override
-                public LineListener lines() {
-                    return LineListener.NONE;
-                }
-
-                @Override
-                public Cause cause() {
-                    return Cause.UNKNOWN;
-                }
-
-                @Override
-                public void stalled(Stall stall) {}
-            };
+    StackListener NONE = new StackListener() {};
 
     /**
      * Reports a write to stdout, at any time before the node is killed. The bytes may be part of a line, or several
@@ -43,7 +23,7 @@ public interface StackListener {
      * @param origin where the thread got its work: the stack of whoever queued the work, followed by the statement that
      *     started the thread. Either part may be missing
      */
-    void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin);
+    default void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin) {}
 
     /**
      * Reports where the thread that makes the next write has last waited, or where its timer was set. This report is
@@ -55,17 +35,21 @@ public interface StackListener {
      * Reports all threads of the node, from within {@link bench.net.Node#kill}. Usually they all wait. If the node is
      * stuck in a loop, another thread calls {@code kill} while the node is still running.
      */
-    void threadsAtEnd(List<ThreadState> threads);
+    default void threadsAtEnd(List<ThreadState> threads) {}
 
     /** Reports that an in-process node reads its messages in a loop of its own, and not through the helper. */
     default void readsInOwnLoop() {}
 
     /** Returns the listener for the lines that the node is executing now. It changes during a run. */
-    LineListener lines();
+    default LineListener lines() {
+        return LineListener.NONE;
+    }
 
     /** Returns the message or timer that has woken the node for what it is doing now. */
-    Cause cause();
+    default Cause cause() {
+        return Cause.UNKNOWN;
+    }
 
     /** Reports the stall of a goroutine, when that goroutine goes on, or else when the node ends. */
-    void stalled(Stall stall);
+    default void stalled(Stall stall) {}
 }

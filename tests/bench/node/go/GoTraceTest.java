@@ -119,7 +119,8 @@ class GoTraceTest implements StackListener {
     private static GoRuntimeProcess start(LaunchSpec program, String task, NodeContext context) throws Exception {
         GoRuntimeProcess process = new GoRuntimeProcess(context, program, Optional.empty(), 0);
         process.listen();
-        process.stdin().write((task + "\n").getBytes(StandardCharsets.UTF_8));
+        byte[] line = (task + "\n").getBytes(StandardCharsets.UTF_8);
+        process.stdin.add(line, 0, line.length);
         process.answer(0, 1);
         return process;
     }
@@ -135,9 +136,9 @@ class GoTraceTest implements StackListener {
             for (Question next = process.listen(); next.untilNanos() < END_NANOS; next = process.listen()) {
                 process.answer(next.untilNanos(), 1);
             }
-            process.stdout().makeReadable();
+            process.stdout.makeReadable();
             byte[] output = new byte[1 << 16];
-            return new String(output, 0, process.stdout().read(output), StandardCharsets.UTF_8);
+            return new String(output, 0, process.stdout.read(output), StandardCharsets.UTF_8);
         } finally {
             process.kill(true);
         }

@@ -1,10 +1,12 @@
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.io.FileTree;
+import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
 import bench.program.Program;
 import bench.program.go.GoCommand;
@@ -104,6 +106,25 @@ class PatchedGoBuildTest {
         for (Path go : installations()) {
             assertEquals(can, GoSideEffects.mayOccurIn(clock(go, Map.of()).build(source)), go::toString);
         }
+    }
+
+    @Test
+    void theOverlayOfTheUserIsMergedWithThatOfThePatch() throws IOException {
+        Program.GoPackage plain = emptyProgram("main.go");
+        Files.writeString(folder.resolve("other.txt"), "package main\nfunc main() { println(\"overlaid\") }\n");
+        Path overlay = Files.writeString(folder.resolve("mine.json"), "{\"Replace\": {\"main.go\": \"other.txt\"}}");
+        Program.GoPackage source =
+                new Program.GoPackage(
+                        plain.file(), List.of(), folder, plain.targets(), List.of("-overlay", "mine.json"));
+        PatchedGoBuild builder = clock(installations().getLast(), Map.of());
+
+        String program = Files.readString(builder.build(source), StandardCharsets.ISO_8859_1);
+        assertTrue(program.contains("overlaid") && program.contains("runtime.virtualAsk"));
+
+        Files.writeString(overlay, "no JSON");
+        assertThrows(GoPatchException.class, () -> builder.build(source));
+        Files.delete(overlay);
+        assertThrows(GoPatchException.class, () -> builder.build(source));
     }
 
     @Test

@@ -75,27 +75,15 @@ final class NativeHook extends StackHook {
         environment.merge("LD_PRELOAD", hookLibrary.toString(), (existing, hook) -> hook + ":" + existing);
     }
 
-    /** Reads all traces first, so that one run of addr2line can resolve all their addresses. */
+    /** Collects the addresses of all stacks first, so that one run of addr2line can resolve them. */
     @Override
     public void report() throws IOException {
-        Map<Trace, List<Write>> writesByTrace = new LinkedHashMap<>();
         Set<String> addresses = new LinkedHashSet<>();
         for (Trace trace : traces()) {
-            List<Write> writes = trace.readWrites();
-            writesByTrace.put(trace, writes);
-            writes.forEach(write -> addresses.addAll(write.stack()));
+            trace.readWrites().forEach(write -> addresses.addAll(write.stack()));
         }
-
         Map<String, List<Frame>> framesByAddress = resolve(List.copyOf(addresses));
-        writesByTrace.forEach((trace, writes) -> report(trace, writes, framesByAddress));
-    }
-
-    private static void report(Trace trace, List<Write> writes, Map<String, List<Frame>> framesByAddress) {
-        List<Frame> unknownOrigin = List.of();
-        for (Write write : writes) {
-            List<Frame> stack = write.stack().stream().map(framesByAddress::get).flatMap(List::stream).toList();
-            trace.listener().wrote(write.text(), stack, unknownOrigin);
-        }
+        reportWrites(stack -> stack.stream().map(framesByAddress::get).flatMap(List::stream).toList());
     }
 
     /** Returns the frames at each address. An address in an inlined function has several. */

@@ -143,7 +143,7 @@ public abstract sealed class StackHook implements AutoCloseable permits PythonHo
     }
 
     /**
-     * Implements {@link #report} for a hook whose recorded frames name their file and line.
+     * Passes the recorded writes of all processes to their listeners, as {@link #report} must.
      *
      * @param parseStack converts a stack from the notation of the loaded code
      */
