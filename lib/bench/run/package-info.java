@@ -11,6 +11,7 @@
  *   <li>{@link bench.run.simulation}: what only a run in virtual time has, such as the launcher of simulated nodes.
  *   <li>{@link bench.run.budget}: stops a simulated run whose messages or timers multiply without end.
  *   <li>{@link bench.run.monitor}: checks that follow the events of a run, such as the user's own invariants.
+ *   <li>{@link bench.run.probe}: requests in the middle of a run that are repeated until they are served.
  *   <li>{@link bench.run.closing}: the phases after the last operation, which tell a slow node from a broken one.
  *   <li>{@link bench.run.log}: finds exceptions and other node errors in the nodes' logs.
  *   <li>{@link bench.run.result}: runs the checkers, and combines their verdicts into the result.

@@ -9,7 +9,7 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.net.EventLoop;
 import bench.net.Message;
-import bench.run.client.Deadline;
+import bench.run.client.RetryDeadline;
 import bench.run.client.RpcClient;
 import bench.run.result.Reason;
 import bench.workload.ReplicaAudit;
@@ -106,7 +106,7 @@ final class AuditRound {
         List<ObjectNode> questions = audit.requests();
         List<ObjectNode> replies = new ArrayList<>();
         RpcClient client = clients.get();
-        Deadline deadline = Deadline.fixed(loop, LIMIT_NANOS);
+        RetryDeadline deadline = RetryDeadline.fixed(loop, LIMIT_NANOS);
         int silences = 0;
         String lastRefusal = "the time ran out";
 

@@ -3,7 +3,7 @@ package bench.run.closing;
 import module java.base;
 import bench.check.Violation;
 import bench.net.EventLoop;
-import bench.run.client.Deadline;
+import bench.run.client.RetryDeadline;
 import bench.run.client.RpcClient;
 import bench.workload.ClientStep;
 import bench.workload.backlog.Backlog;
@@ -17,7 +17,7 @@ final class CatchUp {
 
     private final EventLoop loop;
     private final long timeoutMillis;
-    private final Deadline deadline;
+    private final RetryDeadline deadline;
 
     /** The smallest size that each backlog has had so far. Only a smaller one is progress. */
     private final Map<Backlog, Integer> smallestSizes = new IdentityHashMap<>();
@@ -32,7 +32,12 @@ final class CatchUp {
      *
      * @param timeoutMillis the usual timeout of a single request
      */
-    CatchUp(EventLoop loop, Supplier<RpcClient> clients, long timeoutMillis, Deadline deadline, List<Backlog> all) {
+    CatchUp(
+            EventLoop loop,
+            Supplier<RpcClient> clients,
+            long timeoutMillis,
+            RetryDeadline deadline,
+            List<Backlog> all) {
         this.loop = loop;
         this.timeoutMillis = timeoutMillis;
         this.deadline = deadline;

@@ -7,8 +7,8 @@ import bench.history.Op;
 import bench.net.EventLoop;
 import bench.net.nemesis.Faults;
 import bench.run.Plan;
-import bench.run.client.Deadline;
 import bench.run.client.Interpreter;
+import bench.run.client.RetryDeadline;
 import bench.workload.generator.Invocation;
 
 /**
@@ -47,7 +47,7 @@ public final class Prober {
     public void probe(String node, Invocation request) {
         List<String> side = reachableFrom(node);
         Iterator<Invocation> tries = Stream.iterate(request.asProbe(), Invocation::asRetry).iterator();
-        Deadline deadline = Deadline.fixed(loop, ProbeChecker.LIMIT_NANOS);
+        RetryDeadline deadline = RetryDeadline.fixed(loop, ProbeChecker.LIMIT_NANOS);
         Op last = deadline.retryUntil(ProbeChecker::isServed, () -> askInTurn(side, tries));
         hasFailed = !ProbeChecker.isServed(last);
     }

@@ -8,7 +8,7 @@ import bench.run.RunRules;
  * The time until which the bench keeps asking nodes that do not serve a request, or lag. A deadline is either fixed, or
  * it grows with the length of the run and starts again whenever the nodes make progress.
  */
-public final class Deadline {
+public final class RetryDeadline {
 
     /** The pause between two attempts. Longer pauses would miss the moments in which a struggling cluster serves. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -32,7 +32,7 @@ public final class Deadline {
 
     private long endNanos;
 
-    private Deadline(EventLoop loop, Kind kind, long minNanos) {
+    private RetryDeadline(EventLoop loop, Kind kind, long minNanos) {
         this.loop = loop;
         this.kind = kind;
         this.beginNanos = loop.now();
@@ -42,8 +42,8 @@ public final class Deadline {
     }
 
     /** Returns a deadline that is this far from now. */
-    public static Deadline fixed(EventLoop loop, long nanos) {
-        return new Deadline(loop, Kind.FIXED, nanos);
+    public static RetryDeadline fixed(EventLoop loop, long nanos) {
+        return new RetryDeadline(loop, Kind.FIXED, nanos);
     }
 
     /**
@@ -51,9 +51,9 @@ public final class Deadline {
      *
      * @param operations for how many operations the nodes get time
      */
-    public static Deadline growing(EventLoop loop, long usualNanos, long operations, RunRules rules) {
+    public static RetryDeadline growing(EventLoop loop, long usualNanos, long operations, RunRules rules) {
         Kind kind = rules.waitsForSlowNodes() ? Kind.GROWING_WITH_REQUESTS : Kind.GROWING;
-        return new Deadline(loop, kind, Math.max(usualNanos, operations * NANOS_PER_OPERATION));
+        return new RetryDeadline(loop, kind, Math.max(usualNanos, operations * NANOS_PER_OPERATION));
     }
 
     /**
