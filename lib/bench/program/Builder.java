@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.AtomicFile;
 import bench.base.io.FileTree;
-import bench.base.io.LenientText;
 import bench.base.os.Platform;
 import bench.program.go.GoBuild;
 import bench.program.java.Build;
@@ -12,7 +11,6 @@ import bench.program.java.Compiler;
 import bench.program.java.FastStart;
 import bench.program.java.HelperInternals;
 import bench.program.java.JBang;
-import bench.program.java.MavenOrGradleProject;
 import bench.program.java.Sources;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import java.util.jar.Attributes.Name;
@@ -25,18 +23,7 @@ import tools.jackson.databind.cfg.PackageVersion;
  */
 public final class Builder {
 
-    private static final Pattern UNKNOWN_HELPER = Pattern.compile(
-            "symbol: +(variable|class) Maelstrom\\b|package Maelstrom ");
-    private static final Pattern UNKNOWN_CLASS = Pattern.compile("symbol: +(?:variable|class) (\\w+)");
-    private static final Pattern NOT_FOUND = Pattern.compile("error: (cannot find symbol|package \\S+ does not exist)");
-    private static final Pattern OLD_JACKSON = Pattern.compile(
-            "package com\\.fasterxml\\.jackson\\.(core|databind)\\S* does not exist");
-    private static final Pattern MISPLACED_HELPER = Pattern.compile("there is no file \\S*\\bMaelstrom\\.java");
-    private static final Pattern UNKNOWN_METHOD = Pattern.compile("symbol: +method( \\w+\\()");
-    private static final Pattern FORMATTED_DIRECTIVE =
-            Pattern.compile("// +(SOURCES(?= .*\\.java)|DEPS(?= +\\S+:\\S+:)).*");
-    private static final String NEW_SYNTAX = "import module java.base"; // every file of the helper begins with it
-    private static final String JACKSON = "tools.jackson.core:jackson-databind:3.3.1";
+    static final String JACKSON = "tools.jackson.core:jackson-databind:3.3.1";
 
     private final Context context;
     private final Cache cache;
@@ -113,22 +100,12 @@ public final class Builder {
         return cache;
     }
 
-    /** A script that moved to another folder, or is a copy from one, includes the helper by a wrong path. */
     private Sources sources(Path script) {
         try {
             return Sources.of(script, context);
         } catch (BuildException e) {
-            throw !MISPLACED_HELPER.matcher(e.getMessage()).find() ? e : new BuildException(
-                    e.getMessage() + "\nFrom there, the helper is: //SOURCES " + helper(script));
+            throw new BuildAdvice(context, script).afterReadingSources(e);
         }
-    }
-
-    /** What a script includes as its helper. */
-    private String helper(Path script) {
-        Path own = script.resolveSibling("lib/Maelstrom.java");
-        String path = Platform.relative(script.getParent(),
-                Files.exists(own) ? own : context.home().toAbsolutePath().resolve("lib/Maelstrom.java"));
-        return path.matches("[\\w./-]+") ? path : "\"" + path + "\"";
     }
 
     /** An executable that starts a node directly. The first call takes two seconds, to make nodes start fast. */
@@ -207,77 +184,16 @@ public final class Builder {
             try {
                 new Compiler(context, sources, info.resolvedDependencies(), info.compileOptions()).compileToJar(jar);
             } catch (BuildException e) {
-                throw new BuildException(explained(e.getMessage(), sources, info));
+                throw new BuildAdvice(context, sources.script).afterCompiling(e, sources, info);
             }
         });
-    }
-
-    /** Whether the compiler misses a method that the current helper has, and its copy does not. */
-    private static boolean lacksMethodOf(Path current, Path copy, String messages) throws IOException {
-        Matcher missed = UNKNOWN_METHOD.matcher(messages);
-        return missed.find() && LenientText.readUtf8(current).contains(missed.group(1))
-                && !LenientText.readUtf8(copy).contains(missed.group(1));
-    }
-
-    /** What the compiler says. If a directive is missing, names it; without Jackson, the rest are 60 lines of noise. */
-    private String explained(String messages, Sources sources, JBang.Info info) throws IOException {
-        Path script = sources.script;
-        List<String> lines = LenientText.readUtf8(script).lines().toList();
-        for (int i = 0; i < lines.size() && NOT_FOUND.matcher(messages).find(); i++) {
-            Matcher spoiled = FORMATTED_DIRECTIVE.matcher(lines.get(i));
-            if (spoiled.matches() && (spoiled.group(1).equals("SOURCES") || !UNKNOWN_HELPER.matcher(messages).find())) {
-                return ("%s:%d: \"// %s\" has a space after the slashes, so it is only a comment. Write //%<s, and the "
-                        + "other directives likewise. If your editor did this, turn off its formatting of comments")
-                        .formatted(context.shown(script), i + 1, spoiled.group(1));
-            }
-        }
-        boolean hasJackson = info.resolvedDependencies().stream()
-                .anyMatch(jar -> jar.getFileName().toString().startsWith("jackson-databind-3"));
-        if (messages.contains("package tools.jackson") && !hasJackson) {
-            return context.shown(script) + ": the helper needs Jackson 3; to include it, add this line at the top of "
-                    + "the script: //DEPS " + JACKSON;
-        }
-        String first = Compiler.firstErrors(messages);
-        if (messages.contains("bad file name")) {
-            return first + "\nThe file's name is also the name of a class: use only letters, digits and _, do not "
-                    + "begin with a digit, and avoid Java keywords, such as throws";
-        }
-        Optional<MavenOrGradleProject> project = sources.packageLine()
-                .flatMap(_ -> MavenOrGradleProject.around(script));
-        if (project.isPresent() && NOT_FOUND.matcher(messages).find()) {
-            return first + "\n" + project.get().advice(context);
-        }
-        Path copy = script.resolveSibling("lib/Maelstrom.java");
-        Path current = context.home().resolve("lib/Maelstrom.java");
-        if (Files.exists(copy) && Files.exists(current) && lacksMethodOf(current, copy, messages)) {
-            return first + "\n" + adviceToReplace(copy);
-        }
-        if (OLD_JACKSON.matcher(messages).find()) {
-            return first + "\nThe helper brings Jackson 3: import tools.jackson instead of com.fasterxml.jackson";
-        }
-        if (UNKNOWN_HELPER.matcher(messages).find()) {
-            String advice = "To include the helper, add this line at the top of the script: //SOURCES ";
-            return first + "\n" + sources.hidingHelper().map(line -> (line.startsWith("import")
-                    ? "Maelstrom is in no package, and needs no import" : "A class in a package cannot use Maelstrom")
-                    + ": remove the line '" + line + "'").orElseGet(() -> advice + helper(script));
-        }
-        return first + UNKNOWN_CLASS.matcher(messages).results().map(unknown -> unknown.group(1) + ".java").distinct()
-                .filter(name -> Files.exists(script.resolveSibling(name)))
-                .map(name -> "\n%s is next to the script: add //SOURCES %s".formatted(name, name))
-                .collect(Collectors.joining());
-    }
-
-    private String adviceToReplace(Path copyOfHelper) {
-        return "%s is from an earlier version. Replace it with %s"
-                .formatted(context.shown(copyOfHelper), context.home().resolve("lib/Maelstrom.java"));
     }
 
     private Build buildWithJBang(Sources sources) throws IOException {
         try {
             jbang.build(sources.script);
         } catch (BuildException e) {
-            throw !e.getMessage().contains(NEW_SYNTAX) ? e : new BuildException(context.shown(sources.script)
-                    + ": the helper needs Java 25 or newer; write this line at the top of the script: //JAVA 25+");
+            throw new BuildAdvice(context, sources.script).afterJBang(e);
         }
         JBang.Info info = JBang.Info.parse(jbang.info(sources.script));
         // The jar stands in for files that only JBang knows.
@@ -308,7 +224,7 @@ public final class Builder {
                 info.runtimeOptions().stream()).toList();
         try (JarFile file = new JarFile(jar.toFile())) {
             if (HelperInternals.hasOutdatedHelper(file)) {
-                throw new BuildException(adviceToReplace(sources.helper()));
+                throw new BuildException(new BuildAdvice(context, sources.script).toReplace(sources.helper()));
             }
             return new Build(sources.script, jar, info.resolvedDependencies(),
                     file.getManifest().getMainAttributes().getValue(Name.MAIN_CLASS), options, info.jdk(),
