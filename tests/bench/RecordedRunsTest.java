@@ -79,7 +79,7 @@ class RecordedRunsTest {
 
     /** Returns the command of a run without the simulator's number, so that a new number alone changes no record. */
     private static String withoutSimulatorNumber(TestOptions run) {
-        List<String> command = CommandWriter.write(run, /* hasSeed= */ true, List.of(), List.of());
+        List<String> command = CommandWriter.write(run, List.of(), List.of());
         return String.join(" ", command).replaceFirst(" --sim-version \\d+", "");
     }
 

@@ -2,6 +2,7 @@ import module java.base;
 import bench.base.shell.Arguments;
 import bench.course.Catalogue;
 import bench.history.Journal;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.CommandWriter;
 import bench.search.seeds.Variants;
@@ -44,6 +45,6 @@ record Command(String script, TestOptions options, List<String> args) {
 
     @Override
     public String toString() {
-        return script + " " + String.join(" ", CommandWriter.write(options, false, List.of(), List.of()));
+        return script + " " + String.join(" ", CommandWriter.write(options.reset(TestOption.SEED), List.of(), List.of()));
     }
 }

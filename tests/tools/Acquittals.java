@@ -129,5 +129,5 @@ void printFailures(NodeAtLevel node, SwarmResult result) throws IOException {
 
 void printFailure(NodeAtLevel node, RunResult run) throws IOException {
     IO.println(run.cause() + ":  maelstrom " + ShellWords.join(
-            CommandWriter.write(run.test(), true, List.of("--bin", node.file().toString()), node.args())));
+            CommandWriter.write(run.test(), List.of("--bin", node.file().toString()), node.args())));
 }

@@ -60,19 +60,16 @@ public final class CommandWriter {
     private CommandWriter() {}
 
     /**
-     * Returns the arguments that follow {@code maelstrom}.
+     * Returns the arguments that follow {@code maelstrom}. A seed is labelled with this simulator's number.
      *
-     * @param hasSeed      whether to write the seed, labelled with this simulator's number. Only the simulator can
-     *                     repeat a run
      * @param extraOptions further options to append, such as {@code --bin}
      * @param nodeArgs     the arguments of the nodes, which follow {@code --}
      */
-    public static List<String> write(
-            TestOptions options, boolean hasSeed, List<String> extraOptions, List<String> nodeArgs) {
+    public static List<String> write(TestOptions options, List<String> extraOptions, List<String> nodeArgs) {
         TestOptions written =
-                hasSeed && options.has(TestOption.SEED)
+                options.has(TestOption.SEED)
                         ? options.with(TestOption.SIM_VERSION, SimVersion.CURRENT)
-                        : options.reset(TestOption.SEED, TestOption.SIM_VERSION);
+                        : options.reset(TestOption.SIM_VERSION);
         return new Arguments(toArguments(written)).with(extraOptions).withArgs(nodeArgs).all();
     }
 

@@ -44,7 +44,7 @@ public record Scenario(String title, List<String> command, Plan plan, String exp
 
     /** The scenario of a test with a plan, whose nodes get these arguments. */
     public Scenario(String title, TestOptions options, List<String> args, String expected) {
-        this(title, CommandWriter.write(options, true, List.of(), args), options.plan(), expected);
+        this(title, CommandWriter.write(options, List.of(), args), options.plan(), expected);
     }
 
     /**

@@ -1,7 +1,6 @@
 package bench.scenario;
 
 import module java.base;
-import bench.history.FaultTarget;
 import bench.history.FaultType;
 import bench.history.format.Edn;
 import bench.history.format.Keyword;
@@ -139,11 +138,11 @@ final class StepReader {
     }
 
     private static Step beginFault(long nanos, FaultType fault, String target) {
-        return new Step.Fault(new Plan.FaultChange(nanos, fault, /* begins= */ true, fault.parseTarget(target)));
+        return new Step.Fault(Plan.FaultChange.begin(nanos, fault, fault.parseTarget(target)));
     }
 
     private static Step endFault(long nanos, FaultType fault) {
-        return new Step.Fault(new Plan.FaultChange(nanos, fault, /* begins= */ false, FaultTarget.ALL));
+        return new Step.Fault(Plan.FaultChange.end(nanos, fault));
     }
 
     // ---- operations ----

@@ -45,7 +45,7 @@ class CommandReaderTest {
     void eachLevelSurvivesACommandABuilderAndJson() {
         for (Catalogue.Challenge level : Catalogue.levels()) {
             TestSpec spec = level.spec("node").withEngine(EngineKind.SIM).withRandomizedRuns(3);
-            List<String> command = CommandWriter.write(spec.options(), true, List.of(), List.of());
+            List<String> command = CommandWriter.write(spec.options(), List.of(), List.of());
             TestOptions parsed = CommandReader.parse(command.subList(1, command.size()));
             assertEquals(spec.options(), parsed.reset(TestOption.SIM_VERSION));
             assertEquals(spec.options(), new TestOptions.Builder(spec.options()).build());
@@ -67,7 +67,7 @@ class CommandReaderTest {
     void skippedOperationsAreWrittenInOneOrderAndFoundInAny() {
         TestOptions test = read("-w lin-kv --concurrency 2n --without read,cas");
         List<List<String>> spellings = CommandWriter.equivalentCommands(test, List.of()).toList();
-        assertEquals(CommandWriter.write(test, false, List.of(), List.of()), spellings.getFirst());
+        assertEquals(CommandWriter.write(test.reset(TestOption.SEED), List.of(), List.of()), spellings.getFirst());
         assertEquals(
                 List.of("cas,read", "read,cas"),
                 spellings.stream().map(each -> each.get(each.indexOf("--without") + 1)).toList());

@@ -65,7 +65,7 @@ class CommandWriterTest {
             """;
 
     private static List<String> written(TestOptions options) {
-        return CommandWriter.write(options, true, List.of(), List.of()).stream().skip(1).toList();
+        return CommandWriter.write(options, List.of(), List.of()).stream().skip(1).toList();
     }
 
     private static TestOptions parse(List<String> words) {

@@ -6,6 +6,7 @@ import bench.course.Catalogue;
 import bench.course.LevelCommand;
 import bench.finding.Code;
 import bench.program.ShellWords;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
@@ -60,8 +61,8 @@ record FailureCommand(Context context, TestSpec spec, ShownRun failure) {
 
         List<String> furtherOptions = new ArrayList<>(runSelection);
         furtherOptions.addAll(List.of("--bin", spec.bin()));
-        boolean hasSeed = false; // the run selection has the seed, if one is needed
-        return CommandWriter.write(options, hasSeed, furtherOptions, spec.args());
+        TestOptions withoutSeed = options.reset(TestOption.SEED); // the run selection has the seed, if one is needed
+        return CommandWriter.write(withoutSeed, furtherOptions, spec.args());
     }
 
     /** Whether a run is the quiet or the official run of a level, with that level's requirements and arguments. */

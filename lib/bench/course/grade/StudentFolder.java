@@ -120,8 +120,7 @@ final class StudentFolder {
 
     /** Hashes the settings of a test that can affect its result. */
     private static String hashOfSpec(TestSpec spec) {
-        boolean includesSeed = true;
-        List<String> command = CommandWriter.write(spec.options(), includesSeed, List.of(), spec.args());
+        List<String> command = CommandWriter.write(spec.options(), List.of(), spec.args());
         List<?> settings =
                 List.of(
                         Cache.key(command),

@@ -19,7 +19,7 @@ public record NodeProgram(String bin, List<String> args, Optional<ProcessDiffere
     /** Returns the command line that runs a test with this program on the simulator. */
     public String command(TestOptions test) {
         List<String> programOptions = List.of("--bin", bin, "--engine", "sim");
-        List<String> arguments = CommandWriter.write(test, /* hasSeed= */ true, programOptions, args);
+        List<String> arguments = CommandWriter.write(test, programOptions, args);
         return "maelstrom " + ShellWords.join(arguments);
     }
 }

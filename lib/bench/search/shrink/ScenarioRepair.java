@@ -1,7 +1,6 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.history.FaultTarget;
 import bench.history.FaultType;
 import bench.history.Partition;
 import bench.net.nemesis.Faults;
@@ -188,7 +187,7 @@ public final class ScenarioRepair {
         long endNanos = recoveredNanos(plan);
         List<Plan.FaultChange> changes = new ArrayList<>(plan.faults());
         for (FaultType active : plan.faultsAt(endNanos)) {
-            changes.add(new Plan.FaultChange(endNanos, active, /* begins= */ false, FaultTarget.ALL));
+            changes.add(Plan.FaultChange.end(endNanos, active));
         }
         return plan.withFaults(changes);
     }

@@ -66,7 +66,7 @@ final class TimeoutEstimator implements Journal {
         }
 
         Plan.FaultChange isolation =
-                new Plan.FaultChange(ISOLATION_NANOS, FaultType.PARTITION, /* begins= */ true, isolatingAll(nodes));
+                Plan.FaultChange.begin(ISOLATION_NANOS, FaultType.PARTITION, isolatingAll(nodes));
         Plan plan = new Plan(calls, List.of(isolation), /* numberedFaults= */ List.of());
         return official.withClients(2 * nodes.size()).withPlan(plan);
     }

@@ -205,7 +205,7 @@ final class ElectionCheck {
     private Optional<Failure> checkReplacement(Isolation isolation) {
         long healNanos = isolation.nanos() + ElectionGrader.ELECTION_DEADLINE.toNanos();
         Partition partition = Partition.isolating(isolation.leader(), faultless.settings().nodes());
-        var begin = new Plan.FaultChange(isolation.nanos(), FaultType.PARTITION, /* begins= */ true, partition);
+        var begin = Plan.FaultChange.begin(isolation.nanos(), FaultType.PARTITION, partition);
         var heal = new Plan.FaultChange(healNanos, FaultType.PARTITION, /* begins= */ false, partition);
         Plan scenario = new Plan(List.of(), List.of(begin, heal), List.of());
 

@@ -289,7 +289,7 @@ class RequirementCheckerTest {
     @Test
     void requirementsAreRepeatedButNeitherNameATestNorReachUpstream() {
         TestOptions test = Scripts.parse(List.of("-w", "echo", "--require", "safety,liveness"), 1);
-        assertTrue(CommandWriter.write(test, true, List.of(), List.of()).contains("liveness,safety"));
+        assertTrue(CommandWriter.write(test, List.of(), List.of()).contains("liveness,safety"));
         assertFalse(
                 CommandWriter.equivalentCommands(test, List.of()).anyMatch(command -> command.contains("--require")));
         assertFalse(CommandWriter.forMaelstrom(test).contains("--require"));

@@ -98,7 +98,7 @@ class LargerRunsTest {
         SwarmPlan plan = SwarmSearch.of(official, scripts.player("one_store"), CostModel.IN_JVM).plan();
         Set<Integer> clients = new TreeSet<>();
         for (TestOptions run : IntStream.range(0, 1_000).mapToObj(plan::drawOptions).toList()) {
-            List<String> command = CommandWriter.write(run, true, List.of(), List.of());
+            List<String> command = CommandWriter.write(run, List.of(), List.of());
             assertEquals(run.identity(), CommandReader.parse(command.subList(1, command.size())).identity());
             assertEquals(official.settings().nodes(), run.settings().nodes());
             assertTrue(official.nemesis().containsAll(run.nemesis()), command::toString);

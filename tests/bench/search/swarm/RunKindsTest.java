@@ -74,7 +74,7 @@ class RunKindsTest {
 
     private static Map<String, String> byFlag(TestOptions test) {
         Map<String, String> options = new LinkedHashMap<>();
-        for (String option : String.join(" ", CommandWriter.write(test, true, List.of(), List.of())).split(" (?=--)")) {
+        for (String option : String.join(" ", CommandWriter.write(test, List.of(), List.of())).split(" (?=--)")) {
             options.put(option.split(" ")[0], option);
         }
         return options;
