@@ -65,8 +65,7 @@ final class TimeoutEstimator implements Journal {
             }
         }
 
-        Plan.FaultChange isolation =
-                Plan.FaultChange.begin(ISOLATION_NANOS, FaultType.PARTITION, isolatingAll(nodes));
+        Plan.FaultChange isolation = Plan.FaultChange.begin(ISOLATION_NANOS, FaultType.PARTITION, isolatingAll(nodes));
         Plan plan = new Plan(calls, List.of(isolation), /* numberedFaults= */ List.of());
         return official.withClients(2 * nodes.size()).withPlan(plan);
     }
