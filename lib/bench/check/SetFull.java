@@ -82,9 +82,8 @@ public record SetFull(String add) implements Checker {
 
     private static Violation violation(History history, List<Element> lost) {
         Element element = lost.getFirst();
-        Object lookalike = Phrases.lookalike(element.value, history.completionOf(element.lastAbsent).elements());
-        String misread = lookalike == null ? "" : ": reads have %s%s".formatted(
-                Json.write(lookalike), Phrases.difference(element.value, lookalike));
+        String misread = TypeMismatch.findLookalike(element.value, history.completionOf(element.lastAbsent).elements())
+                .map(read -> ": reads have " + Json.write(read) + TypeMismatch.remark(element.value, read)).orElse("");
         return new Violation("lost", List.of(element.value), List.of(element.known, element.lastAbsent),
                 clients -> clients.areTraced() ? List.of("The value %s is lost: the last read, by %s, misses it%s."
                         .formatted(Json.write(element.value), clients.at(element.lastAbsent), misread))

@@ -65,19 +65,12 @@ public final class UnwrittenValueChecker {
     }
 
     private static Violation unwrittenViolation(Op read, KeyAccess access, Object value, Set<Object> written) {
-        Object lookalike = Phrases.lookalike(value, written);
-        Violation.Proof proof = clients -> List.of(describeUnwritten(clients.at(read), access, value, lookalike));
+        Optional<?> lookalike = TypeMismatch.findLookalike(value, written);
+        String remark = lookalike.map(expected -> TypeMismatch.remark(expected, value)).orElse("");
+        String claim =
+                "%s%s, which no client had written%s.".formatted(Phrases.brief(value), access.fromKeyClause(), remark);
+        Violation.Proof proof = clients -> List.of(clients.at(read) + " read " + claim);
         return new Violation("left-over", Arrays.asList(access.key(), access.value()), List.of(read), proof);
-    }
-
-    /**
-     * Returns the sentence for a value that no client wrote.
-     *
-     * @param lookalike a written value that differs only in its type, as 1 does from "1"; null if there is none
-     */
-    private static String describeUnwritten(String reader, KeyAccess access, Object value, Object lookalike) {
-        return "%s read %s%s, which no client had written%s."
-                .formatted(reader, Phrases.brief(value), access.fromKeyClause(), Phrases.difference(lookalike, value));
     }
 
     /**

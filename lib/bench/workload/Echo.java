@@ -2,8 +2,8 @@ package bench.workload;
 
 import module java.base;
 import bench.check.KeyAccess;
-import bench.check.Phrases;
 import bench.check.SafetyChecker;
+import bench.check.TypeMismatch;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.history.History;
@@ -73,7 +73,7 @@ public record Echo(Settings settings) implements Workload {
                 ? "%s sent %s, and got an error: %s.".formatted(clients.at(op), Json.write(sent),
                         Json.write(op.error()))
                 : "%s got %s back, but it had sent %s%s.".formatted(clients.at(op), Json.write(echoed),
-                        Json.write(sent), Phrases.difference(sent, echoed))),
+                        Json.write(sent), TypeMismatch.remark(sent, echoed))),
                 Violation.Others.after(wrong.stream().map(other -> sent(history, other)).toList(), "answer"));
     }
 

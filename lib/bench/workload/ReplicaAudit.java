@@ -1,9 +1,9 @@
 package bench.workload;
 
 import module java.base;
+import bench.base.text.Nouns;
 import bench.check.KeyAccess;
 import bench.check.MissedWrite;
-import bench.check.Phrases;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.elle.CausalConsistency;
@@ -37,6 +37,10 @@ public final class ReplicaAudit {
     private static final long TIE_NANOS = 1_000_000_000;
 
     private static final int MOST_WRITERS = 4;
+
+    /** With more nodes, a violation groups them by their values, and names only the first few values. */
+    private static final int MAX_LISTED_NODES = 6;
+    private static final int MAX_LISTED_VALUES = 3;
 
     private final History history;
     private final List<String> models;
@@ -184,8 +188,7 @@ public final class ReplicaAudit {
         return new Violation(DIVERGED, List.of(key), writers, clients -> {
             List<String> lines = new ArrayList<>();
             lines.add("Key %s is not the same everywhere: after 10 quiet seconds, %s.".formatted(Json.write(key),
-                    Phrases.holdings(values.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey,
-                            each -> each.getValue().toString(), (a, _) -> a, LinkedHashMap::new)))));
+                    describeValues(values)));
             writers.stream().limit(MOST_WRITERS).forEach(op -> lines.add("%s wrote %s.".formatted(clients.at(op),
                     values.values().stream().filter(value -> writes(op, key, value)).findFirst().orElseThrow())));
             return lines;
@@ -201,6 +204,24 @@ public final class ReplicaAudit {
         String lacking = values.keySet().stream().filter(node -> values.get(node).isNull()).findFirst().orElseThrow();
         KeyAccess write = KeyAccess.write(key, Json.read(held.getFirst()));
         return Optional.of(new MissedWrite(writers.getFirst(), write, new MissedWrite.Replica(lacking)));
+    }
+
+    /** Says what each node has, such as {@code n0 has 2, n1 has null}. */
+    private static String describeValues(Map<String, JsonNode> values) {
+        if (values.size() <= MAX_LISTED_NODES) {
+            return String.join(", ", values.keySet().stream().map(node -> node + " has " + values.get(node)).toList());
+        }
+        Map<JsonNode, List<String>> nodesByValue = values.keySet().stream()
+                .collect(Collectors.groupingBy(values::get, LinkedHashMap::new, Collectors.toList()));
+        StringJoiner groups = new StringJoiner("; ");
+        for (JsonNode value : nodesByValue.keySet().stream().limit(MAX_LISTED_VALUES).toList()) {
+            List<String> nodes = nodesByValue.get(value);
+            groups.add(Nouns.list(nodes) + (nodes.size() == 1 ? " has " : " have ") + value);
+        }
+        if (nodesByValue.size() > MAX_LISTED_VALUES) {
+            groups.add("others have other values");
+        }
+        return groups.toString();
     }
 
     private boolean writes(Op txn, Object key, JsonNode value) {

@@ -1,13 +1,13 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import module java.base;
 import bench.check.Anomaly;
 import bench.check.Phrases;
 import bench.check.Status;
+import bench.check.TypeMismatch;
 import bench.check.Verdict;
-import bench.check.Violation.Others;
 import bench.check.Violation;
+import bench.check.Violation.Others;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Edn;
@@ -35,13 +35,13 @@ class CheckerWordsTest {
             """)
     void valuesThatLookAlikeDifferInTheirType(String expected, String actual, String difference) {
         assertEquals(difference == null ? "" : " " + difference,
-                Phrases.difference(Edn.read(expected), Edn.read(actual)));
+                TypeMismatch.remark(Edn.read(expected), Edn.read(actual)));
     }
 
     @Test
     void theFirstLookalikeIsFound() {
-        assertEquals("1", Phrases.lookalike(1L, List.of(1L, "2", "1", 1.0)));
-        assertNull(Phrases.lookalike(1L, List.of(1L, 2L)));
+        assertEquals(Optional.of("1"), TypeMismatch.findLookalike(1L, List.of(1L, "2", "1", 1.0)));
+        assertEquals(Optional.empty(), TypeMismatch.findLookalike(1L, List.of(1L, 2L)));
     }
 
     @Test

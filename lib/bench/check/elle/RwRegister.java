@@ -2,8 +2,8 @@ package bench.check.elle;
 
 import module java.base;
 import bench.check.Checker;
-import bench.check.Phrases;
 import bench.check.Status;
+import bench.check.TypeMismatch;
 import bench.check.Verdict;
 import bench.check.elle.Graph.Dependency;
 import bench.history.History;
@@ -186,7 +186,7 @@ public record RwRegister(List<String> models) implements Checker {
                 txn.asked().forEach(mop -> keys.add(mop.key()));
                 txn.mops().forEach(mop -> keys.add(mop.key()));
             }
-            Set<String> types = keys.stream().map(key -> key == null ? "null" : Phrases.typeOf(key))
+            Set<String> types = keys.stream().map(TypeMismatch::typeOf)
                     .collect(Collectors.toCollection(TreeSet::new));
             if (types.size() > 1) {
                 return "Keys are of several types: " + String.join(", ", types)

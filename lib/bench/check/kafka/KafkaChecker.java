@@ -5,9 +5,10 @@ import static bench.check.kafka.KafkaChecker.Case.name;
 import module java.base;
 import bench.check.Checker;
 import bench.check.MissedWrite;
-import bench.check.Phrases;
+import bench.check.TypeMismatch;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.check.kafka.KeyLog.Sighting;
 import bench.check.kafka.OpRecords.Message;
 import bench.history.History;
 import bench.history.Op;
@@ -36,26 +37,26 @@ public final class KafkaChecker implements Checker {
 
     @Override
     public Verdict check(History history) {
-        Evidence evidence = new Evidence(history);
-        Optional<String> obstacle = obstacle(evidence);
+        KafkaHistory kafka = KafkaHistory.of(history);
+        Optional<String> obstacle = obstacle(kafka);
         if (obstacle.isPresent()) {
             return Verdict.unknown(Keyword.map("error", obstacle.get()), obstacle.get());
         }
         SortedMap<String, Finding> findings = new TreeMap<>();
-        Stream.of(LogChecker.lostWrites(evidence), LogChecker.inconsistent(evidence), LogChecker.duplicate(evidence),
-                        LogChecker.tooEarly(evidence), new OffsetOrderChecker(evidence).anomalies())
+        Stream.of(LogChecker.lostWrites(kafka), LogChecker.inconsistent(kafka), LogChecker.duplicate(kafka),
+                        LogChecker.tooEarly(kafka), new OffsetOrderChecker(kafka).anomalies())
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(Case::type))
                 .forEach((type, cases) -> findings.put(type, finding(history, cases)));
-        SortedMap<String, SequencedSet<Object>> unseen = LogChecker.unseen(evidence);
+        SortedMap<String, SequencedSet<Object>> unseen = LogChecker.unseen(kafka);
         if (!unseen.isEmpty()) {
-            findings.put("unseen", finding(evidence, unseen));
+            findings.put("unseen", finding(kafka, unseen));
         }
-        if (provesNothing(history, evidence)) {
+        if (provesNothing(history, kafka)) {
             findings.put(Violation.NOTHING_TO_JUDGE, new Finding(Keyword.map("count", 1, "errs", true), Violation.of(
                     Violation.NOTHING_TO_JUDGE, "There is nothing to check: no poll returned a message.")));
         }
-        return verdict(history, RealtimeLag.worst(evidence), findings);
+        return verdict(history, RealtimeLag.worst(kafka), findings);
     }
 
     private static Verdict verdict(History history, RealtimeLag worstLag, SortedMap<String, Finding> findings) {
@@ -68,8 +69,8 @@ public final class KafkaChecker implements Checker {
     }
 
     /** The reason why a history cannot be judged. Jepsen's checker breaks on these, and the test ends as unknown. */
-    private static Optional<String> obstacle(Evidence evidence) {
-        for (OpRecords end : evidence.ends) {
+    private static Optional<String> obstacle(KafkaHistory kafka) {
+        for (OpRecords end : kafka.ends()) {
             for (var offset : end.maxOffsets().entrySet()) {
                 if (offset.getValue() > HIGHEST_OFFSET) {
                     return Optional.of(("Key %s has offset %d, but only offsets up to %d can be checked: Maelstrom "
@@ -79,27 +80,43 @@ public final class KafkaChecker implements Checker {
             }
             for (var seen : end.messages().entrySet()) {
                 for (Message message : seen.getValue()) {
-                    if (!evidence.log(seen.getKey()).senders.containsKey(message.value())) {
-                        return Optional.of(unsent(evidence, seen.getKey(), message));
+                    if (!kafka.log(seen.getKey()).senders.containsKey(message.value())) {
+                        return Optional.of(unsent(kafka, seen.getKey(), message));
                     }
                 }
             }
         }
-        return evidence.polledKeys.stream()
-                .filter(key -> evidence.log(key).pollers.keySet().stream()
-                        .noneMatch(value -> evidence.log(key).firstIndex(value) >= 0))
+        return kafka.polledKeys().stream()
+                .filter(key -> kafka.log(key).polledValuesWithOffset().isEmpty())
                 .findFirst()
                 .map(key -> "Polls returned messages of key %s only at offsets below 0.".formatted(Json.write(key)));
     }
 
-    private static String unsent(Evidence evidence, String key, Message message) {
-        Object lookalike = Phrases.lookalike(message.value(), evidence.log(key).senders.keySet());
-        return "Polls returned message %s of key %s, which nobody sent%s.".formatted(Json.write(message.value()),
-                Json.write(key), lookalike != null
-                        ? ": %s was%s".formatted(Json.write(lookalike), Phrases.difference(lookalike, message.value()))
-                        : evidence.keyInOneLog(message).map(other -> (" to it: key %s got it, at the same offset %d. "
-                                + "Each key must have a log of its own").formatted(Json.write(other),
-                                message.offset())).orElse(". A poll_ok has pairs [offset, message]"));
+    private static String unsent(KafkaHistory kafka, String key, Message message) {
+        String claim = "Polls returned message %s of key %s, which nobody sent"
+                .formatted(Json.write(message.value()), Json.write(key));
+        Optional<?> lookalike = TypeMismatch.findLookalike(message.value(), kafka.log(key).senders.keySet());
+        if (lookalike.isPresent()) {
+            String remark = TypeMismatch.remark(lookalike.get(), message.value());
+            return "%s: %s was%s.".formatted(claim, Json.write(lookalike.get()), remark);
+        }
+        Optional<String> otherKey = keyInOneLog(kafka, message);
+        if (otherKey.isPresent()) {
+            return "%s to it: key %s got it, at the same offset %d. Each key must have a log of its own."
+                    .formatted(claim, Json.write(otherKey.get()), message.offset());
+        }
+        return claim + ". A poll_ok has pairs [offset, message].";
+    }
+
+    /** Returns the key to which a message was sent, if all keys share one log. In logs of their own, offsets repeat. */
+    private static Optional<String> keyInOneLog(KafkaHistory kafka, Message message) {
+        List<Sighting> sends = kafka.sightings().stream()
+                .filter(sighting -> sighting.by().isSend() && sighting.by().op().isOk()).toList();
+        boolean isOneLog = sends.stream().map(send -> send.message().offset()).distinct().count() == sends.size();
+        if (!isOneLog) {
+            return Optional.empty();
+        }
+        return sends.stream().filter(send -> send.message().equals(message)).map(Sighting::key).findFirst();
     }
 
     private static Finding finding(History history, List<Case> cases) {
@@ -110,7 +127,7 @@ public final class KafkaChecker implements Checker {
                 worst.getFirst().violation(history, cases.size()));
     }
 
-    private static Finding finding(Evidence evidence, SortedMap<String, SequencedSet<Object>> unseen) {
+    private static Finding finding(KafkaHistory kafka, SortedMap<String, SequencedSet<Object>> unseen) {
         Map<String, Integer> counts = new TreeMap<>();
         Map<String, List<Object>> messages = new TreeMap<>();
         unseen.forEach((key, values) -> {
@@ -119,9 +136,9 @@ public final class KafkaChecker implements Checker {
         });
         String key = unseen.firstKey();
         Object value = unseen.get(key).getFirst();
-        Op sender = evidence.log(key).senders.get(value);
+        Op sender = kafka.log(key).senders.get(value);
         int others = counts.values().stream().mapToInt(Integer::intValue).sum() - 1;
-        long lastTime = evidence.transfers().getLast().op().time();
+        long lastTime = kafka.transfers().getLast().op().time();
         return new Finding(Keyword.map("time", lastTime, "unseen", counts, "messages", messages),
                 new Violation("unseen", List.of(key, value), List.of(sender),
                         clients -> List.of("Key %s, unseen: no poll ever returned %s, which was in %s.".formatted(
@@ -131,8 +148,8 @@ public final class KafkaChecker implements Checker {
     }
 
     /** Whether no operation is known to follow another, which would leave Elle with an empty graph. */
-    private static boolean provesNothing(History history, Evidence evidence) {
-        return evidence.polledKeys.isEmpty() && history.clientOps().filter(KafkaChecker::isTransfer)
+    private static boolean provesNothing(History history, KafkaHistory kafka) {
+        return kafka.polledKeys().isEmpty() && history.clientOps().filter(KafkaChecker::isTransfer)
                 .dropWhile(op -> !op.isOk())
                 .noneMatch(op -> history.completionOf(op) != op);
     }
@@ -153,10 +170,10 @@ public final class KafkaChecker implements Checker {
                     : Keyword.map("time", time / 1e9, "process", process, "key", key, "lag", lag / 1e9);
         }
 
-        static RealtimeLag worst(Evidence evidence) {
+        static RealtimeLag worst(KafkaHistory kafka) {
             RealtimeLag worst = new RealtimeLag(0, null, null, -1); // any poll replaces this, even one without a lag
             Map<Integer, Map<String, Long>> offsetsByProcess = new HashMap<>();
-            for (OpRecords end : evidence.ends) {
+            for (OpRecords end : kafka.ends()) {
                 Op op = end.op();
                 if (!op.isOk() || end.isSend()) {
                     continue;
@@ -166,9 +183,9 @@ public final class KafkaChecker implements Checker {
                     offsetsByProcess.put(op.process(), assigned(offsets, OpRecords.assignedKeys(op.value())));
                 } else {
                     end.maxOffsets().forEach((key, offset) -> offsets.merge(key, offset, Math::max));
-                    long began = evidence.history.invocationOf(op).time();
+                    long began = kafka.history().invocationOf(op).time();
                     for (var entry : offsets.entrySet()) {
-                        var next = evidence.log(entry.getKey()).knownSince.ceilingEntry(entry.getValue() + 1);
+                        var next = kafka.log(entry.getKey()).knownSince.ceilingEntry(entry.getValue() + 1);
                         long lag = next == null ? 0 : Math.max(0, began - next.getValue());
                         if (lag > worst.lag()) {
                             worst = new RealtimeLag(began, op.process(), entry.getKey(), lag);

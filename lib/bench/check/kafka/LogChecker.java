@@ -5,7 +5,6 @@ import static bench.check.kafka.KafkaChecker.Case.name;
 
 import module java.base;
 import bench.check.Violation.Clients;
-import bench.check.kafka.Evidence.KeyLog;
 import bench.check.kafka.KafkaChecker.Case;
 import bench.check.kafka.OpRecords.Message;
 import bench.history.Op;
@@ -30,29 +29,32 @@ final class LogChecker {
     private LogChecker() {}
 
     /** Finds offsets at which different operations saw different messages. */
-    static List<Case> inconsistent(Evidence evidence) {
+    static List<Case> inconsistent(KafkaHistory kafka) {
         List<Case> anomalies = new ArrayList<>();
-        evidence.logs.forEach((key, log) -> {
-            for (KeyLog.Entry entry : log.entries) {
-                if (entry.values().size() > 1) {
-                    anomalies.add(new SharedOffset(key, entry).toCase());
-                }
-            }
-        });
+        kafka.logs()
+                .forEach((key, log) -> {
+                    for (KeyLog.Entry entry : log.entries) {
+                        if (entry.values().size() > 1) {
+                            anomalies.add(new SharedOffset(key, entry).toCase());
+                        }
+                    }
+                });
         return anomalies;
     }
 
     /** Finds messages that were seen at several offsets. */
-    static List<Case> duplicate(Evidence evidence) {
+    static List<Case> duplicate(KafkaHistory kafka) {
         List<Case> anomalies = new ArrayList<>();
-        evidence.logs.forEach((key, log) -> {
-            List<Object> values = log.entries.stream().flatMap(entry -> entry.values().stream()).distinct().toList();
-            for (Object value : values) {
-                if (log.places(value).size() > 1) {
-                    anomalies.add(new Duplicate(key, value, log.places(value)).toCase());
-                }
-            }
-        });
+        kafka.logs()
+                .forEach((key, log) -> {
+                    List<Object> values =
+                            log.entries.stream().flatMap(entry -> entry.values().stream()).distinct().toList();
+                    for (Object value : values) {
+                        if (log.entriesWith(value).size() > 1) {
+                            anomalies.add(new Duplicate(key, value, log.entriesWith(value)).toCase());
+                        }
+                    }
+                });
         return anomalies;
     }
 
@@ -60,23 +62,23 @@ final class LogChecker {
      * Finds messages that were certainly written but never polled, although a later message of the log was. Messages
      * after the last polled one may still be polled later, so they are not lost.
      */
-    static List<Case> lostWrites(Evidence evidence) {
+    static List<Case> lostWrites(KafkaHistory kafka) {
         List<Case> anomalies = new ArrayList<>();
-        for (String key : evidence.polledKeys) {
-            anomalies.addAll(lostWritesIn(key, evidence.log(key)));
+        for (String key : kafka.polledKeys()) {
+            anomalies.addAll(lostWritesIn(key, kafka.log(key)));
         }
         return anomalies;
     }
 
     private static List<Case> lostWritesIn(String key, KeyLog log) {
         // If a message has several offsets, a poll of it proves only that polls reached the first of them.
-        Object lastPolled = Collections.max(log.pollers.keySet(), Comparator.comparing(log::firstIndex));
+        Object lastPolled = Collections.max(log.polledValuesWithOffset(), Comparator.comparing(log::firstIndex));
         List<KeyLog.Entry> reached = log.entries.subList(0, log.firstIndex(lastPolled) + 1);
 
         List<Case> anomalies = new ArrayList<>();
         for (KeyLog.Entry entry : reached) {
             for (Object value : entry.values()) {
-                boolean isLastOffsetOfValue = log.places(value).getLast() == entry;
+                boolean isLastOffsetOfValue = log.entriesWith(value).getLast() == entry;
                 if (isLastOffsetOfValue && !log.pollers.containsKey(value)) {
                     anomalies.add(new LostWrite(key, log, value, lastPolled).toCase());
                 }
@@ -91,25 +93,26 @@ final class LogChecker {
      * <p>Elle would also look for longer cycles of sends and polls. That is unnecessary: the earliest poll of such a
      * cycle returned a message whose send began later, so this check finds that pair.
      */
-    static List<Case> tooEarly(Evidence evidence) {
+    static List<Case> tooEarly(KafkaHistory kafka) {
         List<Case> anomalies = new ArrayList<>();
-        evidence.forEachMessage((key, message, end) -> {
-            if (end.isSend()) {
-                return;
+        for (KeyLog.Sighting sighting : kafka.sightings()) {
+            if (sighting.by().isSend()) {
+                continue;
             }
-            KeyLog log = evidence.log(key);
-            Object value = message.value();
-            Op poll = end.op();
+            String key = sighting.key();
+            KeyLog log = kafka.log(key);
+            Object value = sighting.message().value();
+            Op poll = sighting.by().op();
             Op send = log.senders.get(value);
             if (send.isFail()) {
                 anomalies.add(new ImpossiblePoll(key, value, send, poll).ofFailedSend());
             }
 
             boolean isFirstPollOfMessage = log.pollers.get(value) == poll;
-            if (isFirstPollOfMessage && poll.index() < evidence.history.invocationOf(send).index()) {
+            if (isFirstPollOfMessage && poll.index() < kafka.history().invocationOf(send).index()) {
                 anomalies.add(new ImpossiblePoll(key, value, send, poll).ofLaterSend());
             }
-        });
+        }
         return anomalies;
     }
 
@@ -119,10 +122,10 @@ final class LogChecker {
      * <p>This copies a quirk of Jepsen: if the last operation is a poll, and the first operation on one of its keys,
      * then the messages that it polled from that key count as unseen.
      */
-    static SortedMap<String, SequencedSet<Object>> unseen(Evidence evidence) {
+    static SortedMap<String, SequencedSet<Object>> unseen(KafkaHistory kafka) {
         SortedMap<String, SequencedSet<Object>> unseen = new TreeMap<>();
         Set<String> usedKeys = new HashSet<>();
-        List<OpRecords> transfers = evidence.transfers();
+        List<OpRecords> transfers = kafka.transfers();
         for (OpRecords transfer : transfers) {
             boolean isLastOperation = transfer == transfers.getLast();
             for (var keyAndMessages : transfer.messages().entrySet()) {
@@ -131,11 +134,11 @@ final class LogChecker {
                 boolean isFirstUseOfKey = usedKeys.add(key);
                 if (transfer.isSend()) {
                     Object value = messages.getFirst().value(); // a send has exactly one message
-                    if (!evidence.log(key).pollers.containsKey(value)) {
+                    if (!kafka.log(key).pollers.containsKey(value)) {
                         unseen.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(value);
                     }
                 } else if (isLastOperation && isFirstUseOfKey && !messages.isEmpty()) {
-                    unseen.put(key, new LinkedHashSet<>(evidence.log(key).pollers.keySet()));
+                    unseen.put(key, new LinkedHashSet<>(kafka.log(key).pollers.keySet()));
                 }
             }
         }
@@ -225,7 +228,7 @@ final class LogChecker {
         }
 
         private long offsetOf(Object message) {
-            return log.places(message).getFirst().offset();
+            return log.entriesWith(message).getFirst().offset();
         }
     }
 

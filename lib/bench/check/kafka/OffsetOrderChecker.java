@@ -1,7 +1,6 @@
 package bench.check.kafka;
 
 import module java.base;
-import bench.check.kafka.Evidence.KeyLog;
 import bench.check.kafka.KafkaChecker.Case;
 import bench.check.kafka.OpRecords.Message;
 import bench.history.Op;
@@ -16,10 +15,7 @@ import bench.history.Op;
  */
 final class OffsetOrderChecker {
 
-    /** The {@linkplain KeyLog#step step} from a message to the one that directly follows it in the log. */
-    private static final int NEXT_MESSAGE = 1;
-
-    private final Evidence evidence;
+    private final KafkaHistory kafka;
     private final List<Case> anomalies = new ArrayList<>();
 
     /** A process has two cursors in the log of each key: {@code f} is either "send" or "poll". */
@@ -28,13 +24,13 @@ final class OffsetOrderChecker {
     /** The last operation that moved a cursor, and its last message. The message is null after an empty poll. */
     private record Position(Op op, Object message) {}
 
-    OffsetOrderChecker(Evidence evidence) {
-        this.evidence = evidence;
+    OffsetOrderChecker(KafkaHistory kafka) {
+        this.kafka = kafka;
     }
 
     List<Case> anomalies() {
         Map<Integer, Map<Cursor, Position>> positionsByProcess = new HashMap<>();
-        for (OpRecords end : evidence.ends) {
+        for (OpRecords end : kafka.ends()) {
             Op op = end.op();
             if (op.isFail()) {
                 continue;
@@ -64,16 +60,12 @@ final class OffsetOrderChecker {
 
     /** Compares each message of one poll with the message before it. */
     private void checkWithinPoll(Op poll, String key, List<Message> messages) {
-        KeyLog log = evidence.log(key);
+        KeyLog log = kafka.log(key);
         for (int i = 1; i < messages.size(); i++) {
             Object from = messages.get(i - 1).value();
             Object to = messages.get(i).value();
-            int step = log.step(from, to);
-            if (step > NEXT_MESSAGE) {
-                anomalies.add(new OffsetJump(key, log, from, to, step).skipWithin(poll));
-            } else if (step < NEXT_MESSAGE) {
-                anomalies.add(new OffsetJump(key, log, from, to, step).backwardWithin(poll));
-            }
+            Optional<OffsetJump> move = OffsetJump.between(key, log, from, to);
+            move.ifPresent(jump -> anomalies.add(jump.isSkip() ? jump.skipWithin(poll) : jump.backwardWithin(poll)));
         }
     }
 
@@ -82,13 +74,14 @@ final class OffsetOrderChecker {
      * offsets, because other processes send to the same log.
      */
     private void checkBetweenOperations(Position previous, Op op, String key, Object to) {
-        KeyLog log = evidence.log(key);
-        Object from = previous.message();
-        int step = log.step(from, to);
-        if (step > NEXT_MESSAGE && op.f().equals("poll")) {
-            anomalies.add(new OffsetJump(key, log, from, to, step).skipBetween(previous.op(), op));
-        } else if (step < NEXT_MESSAGE) {
-            anomalies.add(new OffsetJump(key, log, from, to, step).backwardBetween(previous.op(), op));
+        Optional<OffsetJump> jump = OffsetJump.between(key, kafka.log(key), previous.message(), to);
+        if (jump.isEmpty()) {
+            return;
+        }
+        if (!jump.get().isSkip()) {
+            anomalies.add(jump.get().backwardBetween(previous.op(), op));
+        } else if (op.f().equals("poll")) {
+            anomalies.add(jump.get().skipBetween(previous.op(), op));
         }
     }
 }

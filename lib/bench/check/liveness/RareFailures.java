@@ -2,6 +2,7 @@ package bench.check.liveness;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.check.ErrorSignature;
 import bench.check.KeyAccess;
 import bench.check.Phrases;
 import bench.check.Violation;
@@ -30,7 +31,7 @@ final class RareFailures {
 
         static ErrorKind of(Attempt failed) {
             OpError.Reply error = errorOf(failed);
-            return new ErrorKind(failed.end().f(), error.code(), Phrases.withoutValues(error.text()));
+            return new ErrorKind(failed.end().f(), error.code(), ErrorSignature.of(error.text()));
         }
     }
 

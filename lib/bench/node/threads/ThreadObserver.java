@@ -10,7 +10,8 @@ import bench.node.stack.StackListener;
  * Reports what the threads of a node do to a {@link StackListener}, in the replay of a failure: the lines that they
  * execute, what they write, and where they wait. The explanation of the failure is made from these reports.
  *
- * <p>Outside a replay there is no listener, and nothing is reported.
+ * <p>Outside a replay there is no listener, and nothing is reported. In every run, a thread's progress records whether
+ * it has just released a lock, because stalls are aimed at that moment.
  */
 public final class ThreadObserver implements LineListener {
     /** The limit on {@link #stateRoots}. Later objects are mostly messages, or parts of earlier objects. */

@@ -2,7 +2,7 @@ package bench.run.closing;
 
 import module java.base;
 import bench.base.text.Printable;
-import bench.check.Phrases;
+import bench.check.ErrorSignature;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.finding.Code;
@@ -143,7 +143,7 @@ final class AuditRound {
                             .with("missing", missing)
                             .with("asked", replies.size())
                             .with("reason", reason);
-            refusals.merge(Phrases.withoutValues(reason), note, Finding::again);
+            refusals.merge(ErrorSignature.of(reason), note, Finding::again);
         }
     }
 

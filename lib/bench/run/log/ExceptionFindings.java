@@ -1,7 +1,7 @@
 package bench.run.log;
 
 import module java.base;
-import bench.check.Phrases;
+import bench.check.ErrorSignature;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
@@ -54,7 +54,7 @@ final class ExceptionFindings {
             return; // the simulator has just reported the same exception
         }
 
-        String key = Phrases.withoutValues(thrown.text());
+        String key = ErrorSignature.of(thrown.text());
         boolean isCounted = tally.tryAdd(key, occurrence, findingOf(thrown).with("logged", thrown.text()));
         if (isCounted) {
             firstPrintedByKey.putIfAbsent(key, withLaterFrames);

@@ -1,7 +1,7 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.check.Phrases;
+import bench.check.ErrorSignature;
 import bench.check.Verdict;
 import bench.finding.Detail;
 import bench.finding.Finding;
@@ -102,7 +102,7 @@ record Symptoms(
     /** Returns the operation's type, error code and error text without values, if its handler failed. */
     private static Optional<String> handlerErrorKey(Op op) {
         if (op.error() instanceof OpError.Reply(int code, String text) && HANDLER_ERROR_CODES.contains(code)) {
-            return Optional.of(op.f() + " " + code + " " + Phrases.withoutValues(text));
+            return Optional.of(op.f() + " " + code + " " + ErrorSignature.of(text));
         }
         return Optional.empty();
     }

@@ -1,7 +1,7 @@
 package bench.report.explain.trace.choose;
 
 import module java.base;
-import bench.check.Phrases;
+import bench.check.ErrorSignature;
 import bench.history.format.Json;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
@@ -104,7 +104,7 @@ final class Audit {
 
     /** Returns the error code and the text of the reply, without the values that differ from try to try. */
     private static Optional<String> answerTo(MessageEntry request) {
-        return request.reply().map(reply -> reply.linked.header().code() + Phrases.withoutValues(reply.bodyText));
+        return request.reply().map(reply -> reply.linked.header().code() + ErrorSignature.of(reply.bodyText));
     }
 
     /** Whether an event serves an audit request that was not chosen. Always false if no request was chosen. */

@@ -2,7 +2,7 @@ package bench.report.explain.trace.choose;
 
 import module java.base;
 import bench.base.text.Printable;
-import bench.check.Phrases;
+import bench.check.ErrorSignature;
 import bench.check.Violation;
 import bench.engine.replay.Turn;
 import bench.finding.Frame;
@@ -13,8 +13,8 @@ import bench.net.Message;
 import bench.node.stack.Wait;
 import bench.report.explain.Run;
 import bench.report.explain.trace.Replay;
-import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.Trace;
+import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.fold.Fold;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
@@ -510,7 +510,7 @@ public final class Selection {
                     reach(fault, DIRECT);
                 }
             } else if (entry instanceof Entry.Log log && log.isError() && loggedErrors.size() < MAX_LOGGED_ERRORS) {
-                if (loggedErrors.add(Phrases.withoutValues(Printable.brief(log.event.line())))) {
+                if (loggedErrors.add(ErrorSignature.of(Printable.brief(log.event.line())))) {
                     reach(log, distance);
                 }
             } else if (entry.isFault() || blocksNodeOfProof(entry)) {
