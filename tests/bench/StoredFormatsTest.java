@@ -12,7 +12,7 @@ import bench.report.StoredRun;
 import bench.report.cost.ProfileFile;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
-import bench.report.html.Report;
+import bench.report.html.Headline;
 import bench.report.html.StoreServer;
 import bench.search.seeds.Ledger;
 import bench.search.seeds.LedgerFile;
@@ -120,8 +120,8 @@ class StoredFormatsTest {
         List<StoredRun> runs = runs("history-only");
         assertEquals(1, runs.size());
         assertEquals(Optional.of(Status.INVALID), runs.getFirst().ending());
-        Report page = new Report("", Optional.empty(), runs.getFirst().readableResults(), Explanations.NONE);
-        assertTrue(page.facts().getFirst().value().contains("17"));
+        Headline headline = new Headline("", Optional.empty(), runs.getFirst().readableResults(), Explanations.NONE);
+        assertTrue(headline.facts().getFirst().value().contains("17"));
     }
 
     /** For a while, the stories stood among the results, and {@code why.json} had no sentence. */

@@ -6,12 +6,14 @@ import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.Partition;
+import bench.history.Recording;
 import bench.history.format.EdnMap;
 import bench.history.format.JournalFile;
 import bench.history.format.Keyword;
 import bench.net.CauseInferrer;
 import bench.report.StoredRun;
 import bench.report.explain.Explanations;
+import bench.report.html.Headline;
 import bench.report.html.Report;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -51,6 +53,15 @@ final class ReportSample {
         try (var writer = new JournalFile.Writer(Files.newOutputStream(folder.resolve("journal.jsonl")))) {
             new ReportSample(writer).relay();
         }
+    }
+
+    /** Writes the page of the journal in a folder, and returns its file. */
+    static Path page(Headline headline, Path folder) throws IOException {
+        return page(headline, folder, Recording.MAX_TEXT_BYTES);
+    }
+
+    static Path page(Headline headline, Path folder, long maxJournalBytes) throws IOException {
+        return Report.ofJournalFile(folder, headline, maxJournalBytes).write(Optional.empty());
     }
 
     /** Copies {@link #RELEASED} into a store in this folder. */
@@ -138,8 +149,8 @@ final class ReportSample {
     }
 
     /** A story with this title, whose lines point to the broadcast and to n2's read. */
-    static Report run(String title) {
-        return new Report("broadcast", Optional.empty(), results(), new Explanations(List.of(Explainer.madeUp(
+    static Headline run(String title) {
+        return new Headline("broadcast", Optional.empty(), results(), new Explanations(List.of(Explainer.madeUp(
                 List.of(title, "n0 acknowledged it at 0.20 s.", "n2's read at 0.70 s misses it."),
                 List.of("Send it again."), List.of(1, 5)))));
     }

@@ -201,7 +201,7 @@ public final class RunSummary {
                 "messages", metrics.msgsPerOp(),
                 "median", metrics.medianMillis(),
                 "max", metrics.maxMillis(),
-                "hasReport", run.has("report.html"),
+                "hasReport", run.has(Store.REPORT),
                 "trouble", trouble);
     }
 
@@ -248,7 +248,7 @@ public final class RunSummary {
      * running, or was interrupted.
      */
     private String verdict() {
-        boolean hasEnded = run.has("results.edn") || run.has("report.html");
+        boolean hasEnded = run.has("results.edn") || run.has(Store.REPORT);
         Optional<Status> ending = hasEnded ? run.ending() : Optional.empty();
         return ending.map(Status::toString).orElse("unfinished");
     }

@@ -13,6 +13,7 @@ import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
 import bench.report.explain.Run;
+import bench.report.html.Headline;
 import bench.report.html.Report;
 import bench.run.result.RunResult;
 import bench.run.storage.OwnedRun;
@@ -93,15 +94,15 @@ public record StoredRun(Path folder) {
     public void report(Context.Installation bench, EdnMap results, Explanations findings, Recording recording,
                        Run recorded) throws IOException {
         ExplanationFile.write(folder, findings);
-        new Report(workload(), StoredCommand.read(folder), results, findings)
-                .write(bench.build(), folder, recorded, recording);
+        Headline headline = new Headline(workload(), StoredCommand.read(folder), results, findings);
+        Report.ofRecording(folder, headline, recorded, recording).write(bench.build());
         OwnedRun.writeManifest(folder);
     }
 
     /** Makes its {@code report.html} again. */
     public Path report(Context.Installation bench) throws IOException {
-        return new Report(workload(), StoredCommand.read(folder), readableResults(), findings())
-                .write(bench.build(), folder);
+        Headline headline = new Headline(workload(), StoredCommand.read(folder), readableResults(), findings());
+        return Report.ofJournalFile(folder, headline, Recording.MAX_TEXT_BYTES).write(bench.build());
     }
 
     /** What went wrong. If that cannot be told, a finding says so. */

@@ -163,7 +163,7 @@ final class ClusterRun {
         Path folder = store(run, new Explanations(List.of(traced)).mergedWith(otherFindings));
 
         String findingsText = textNotIn(failure, otherFindings);
-        String reportLine = "Report: " + context.shown(folder.resolve("report.html"));
+        String reportLine = "Report: " + context.shown(folder.resolve(Store.REPORT));
         if (traced.trace().steps().isEmpty()) {
             return findingsText + reportLine;
         }

@@ -9,6 +9,7 @@ import bench.history.format.Json;
 import bench.history.format.ValueText;
 import bench.net.Header;
 import bench.net.Message;
+import bench.report.explain.ExplanationFile;
 import bench.scenario.Steps;
 import bench.search.why.NoReturn;
 import bench.search.why.NoReturn.Chance;
@@ -60,7 +61,7 @@ public record DecisiveStep(NoReturn.Answer answer, Steps steps) {
         put(json.putObject("before"), answer.before());
         put(json.putObject("after"), answer.after());
         json.put("sentence", String.join(" ", lines()));
-        Files.writeString(folder.resolve("why.json"), json.toPrettyString() + "\n");
+        Files.writeString(folder.resolve(ExplanationFile.WHY_FILE), json.toPrettyString() + "\n");
     }
 
     private static void put(ObjectNode json, Chance chance) {

@@ -232,7 +232,7 @@ public record TestResult(
 
     /** Returns the HTML report of the deciding run, if that file exists. */
     public Optional<Path> report() {
-        return store.map(folder -> folder.resolve("report.html")).filter(Files::exists);
+        return store.flatMap(Store::findReport);
     }
 
     /** Returns the fields of this result for scripts to read. A metric that the test lacks is null. */

@@ -84,6 +84,10 @@ public record Arguments(List<String> all) {
                 : Optional.empty();
     }
 
+    public boolean hasScenario() {
+        return value("--scenario").isPresent();
+    }
+
     /** What stands in front of an argument: an option without a value, or a value. */
     public String before(String argument) {
         int at = options().indexOf(argument);

@@ -22,6 +22,7 @@ import bench.run.result.Figures;
 import bench.run.result.Judge;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
+import bench.run.storage.Store;
 import bench.scenario.SeedText;
 
 /**
@@ -190,7 +191,7 @@ public record RunSection(Context context, RunReport report) {
             String format = "the nodes printed %s: see %s, or add --log-stderr";
             page.fact("Logs", format.formatted(Nouns.count(logLines, "line"), shownFile("node-logs")));
         }
-        page.verbatim("Report", shownFile("report.html"));
+        page.verbatim("Report", shownFile(Store.REPORT));
         page.verbatim("Results", context.shown(report.folder()));
     }
 

@@ -11,7 +11,7 @@ import bench.cli.print.file.OutputFile;
 import bench.launch.AotArchiveBuilder;
 import bench.launch.SourceChecksums;
 import bench.node.preload.ShimBuild;
-import bench.report.html.Report;
+import bench.report.html.PageTemplate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -105,7 +105,7 @@ public final class PackageCommand extends Subcommand {
     /** Adds the running bench's jars, and the files that it would otherwise make on first use. */
     private void addThisBench(Path benchFolder) throws IOException {
         PublicFiles.copyMatching(context().installation().build().orElseThrow(), benchFolder, BUILT_JARS);
-        Report.writeTemplate(benchFolder);
+        PageTemplate.storeIn(benchFolder);
         addPreloadedLibraries(benchFolder);
     }
 

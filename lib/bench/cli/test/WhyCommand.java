@@ -13,6 +13,7 @@ import bench.report.StoredRun;
 import bench.report.cost.Profile;
 import bench.report.cost.ProfileFile;
 import bench.run.result.LimitStop;
+import bench.run.storage.Store;
 import bench.run.storage.Store.StoredCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,7 +84,7 @@ public final class WhyCommand extends Subcommand {
     private static StoredCommand requireSimulated(StoredRun run) throws IOException {
         if (run.workload().equals(StoredRun.JUNIT_FOLDER)) {
             throw new UsageException("The last failing run was made by a JUnit test, and only that test can repeat its "
-                    + "steps. Its trace is in " + run.folder().resolve("report.html"));
+                    + "steps. Its trace is in " + run.folder().resolve(Store.REPORT));
         }
         Optional<StoredCommand> command = StoredCommand.read(run.folder());
         if (command.isEmpty() || !command.get().engine().equals("sim")) {

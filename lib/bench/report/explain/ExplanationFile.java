@@ -1,12 +1,14 @@
 package bench.report.explain;
 
 import module java.base;
+import bench.base.Version;
 import bench.finding.Finding;
 import bench.history.format.Edn;
 import bench.history.format.EdnMap;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
 import bench.report.explain.trace.Trace;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -19,6 +21,9 @@ public final class ExplanationFile {
 
     /** The file of a run's explanations. They are not in {@code results.edn}, which may be upstream Maelstrom's own. */
     public static final String NAME = "stories.edn";
+
+    /** The file with the answer of {@code maelstrom why}, which {@code DecisiveStep} writes. */
+    public static final String WHY_FILE = "why.json";
 
     /** The file with the trace of a short scenario that has passed. Its one explanation reports no problem. */
     private static final String PASS_FILE = "trace.edn";
@@ -57,6 +62,31 @@ public final class ExplanationFile {
         }
         EdnMap map = EdnMap.of(Edn.read(Files.readString(file)));
         return Optional.of(fromMap(map));
+    }
+
+    /** Returns the fields of {@link #WHY_FILE} in a run's folder, if it has that file. */
+    public static Optional<Map<String, Object>> readWhy(Path folder) throws IOException {
+        Path file = folder.resolve(WHY_FILE);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        JsonNode why = JsonMapper.shared().readTree(Files.readString(file));
+        Version.check(file, why.path(Version.FIELD).asLong(0));
+        Map<String, Object> fields = JsonMapper.shared().readerForMapOf(Object.class).readValue(why);
+        fields.computeIfAbsent("sentence", _ -> sentenceOfOlder(why));
+        return Optional.of(fields);
+    }
+
+    /** An old {@code why.json} has only the parts of the sentence. */
+    private static String sentenceOfOlder(JsonNode why) {
+        String step = why.path("step").asString("");
+        return "At %.3f s%s, %d of %d continuations fail; a moment before, %d."
+                .formatted(
+                        why.path("after").path("nanos").asLong() / 1e9,
+                        step.isEmpty() ? "" : ", when " + step,
+                        why.path("after").path("failures").asInt(),
+                        why.path("futures").asInt(),
+                        why.path("before").path("failures").asInt());
     }
 
     public static List<Map<Keyword, Object>> toMaps(List<Explanation> explanations) {

@@ -61,6 +61,11 @@ public final class Run {
         this.profiler = new Lazy<>(() -> new Profiler(index, countedEnd, propagation()));
     }
 
+    /** Returns a run of which only the journal is known. It has an index and a profile, but explains no operation. */
+    public static Run ofJournal(Consumer<Journal> events, boolean isStopped) {
+        return new Run(new History(List.of()), KeyAccess.Reader.NONE, events, /* isScenario= */ false, isStopped);
+    }
+
     private long positionOfLastOperationOrCrash() {
         return Stream.concat(index.operations().stream(), index.nodeChanges(Event.State.CRASHED).stream())
                 .mapToLong(event -> event.moment().position()).max().orElse(0);

@@ -6,6 +6,7 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Json;
+import bench.history.format.Keyword;
 import bench.history.format.ValueText;
 import bench.net.Header;
 import bench.net.Message;
@@ -23,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * messages between nodes. Of these it keeps a sample, all lost messages, the hops of slow values, and all messages
  * around the operations of a story. It counts what it leaves out, so that the page's totals stay right.
  */
-public final class Excerpt {
+final class Excerpt {
 
     private static final int LONG_BODY = 300;
     private static final int MOST_CHARACTERS = 300;
@@ -56,24 +57,13 @@ public final class Excerpt {
     private long keepsOneIn = 1;
 
     /** The key by which omitted messages are counted. */
-    record Kind(long second, String type, String src) {
-    }
+    private record Kind(long second, String type, String src) {}
 
-    /** What was omitted, in words for people; the messages between nodes are counted by kind. */
-    record Omission(List<String> words, Map<Kind, Integer> messages) {
-
-        static final Omission NONE = new Omission(List.of(), Map.of());
-    }
-
-    /**
-     * Decides what to leave out.
-     *
-     * @param hops the messages that the profile names
-     */
-    Excerpt(Run run, Explanations findings, List<Long> hops, long maxBytes) {
+    /** Decides what to leave out. */
+    Excerpt(Run run, Explanations findings, JsonNode profile, long maxBytes) {
         this.index = run.index;
         this.mostLogBytes = maxBytes / SHARE_OF_LOGS;
-        kept.addAll(hops);
+        kept.addAll(hops(profile));
         kept.addAll(run.propagation().firstArrivalMessageIds());
         findings.problems().forEach(story -> {
             marks.addAll(story.finding().operations());
@@ -88,6 +78,12 @@ public final class Excerpt {
             long forServers = Math.max(maxBytes / 10, forMessages - (bytesWithShortBodies - serverBytes));
             keepsOneIn = Math.ceilDiv(serverBytes, forServers);
         }
+    }
+
+    /** The messages that have carried the slow values of a profile. */
+    private static List<Long> hops(JsonNode profile) {
+        return Stream.concat(Stream.of(profile.path("median-value")), profile.path("slowest-values").valueStream())
+                .flatMap(route -> route.path("hops").valueStream()).map(hop -> hop.path("message").asLong()).toList();
     }
 
     private void measure(LinkedMessage message) {
@@ -108,8 +104,16 @@ public final class Excerpt {
         }
     }
 
-    /** Copies to the journal what the page will show, once, and returns what it has left out. */
-    Omission copy(Journal page) {
+    /** Returns what the page will show, and what is left out. Call it only once, because it counts as it copies. */
+    EmbeddedJournal embed() throws IOException {
+        byte[] gzip = EmbeddedJournal.compress(this::copy);
+        List<Map<Keyword, Object>> omitted = new ArrayList<>();
+        left.forEach((kind, count) -> omitted.add(
+                Keyword.map("second", kind.second(), "type", kind.type(), "src", kind.src(), "count", count)));
+        return new EmbeddedJournal(gzip, describeLeftOut(), omitted);
+    }
+
+    private void copy(Journal page) {
         Set<Long> leftOut = new HashSet<>();
         index.replay((nanos, event) -> {
             switch (event) {
@@ -126,6 +130,9 @@ public final class Excerpt {
                 default -> page.record(nanos, event);
             }
         });
+    }
+
+    private List<String> describeLeftOut() {
         List<String> words = new ArrayList<>();
         if (toClients > 0) {
             words.add("the content of " + Nouns.count(toClients, "long message") + " to clients");
@@ -141,7 +148,7 @@ public final class Excerpt {
         if (logLines > 0) {
             words.add(Nouns.count(logLines, "line") + " that nodes logged");
         }
-        return new Omission(words, left);
+        return words;
     }
 
     private boolean leavesOut(Event.Send send, long nanos) {

@@ -2,7 +2,6 @@ package bench.report.html;
 
 import module java.base;
 import bench.base.os.Platform;
-import bench.history.History;
 import bench.history.format.JournalFile;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
@@ -12,6 +11,7 @@ import bench.report.StoredRun;
 import bench.report.cost.Profile;
 import bench.report.cost.Sample;
 import bench.report.explain.Run;
+import bench.run.storage.Store;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
@@ -31,7 +31,7 @@ public final class StoreServer implements AutoCloseable {
     private final String host;
     private final Path store;
     private final List<RunSummary.Level> levels;
-    private final String page = Report.assemble("runs.html");
+    private final String page = PageTemplate.assemble("runs.html");
     private final Map<Path, Summary> summaries = new ConcurrentHashMap<>();
 
     /** What a run's files said when they had these sizes and times. */
@@ -98,7 +98,7 @@ public final class StoreServer implements AutoCloseable {
     }
 
     private Map<Keyword, Object> summary(StoredRun run) {
-        List<Object> files = Stream.of("results.edn", "stories.edn", "test.edn", "report.html")
+        List<Object> files = Stream.of("results.edn", "stories.edn", "test.edn", Store.REPORT)
                 .map(name -> run.folder().resolve(name).toFile())
                 .<Object>map(file -> List.of(file.length(), file.lastModified())).toList();
         return summaries.compute(run.folder(), (_, known) -> known != null && known.files().equals(files) ? known
@@ -106,7 +106,7 @@ public final class StoreServer implements AutoCloseable {
     }
 
     private void sendMessages(HttpExchange exchange, String run) throws IOException {
-        Optional<Path> journal = find(run + "/journal.jsonl");
+        Optional<Path> journal = find(run + "/" + Store.JOURNAL);
         Map<String, Object> messages;
         try {
             messages = journal.isPresent() ? messagesByType(journal.get())
@@ -118,8 +118,8 @@ public final class StoreServer implements AutoCloseable {
     }
 
     private static Map<String, Object> messagesByType(Path journal) {
-        Profile profile = new Run(new History(List.of()), events -> JournalFile.read(journal, events)).profiler()
-                .profile(Sample.NONE);
+        Run run = Run.ofJournal(events -> JournalFile.read(journal, events), /* isStopped= */ false);
+        Profile profile = run.profiler().profile(Sample.NONE);
         return Map.of("operations", profile.operations(), "types", profile.messages().stream()
                 .collect(Collectors.toMap(Profile.Row::type, Profile.Row::count, Long::sum)));
     }
@@ -147,7 +147,7 @@ public final class StoreServer implements AutoCloseable {
 
     private String folderPage(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return Report.assemble("folder.html").replace("{{title}}", escape(Platform.relative(store, folder)))
+            return PageTemplate.assemble("folder.html").replace("{{title}}", escape(Platform.relative(store, folder)))
                     .replace("{{files}}", files.sorted().map(file -> "<p>" + link(file) + "</p>")
                             .collect(Collectors.joining("\n")));
         }

@@ -6,6 +6,7 @@ import bench.base.os.UserShell;
 import bench.check.Status;
 import bench.history.format.Keyword;
 import bench.program.ShellWords;
+import bench.report.explain.ExplanationFile;
 import bench.run.result.Judge;
 import bench.run.storage.Store.StoredCommand;
 import bench.scenario.SeedText;
@@ -24,7 +25,7 @@ final class SuggestedCommands {
     /** Matches a relative path that needs no {@code ./}, because it cannot be taken for an option or anything else. */
     private static final Pattern UNAMBIGUOUS_PATH = Pattern.compile("\\w.*", Pattern.DOTALL);
 
-    private final Report report;
+    private final Headline headline;
     private final StoredCommand stored;
 
     /** The absolute path of the project folder, with a separator at its end. */
@@ -33,10 +34,10 @@ final class SuggestedCommands {
     /** Whether {@code maelstrom why} has already been run on this run. */
     private final boolean hasAnswerOfWhy;
 
-    private SuggestedCommands(Path runFolder, Report report, StoredCommand stored) {
-        this.report = report;
+    private SuggestedCommands(Path runFolder, Headline headline, StoredCommand stored) {
+        this.headline = headline;
         this.stored = stored;
-        this.hasAnswerOfWhy = Files.exists(runFolder.resolve("why.json"));
+        this.hasAnswerOfWhy = Files.exists(runFolder.resolve(ExplanationFile.WHY_FILE));
 
         // A run's folder is PROJECT/store/WORKLOAD/TIME.
         Path store = runFolder.toAbsolutePath().normalize().resolve("../..").normalize();
@@ -44,21 +45,21 @@ final class SuggestedCommands {
     }
 
     /** Returns the next steps after a run, each with a description and a command; none if its command is unknown. */
-    static List<Map<Keyword, Object>> after(Path runFolder, Report report) {
-        if (report.command().isEmpty()) {
+    static List<Map<Keyword, Object>> after(Path runFolder, Headline headline) {
+        if (headline.command().isEmpty()) {
             return List.of();
         }
-        return new SuggestedCommands(runFolder, report, report.command().get()).steps();
+        return new SuggestedCommands(runFolder, headline, headline.command().get()).steps();
     }
 
     private List<Map<Keyword, Object>> steps() {
         String arguments = SeedText.shorten(arguments());
         boolean isSimulated = stored.engine().equals("sim");
         boolean canAskWhy =
-                isSimulated && report.ending() == Status.INVALID && !Judge.exceedsOnlyLimits(report.results());
+                isSimulated && headline.ending() == Status.INVALID && !Judge.exceedsOnlyLimits(headline.results());
 
         List<Map<Keyword, Object>> steps = new ArrayList<>();
-        if (report.ending() != Status.VALID) {
+        if (headline.ending() != Status.VALID) {
             steps.add(step("A hint for this level", "maelstrom hint"));
         }
         if (canAskWhy && !hasAnswerOfWhy) {
@@ -72,7 +73,7 @@ final class SuggestedCommands {
 
     /** Says what the stored command does. Only the simulator can repeat a run, and {@code test} never stops one. */
     private String describeRepetition(boolean isSimulated) {
-        if (report.limitStop().isPresent()) {
+        if (headline.limitStop().isPresent()) {
             return "The whole run, without the stop";
         }
         return isSimulated ? "The same run again" : "The same test again";

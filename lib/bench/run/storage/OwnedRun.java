@@ -36,7 +36,7 @@ public final class OwnedRun {
                     "history.edn",
                     "history.txt",
                     "jepsen.log",
-                    "journal.jsonl",
+                    Store.JOURNAL,
                     "maelstrom.log",
                     "results.edn",
                     "results.json",
@@ -68,7 +68,7 @@ public final class OwnedRun {
                     "consume-counts.edn");
 
     /** The files that later commands of the bench write or change. Their content is not checked. */
-    private static final PathMatcher WRITTEN_LATER = glob("report.html", ".best-of-*", ".disposable-*", MANIFEST);
+    private static final PathMatcher WRITTEN_LATER = glob(Store.REPORT, ".best-of-*", ".disposable-*", MANIFEST);
 
     private final Path folder;
 
@@ -148,7 +148,7 @@ public final class OwnedRun {
 
     /** Deletes the largest parts of the run. Its history, results and report stay. */
     public void deleteJournalAndLogs() {
-        Path journal = folder.resolve("journal.jsonl");
+        Path journal = folder.resolve(Store.JOURNAL);
         Path logs = folder.resolve("node-logs");
         for (Path file : files) {
             if (file.equals(journal) || file.startsWith(logs)) {

@@ -26,6 +26,8 @@ public final class Store {
 
     private static final DateTimeFormatter LOGGED = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss,SSS");
 
+    public static final String JOURNAL = "journal.jsonl";
+    public static final String REPORT = "report.html";
     private static final String HISTORY = "history.edn";
     private static final String RESULTS = "results.edn";
     private static final String SCENARIO = "test.scenario";
@@ -128,7 +130,12 @@ public final class Store {
     }
 
     public Path journal() {
-        return folder.resolve("journal.jsonl");
+        return folder.resolve(JOURNAL);
+    }
+
+    /** Returns the web page in the folder of a run, if it has been written. */
+    public static Optional<Path> findReport(Path folder) {
+        return Optional.of(folder.resolve(REPORT)).filter(Files::exists);
     }
 
     /** Writes the {@link #journal}, and replays it. */

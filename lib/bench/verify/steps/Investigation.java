@@ -14,6 +14,7 @@ import bench.report.explain.trace.print.TraceFile;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.run.storage.OwnedRun;
+import bench.run.storage.Store;
 import bench.scenario.Scenario;
 import bench.scenario.Steps;
 import bench.search.Deadline;
@@ -307,8 +308,7 @@ public final class Investigation {
         Scenario scenario = scenarioOf(counterexample, failed);
         Path file = save(scenario, folder);
         runs.writeHtmlReport(counterexample.replay());
-        Optional<Path> report = Optional.of(folder.resolve("report.html")).filter(Files::exists);
-        return new SavedScenario(counterexample, scenario, file, TraceFile.in(folder), report);
+        return new SavedScenario(counterexample, scenario, file, TraceFile.in(folder), Store.findReport(folder));
     }
 
     /** Returns the replay as a scenario, whose title is its first error, and which expects its verdict. */

@@ -9,7 +9,7 @@ import bench.history.Event;
 import bench.history.format.JournalFile;
 import bench.history.format.Json;
 import bench.report.explain.Explanations;
-import bench.report.html.Report;
+import bench.report.html.Headline;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -195,8 +195,8 @@ class ClusterViewBrowserTest {
     @Test
     void aLargeRunSaysThatItIsASampleAndKeepsTheFirstArrivals() throws IOException {
         ReportSample.writeRelay(folder);
-        Report report = new Report("broadcast", Optional.empty(), ReportSample.results(), Explanations.NONE);
-        open(report.write(Optional.empty(), folder, 10_000));
+        Headline headline = new Headline("broadcast", Optional.empty(), ReportSample.results(), Explanations.NONE);
+        open(ReportSample.page(headline, folder, 10_000));
         element("#slowest-value").click();
         assertTrue(element("#cluster-note").getText().contains("sample"));
         assertEquals(List.of("7", 3L), script("return [page.filter.value, page.player.spread.carriers.size]"));
@@ -243,8 +243,8 @@ class ClusterViewBrowserTest {
             journal.record(MILLI, new Event.Lost(0, "n0", "n1", Event.Loss.DEAD));
             journal.record(MILLI, new Event.NodeChange("n0", Event.State.CRASHED, "a storm"));
         }
-        Report report = new Report("echo", Optional.empty(), ReportSample.results(), Explanations.NONE);
-        open(report.write(Optional.empty(), folder));
+        Headline headline = new Headline("echo", Optional.empty(), ReportSample.results(), Explanations.NONE);
+        open(ReportSample.page(headline, folder));
         assertEquals(List.of("crashed", ""), texts("#cluster .captions text"));
         assertEquals(0, count("#cluster .crosses path"));
     }
@@ -255,8 +255,8 @@ class ClusterViewBrowserTest {
             journal.record(0, new Event.Send(0, "<b>n", "__proto__", "{\"type\":\"hello\"}"));
             journal.record(MILLI, new Event.Recv(0, "<b>n", "__proto__"));
         }
-        Report report = new Report("echo", Optional.empty(), ReportSample.results(), Explanations.NONE);
-        open(report.write(Optional.empty(), folder));
+        Headline headline = new Headline("echo", Optional.empty(), ReportSample.results(), Explanations.NONE);
+        open(ReportSample.page(headline, folder));
         assertEquals(Set.of("<b>n", "__proto_…"), Set.copyOf(texts("#cluster .names text")));
     }
 

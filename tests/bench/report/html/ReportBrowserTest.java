@@ -23,7 +23,7 @@ import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Trace.Extent;
 import bench.report.explain.trace.Trace.Role;
-import bench.report.html.Report;
+import bench.report.html.Headline;
 import bench.run.storage.Store.StoredCommand;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
@@ -90,16 +90,16 @@ class ReportBrowserTest {
         open(text, ReportSample.run(title));
     }
 
-    private void open(String text, Report run) throws IOException {
+    private void open(String text, Headline run) throws IOException {
         ReportSample.write(folder, text);
-        open(run.write(Optional.empty(), folder));
+        open(ReportSample.page(run, folder));
     }
 
     /** A large journal takes seconds; here it never comes. */
     @Test
     void theVerdictAndTheStoryDoNotWaitForTheJournal() throws IOException {
         ReportSample.write(folder, "hello");
-        Path page = ReportSample.run("7 is lost").write(Optional.empty(), folder);
+        Path page = ReportSample.page(ReportSample.run("7 is lost"), folder);
         Files.writeString(page, Files.readString(page).replaceFirst("id=\"journal\">[^<]*", "id=\"journal\">"));
         browser.get(page.toUri().toString());
         assertEquals("✗ invalid", text("#verdict-badge"));
@@ -150,7 +150,7 @@ class ReportBrowserTest {
         Explanation story = Explainer.madeUp(lost.withEvidence(List.of(), List.of(1L)), "7 is lost",
                 List.of(new SourceExcerpt("n0 sent it at a.py:10.", "a.py", 10, 9, List.of("for peer in peers:", code),
                         List.of(1L), List.of())), Trace.NONE);
-        open("hello", new Report("broadcast", Optional.empty(), ReportSample.results(),
+        open("hello", new Headline("broadcast", Optional.empty(), ReportSample.results(),
                 new Explanations(List.of(story))));
         assertEquals("n0 sent it at a.py:10.", text(".story .source figcaption span"));
         assertEquals("10" + code, text(".story .source mark").replaceFirst("\\s*send", "send").strip());
@@ -429,7 +429,7 @@ class ReportBrowserTest {
     private void open(Trace trace) throws IOException {
         Explanation story = new Explanation(Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR),
                 "7 is lost", List.of("7 is lost"), List.of(), "7", List.of(), List.of(), trace, "");
-        open("hello", new Report("broadcast", Optional.empty(), ReportSample.results(),
+        open("hello", new Headline("broadcast", Optional.empty(), ReportSample.results(),
                 new Explanations(List.of(story))));
     }
 
@@ -509,7 +509,7 @@ class ReportBrowserTest {
     @Test
     void whatIsCopiedIsTheCommandEvenIfItIsShownOtherwise() throws IOException {
         StoredCommand test = new StoredCommand("live", List.of("test", "--bin", "/a b/\u202eyp.java"));
-        open("hello", new Report("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE));
+        open("hello", new Headline("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE));
         assertTrue(text("#steps").contains("'/a b/\\u202eyp.java'"), text("#steps"));
         browser.findElements(By.cssSelector(".copy")).getLast().click();
         press("v");
@@ -683,8 +683,8 @@ class ReportBrowserTest {
     @ValueSource(longs = {1_000_000, 10_000})
     void valuesAreFollowedWhateverThePageLeavesOut(long maxBytes) throws IOException {
         ReportSample.writeRelay(folder);
-        open(new Report("broadcast", Optional.empty(), ReportSample.results(), Explanations.NONE)
-                .write(Optional.empty(), folder, maxBytes));
+        open(ReportSample.page(new Headline("broadcast", Optional.empty(), ReportSample.results(), Explanations.NONE),
+                folder, maxBytes));
         assertEquals(maxBytes == 10_000, element("#left-out").isDisplayed());
         assertEquals(List.of("n0 2 of 2 all", "n1 2 of 2 all", "n2 – crashed"), views());
         assertEquals(List.of(false, true, false, false, true), browser.executeScript(
@@ -731,7 +731,7 @@ class ReportBrowserTest {
     void aShrunkRunShowsNoRatesAndNoLatencies() throws IOException {
         storeProfile("cas", "swap(key);");
         StoredCommand test = new StoredCommand("sim", List.of("test", "--scenario", "a.scenario", "--bin", "a.py"));
-        open("hello", new Report("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE));
+        open("hello", new Headline("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE));
         String section = text("[aria-labelledby=cost-title]");
         assertTrue(section.contains("300 (30 %) got error 22"), section);
         assertFalse(section.contains("per ") || section.contains("bytes"), section);

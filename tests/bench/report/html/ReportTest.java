@@ -14,7 +14,8 @@ import bench.history.format.Edn;
 import bench.history.format.EdnMap;
 import bench.history.format.JournalFile;
 import bench.report.explain.Explanations;
-import bench.report.html.Report;
+import bench.report.html.Headline;
+import bench.report.html.PageTemplate;
 import bench.run.storage.Store.StoredCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,24 +33,24 @@ class ReportTest {
     @Test
     void theSameRunGivesTheSamePageByteForByte() throws IOException {
         ReportSample.write(folder, "7");
-        byte[] first = Files.readAllBytes(ReportSample.run("0 is lost").write(Optional.empty(), folder));
-        byte[] second = Files.readAllBytes(ReportSample.run("0 is lost").write(Optional.empty(), folder));
+        byte[] first = Files.readAllBytes(ReportSample.page(ReportSample.run("0 is lost"), folder));
+        byte[] second = Files.readAllBytes(ReportSample.page(ReportSample.run("0 is lost"), folder));
         assertEquals(new String(first, StandardCharsets.UTF_8), new String(second, StandardCharsets.UTF_8));
     }
 
     @Test
     void theJournalIsInThePageAsItIs() throws IOException {
         ReportSample.write(folder, HOSTILE);
-        String page = page(ReportSample.run("0 is lost").write(Optional.empty(), folder));
+        String page = page(ReportSample.page(ReportSample.run("0 is lost"), folder));
         assertEquals(Files.readString(folder.resolve("journal.jsonl")), journalOf(page));
     }
 
     @Test
     void noTextOfARunAddsAnElement() throws IOException {
         ReportSample.write(folder, "7");
-        String harmless = page(ReportSample.run("0 is lost").write(Optional.empty(), folder));
+        String harmless = page(ReportSample.page(ReportSample.run("0 is lost"), folder));
         ReportSample.write(folder, HOSTILE);
-        String hostile = page(ReportSample.run(HOSTILE).write(Optional.empty(), folder));
+        String hostile = page(ReportSample.page(ReportSample.run(HOSTILE), folder));
         assertEquals(count("<", harmless), count("<", hostile));
         assertEquals(HOSTILE, headOf(hostile).path("stories").path(0).path("title").asString());
     }
@@ -60,8 +61,8 @@ class ReportTest {
         ReportSample.write(run, "7");
         StoredCommand test =
                 new StoredCommand("sim", List.of("test", "--seed", "1", "--bin", folder + "/my_node.java"));
-        String page = page(new Report("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE)
-                .write(Optional.empty(), run));
+        Headline headline = new Headline("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE);
+        String page = page(ReportSample.page(headline, run));
         String outside = "\\b(src|href)=\"(?!data:)|@import|url\\((?!data:|\"#)"; // # is in the page itself
         assertFalse(Pattern.compile(outside).matcher(page).find());
         assertFalse(page.contains(folder.toString()));
@@ -74,7 +75,7 @@ class ReportTest {
     /** Both libraries ask for that. */
     @Test
     void thePageHasTheLicencesOfWhatIsInIt() throws IOException {
-        Report.writeTemplate(folder);
+        PageTemplate.storeIn(folder);
         String page = Files.readString(folder.resolve("report.html"));
         assertTrue(page.contains("Copyright 2010-2026 Mike Bostock\n\nPermission to use, copy, modify"));
         assertTrue(page.contains("Copyright (c) 2022 Leon Sorokin"));
@@ -92,7 +93,7 @@ class ReportTest {
             journal.record(1000, new Event.Send(1000, "n0", "c0",
                     "{\"type\":\"read_ok\",\"messages\":[" + "1,".repeat(500) + "1],\"term\":3}"));
         }
-        String page = page(ReportSample.run("7 is lost").write(Optional.empty(), folder, 20_000));
+        String page = page(ReportSample.page(ReportSample.run("7 is lost"), folder, 20_000));
         JsonNode head = headOf(page);
         assertEquals("the content of 1 long message to clients", head.path("leftOut").path(0).asString());
         assertTrue(head.path("leftOut").path(1).asString().contains("messages between servers"), head.toString());
@@ -117,7 +118,7 @@ class ReportTest {
                 journal.record(1000 + i, new Event.Operation(poll, "n0", "c0"));
             }
         }
-        String page = page(ReportSample.run("0 is lost").write(Optional.empty(), folder, 50_000));
+        String page = page(ReportSample.page(ReportSample.run("0 is lost"), folder, 50_000));
         String journal = journalOf(page);
         assertTrue(journal.length() < 50_000, journal.length() + " characters");
         long lines = count("\"event\":\"log\"", journal);
@@ -130,7 +131,7 @@ class ReportTest {
     @Test
     void thePageIsToldWhenEachNodeGotEachValue() throws IOException {
         ReportSample.write(folder, "hello");
-        JsonNode spread = headOf(page(ReportSample.run("7 is lost").write(Optional.empty(), folder))).path("spread");
+        JsonNode spread = headOf(page(ReportSample.page(ReportSample.run("7 is lost"), folder))).path("spread");
         assertEquals(JsonMapper.shared().readTree("""
                 {"values": [7], "typical": null, "slowest": null, "lives": {
                  "n0": [{"begun": 0, "micros": [201000], "senders": [null]}],
@@ -163,7 +164,7 @@ class ReportTest {
             journal.record(0, Event.Fault.beginOf(FaultType.CLOCK, new Skew("n2", 300, 107)));
             journal.record(0, Event.Fault.beginOf(FaultType.KILL, FaultTarget.of("n1")));
         }
-        JsonNode head = headOf(page(ReportSample.run("0 is lost").write(Optional.empty(), folder)));
+        JsonNode head = headOf(page(ReportSample.page(ReportSample.run("0 is lost"), folder)));
         assertEquals(List.of("partition: n0 | n1 n2 [\"n0\"]", "partition: ring (each node hears only some others) []",
                 "clock of n2 leaps 300 ms ahead and runs at 107 % [\"n2\"]", "kill n1 [\"n1\"]"),
                 head.path("faults").valueStream().map(fault -> fault.path("words").asString() + " "
@@ -172,28 +173,28 @@ class ReportTest {
 
     @Test
     void aFigureHasThreeDigitsAndAVerdictIsOneWord() {
-        Report run = new Report("broadcast", Optional.empty(), ReportSample.results(), Explanations.NONE);
+        Headline run = new Headline("broadcast", Optional.empty(), ReportSample.results(), Explanations.NONE);
         assertEquals(Status.INVALID, run.ending());
-        assertEquals(List.of(new Report.Fact("operations", "all 4 answered"),
-                new Report.Fact("messages", "0.873 server messages per operation"),
-                new Report.Fact("reads could be stale for", "median 12 ms, at most 400 ms")), run.facts());
+        assertEquals(List.of(new Headline.Fact("operations", "all 4 answered"),
+                new Headline.Fact("messages", "0.873 server messages per operation"),
+                new Headline.Fact("reads could be stale for", "median 12 ms, at most 400 ms")), run.facts());
     }
 
     @Test
     void aShrunkRunHasNoRatesAndNoLatencies() {
         StoredCommand test = new StoredCommand("sim", List.of("test", "--scenario", "a.scenario", "--bin", "a.py"));
-        assertEquals(List.of(new Report.Fact("operations", "all 4 answered")),
-                new Report("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE).facts());
+        assertEquals(List.of(new Headline.Fact("operations", "all 4 answered")),
+                new Headline("broadcast", Optional.of(test), ReportSample.results(), Explanations.NONE).facts());
     }
 
     @Test
     void whatACrashOnPurposeLeavesOpenIsNoOperationOfUnknownOutcome() {
-        Report run = new Report("kafka", Optional.empty(), EdnMap.of(Edn.read("""
+        Headline run = new Headline("kafka", Optional.empty(), EdnMap.of(Edn.read("""
                 {:stats {:valid? true, :count 12, :ok-count 8, :fail-count 1, :info-count 3,
                          :by-f {:crash {:valid? false, :count 2, :ok-count 0, :fail-count 0, :info-count 2},
                                 :send {:valid? true, :count 10, :ok-count 8, :fail-count 1, :info-count 1}}}}""")),
                 Explanations.NONE);
-        assertEquals(List.of(new Report.Fact("operations",
+        assertEquals(List.of(new Headline.Fact("operations",
                 "10: 8 succeeded, 1 failed, 1 with an unknown outcome; 2 clients crashed on purpose")),
                 run.facts());
     }

@@ -4,7 +4,7 @@ import module java.base;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 import bench.report.explain.Explanations;
-import bench.report.html.Report;
+import bench.report.html.Headline;
 import bench.run.storage.Store.StoredCommand;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,15 +26,10 @@ class SuggestedCommandsTest {
         maelstrom.toFile().setExecutable(true);
     }
 
-    private List<String> commands(String engine, List<String> words, Report run) throws IOException {
-        String page =
-                Files.readString(
-                        new Report(
-                                        run.workload(),
-                                        Optional.of(new StoredCommand(engine, words)),
-                                        run.results(),
-                                        run.findings())
-                                .write(Optional.empty(), folder));
+    private List<String> commands(String engine, List<String> words, Headline run) throws IOException {
+        Optional<StoredCommand> command = Optional.of(new StoredCommand(engine, words));
+        Headline headline = new Headline(run.workload(), command, run.results(), run.findings());
+        String page = Files.readString(ReportSample.page(headline, folder));
         int from = page.indexOf("id=\"head\">") + "id=\"head\">".length();
         JsonNode head = JsonMapper.shared().readTree(page.substring(from, page.indexOf("</script>", from)));
         return head.path("steps").valueStream().map(step -> step.path("command").asString()).toList();
@@ -129,13 +124,13 @@ class SuggestedCommandsTest {
         EdnMap tooMany = new EdnMap(Keyword.map("valid?", false, "limits", Keyword.map("valid?", false)));
         assertEquals(
                 List.of("maelstrom hint", again),
-                commands("sim", test, new Report("broadcast", Optional.empty(), tooMany, Explanations.NONE)));
+                commands("sim", test, new Headline("broadcast", Optional.empty(), tooMany, Explanations.NONE)));
         assertEquals(
                 List.of(again),
                 commands(
                         "sim",
                         test,
-                        new Report(
+                        new Headline(
                                 "broadcast", Optional.empty(), EdnMap.NONE.with("valid?", true), Explanations.NONE)));
         Files.copy(
                 StoredFiles.path("runs/unversioned/broadcast/20261218T182506.049/why.json"),

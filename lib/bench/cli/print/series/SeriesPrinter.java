@@ -264,13 +264,11 @@ public record SeriesPrinter(Context context, boolean isShard) {
         // With a scenario, only a seed of --seeds chooses the message that is lost or late. So the command gets a range
         // with this one seed, and not --seed.
         long seed = failure.seed();
-        boolean isScenario = tally.command().stream().anyMatch(argument -> argument.startsWith("--scenario"));
+        Arguments sweep = new Arguments(tally.command()).without("--sim-version"); // the seed's name has the label
         List<String> seedOptions =
-                isScenario
+                sweep.hasScenario()
                         ? List.of("--seeds", labelled(tally, seed + ".." + seed))
                         : List.of("--engine", "sim", "--seed", labelled(tally, seed));
-
-        Arguments sweep = new Arguments(tally.command()).without("--sim-version"); // the seed's name has the label
         return ShellWords.join(sweep.startingWith("maelstrom").with(seedOptions).all());
     }
 
