@@ -36,6 +36,9 @@ public sealed interface OpError {
 
     int TXN_CONFLICT = 30;
 
+    /** The codes with which libraries report a missing or failed handler. A correct node may reply with any other. */
+    Set<Integer> HANDLER_ERROR_CODES = Set.of(NOT_SUPPORTED, MALFORMED_REQUEST, CRASH);
+
     /** How a history names a {@link Timeout}. */
     String TIMEOUT = "net-timeout";
 

@@ -32,8 +32,8 @@ import bench.run.result.Judge;
  */
 record Blame(Run run, Finding violation, boolean hasLogTimes) {
 
-    /** The error codes not-supported and malformed-request, which say that no handler has run. */
-    private static final Set<Integer> REFUSAL_CODES = Set.of(10, 12);
+    /** The error codes which say that no handler has run. */
+    private static final Set<Integer> REFUSAL_CODES = Set.of(OpError.NOT_SUPPORTED, OpError.MALFORMED_REQUEST);
 
     /** Maps the finding of each incident that is to blame to the error that replaces it. */
     Map<Finding, Finding> errorsAmong(List<Incident> incidents) {

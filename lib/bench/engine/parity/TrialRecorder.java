@@ -29,9 +29,6 @@ final class TrialRecorder implements Journal {
     private static final Pattern JVM_START_FAILURE =
             Pattern.compile("initialization of VM|insufficient memory|Could not create the Java Virtual Machine");
 
-    /** Maelstrom's error codes not-supported, malformed-request and crash. A correct node may reply with any other. */
-    private static final Set<Integer> CODES_OF_BUGS = Set.of(10, 12, 13);
-
     /** The node errors that only say that a reply is missing. They do not count as a crash. */
     private static final Set<NodeError.Type> MISSING_REPLY_ERRORS =
             Set.of(
@@ -166,7 +163,7 @@ final class TrialRecorder implements Journal {
     /** Whether an error is a reply that no correct node sends. One that reports a timeout may be due to chance. */
     private static boolean showsBug(OpError error) {
         return error instanceof OpError.Reply(int code, String text)
-                && CODES_OF_BUGS.contains(code)
+                && OpError.HANDLER_ERROR_CODES.contains(code)
                 && !TimeoutMatcher.STRICT.matches(text);
     }
 

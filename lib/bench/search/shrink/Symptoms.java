@@ -35,10 +35,6 @@ record Symptoms(
         Set<String> exceededLimits,
         boolean isStuck) {
 
-    // Maelstrom's error codes with which libraries report a failed handler.
-    private static final Set<Integer> HANDLER_ERROR_CODES =
-            Set.of(OpError.NOT_SUPPORTED, OpError.MALFORMED_REQUEST, OpError.CRASH);
-
     /**
      * Returns a test of whether a run shows the same bug as this one: the checkers report the same anomaly, and the
      * nodes misbehave in the same way.
@@ -101,7 +97,7 @@ record Symptoms(
 
     /** Returns the operation's type, error code and error text without values, if its handler failed. */
     private static Optional<String> handlerErrorKey(Op op) {
-        if (op.error() instanceof OpError.Reply(int code, String text) && HANDLER_ERROR_CODES.contains(code)) {
+        if (op.error() instanceof OpError.Reply(int code, String text) && OpError.HANDLER_ERROR_CODES.contains(code)) {
             return Optional.of(op.f() + " " + code + " " + ErrorSignature.of(text));
         }
         return Optional.empty();
