@@ -11,9 +11,9 @@ import bench.net.ReplyLinker;
 import bench.node.NodeDisks;
 import bench.run.monitor.MessageLimitAlert;
 import bench.run.result.RunResult;
+import bench.run.storage.LogLimit;
+import bench.run.storage.NodeLogs;
 import bench.run.storage.OwnedRun;
-import bench.run.storage.RunLogs.LogLimit;
-import bench.run.storage.RunLogs.NodeLogs;
 import bench.run.storage.Store;
 
 /** Records and checks a run of the embedded bench. The engine decides how the nodes run. */

@@ -31,7 +31,8 @@ import bench.report.explain.ViolationFindings;
 import bench.report.explain.source.SourceFiles;
 import bench.report.explain.source.SourceLocator;
 import bench.run.simulation.SteppedRun;
-import bench.run.storage.RunLogs;
+import bench.run.storage.LogLimit;
+import bench.run.storage.NodeLogs;
 import bench.run.storage.Store;
 import bench.verify.TestSpec;
 
@@ -75,7 +76,7 @@ final class ClusterRun {
         this.newLocator = newLocator;
 
         Journal inMemory = (nanos, event) -> events.add(new TimedEvent(nanos, event));
-        Journal journal = new RunLogs.LogLimit(new ReplyLinker(inMemory), context.limits().logMegabytes());
+        Journal journal = new LogLimit(new ReplyLinker(inMemory), context.limits().logMegabytes());
         this.steps =
                 new SteppedRun(
                         spec.options(),
@@ -188,7 +189,7 @@ final class ClusterRun {
     private Path store(Run run, Explanations findings) throws IOException {
         Store store = Store.create(context.absoluteFolder(), StoredRun.JUNIT_FOLDER);
         try (Recording recording = store.recording();
-                RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
+                NodeLogs logs = new NodeLogs(store)) {
             run.index.replay(Journal.all(List.of(recording, logs)));
         }
 
