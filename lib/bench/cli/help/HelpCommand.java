@@ -53,6 +53,7 @@ public final class HelpCommand extends Subcommand {
         PrintStream out = context().out();
         CommandLine root = spec.root().commandLine();
         Map<String, CommandLine> commands = root.getSubcommands();
+        Optional<WorkloadPage> workload = Optional.ofNullable(topic).flatMap(WorkloadPage::of);
         if (topic == null) {
             root.usage(out);
             String topics = Resource.text("bench/cli/help/topics.txt")
@@ -65,8 +66,8 @@ public final class HelpCommand extends Subcommand {
             out.print(faultsPage());
         } else if (PAGES.contains(topic)) {
             out.print(Resource.text("bench/cli/help/" + topic + ".txt"));
-        } else if (WorkloadPage.of(topic).isPresent()) {
-            print(out, WorkloadPage.of(topic).get());
+        } else if (workload.isPresent()) {
+            print(out, workload.get());
         } else if (Service.NAMES.contains(topic)) {
             out.print(Resource.text("bench/cli/help/services.txt"));
         } else {
