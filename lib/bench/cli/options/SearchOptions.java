@@ -23,8 +23,6 @@ public final class SearchOptions {
     private static final String OTHER_RUNS = "MAELSTROM_OTHER_RUNS";
     private static final long FIXED_SEED = 1;
     private static final int EXHAUSTIVE_SECONDS = 60;
-    private static final List<String> SIM_ONLY =
-            List.of("--check-determinism", "--seeds", "--exhaustive", "--scenario", "--shrink", "--debug");
 
     @Spec
     private CommandSpec spec;
@@ -108,7 +106,7 @@ public final class SearchOptions {
     }
 
     /** How many runs follow a valid one; empty if the plan of the search decides. */
-    private OptionalInt otherRuns(Context context) {
+    public OptionalInt randomizedRuns(Context context) {
         String otherRuns = this.otherRuns != null ? this.otherRuns : context.environment().get(OTHER_RUNS);
         if (otherRuns == null || otherRuns.isBlank()) {
             return OptionalInt.empty();
@@ -118,22 +116,31 @@ public final class SearchOptions {
         return OptionalInt.of(Integer.parseInt(otherRuns.strip()));
     }
 
-    /** Adds what these options say about a test. A test whose policy is {@code ONCE} gets no search. */
-    public TestSpec configure(TestSpec test, Context context) {
-        boolean isSingleRun = once || test.policy() == Policy.ONCE;
-        TestSpec all = grade ? test.graded().with(Policy.STATELESS) : test;
-        all = shrink ? all.askingForShrink() : all;
-        all = shrinkSeconds != null ? all.withShrinkTime(Duration.ofSeconds(shrinkSeconds)) : all;
-        if (isSingleRun) {
-            return all.with(debug ? Policy.DEBUG : Policy.ONCE);
+    /** Returns the policy of a test that has a search. */
+    public Policy policy(Context context) {
+        if (grade) {
+            return Policy.STATELESS;
         }
-        OptionalInt runs = otherRuns(context);
-        all = runs.isPresent() ? all.withRandomizedRuns(runs.getAsInt()) : all;
         if (searchSeed != null) {
-            return all.withSeed(searchSeed).with(grade ? Policy.STATELESS : Policy.REPEAT);
+            return Policy.REPEAT;
         }
-        boolean isPipeline = !List.of("", "false", "0").contains(context.environment().getOrDefault("CI", ""));
-        return grade || isPipeline ? all.withSeed(FIXED_SEED).thorough() : all;
+        return isPipeline(context) ? Policy.THOROUGH : Policy.QUICK;
+    }
+
+    /** Returns the seed of a test that has a search, or nothing if that seed is random. */
+    public OptionalLong seed(Context context) {
+        if (searchSeed != null) {
+            return OptionalLong.of(searchSeed);
+        }
+        return grade || isPipeline(context) ? OptionalLong.of(FIXED_SEED) : OptionalLong.empty();
+    }
+
+    private static boolean isPipeline(Context context) {
+        return !List.of("", "false", "0").contains(context.environment().getOrDefault("CI", ""));
+    }
+
+    public Optional<Duration> shrinkTime() {
+        return Optional.ofNullable(shrinkSeconds).map(Duration::ofSeconds);
     }
 
     public Set<String> names() {
@@ -154,40 +161,15 @@ public final class SearchOptions {
         return isShard() ? context.err() : context.out();
     }
 
-    /** The option that makes a run something other than its test, if there is one. */
-    public Optional<String> changeOfTest() {
-        return Stream.of("--scenario", "--debug").filter(this::isGiven).findFirst();
-    }
-
-    /** Empty if the runs of the scenario are not all to be played. */
-    public Optional<Bounds> exhaustive() {
-        if (!exhaustive) {
-            return Optional.empty();
-        }
-        require(seeds == null && !shrink, "--exhaustive cannot be combined with --seeds or --shrink");
+    /** Returns the bounds of {@code --exhaustive}. */
+    public Bounds bounds() {
         require(scenario != null,
                 "--exhaustive needs a scenario: give one with --scenario FILE");
         require(bound == null || bound >= 0, "--bound is a number of messages, 0 or more");
         require(exhaustiveSeconds == null || exhaustiveSeconds > 0,
                 "--exhaustive-time is a number of seconds above 0");
-        return Optional.of(new Bounds(bound == null ? Integer.MAX_VALUE : bound,
-                Duration.ofSeconds(exhaustiveSeconds == null ? EXHAUSTIVE_SECONDS : exhaustiveSeconds)));
-    }
-
-    /** The first option that only the simulator understands; empty if there is none. */
-    public Optional<String> simOnly() {
-        return SIM_ONLY.stream().filter(this::isGiven).findFirst();
-    }
-
-    private boolean isGiven(String option) {
-        Object value = spec.findOption(option).getValue();
-        return value != null && !value.equals(false);
-    }
-
-    /** The option that asks for many runs in place of one, if there is one. */
-    public Optional<String> ofMany() {
-        return Optional.ofNullable(seeds != null ? "--seeds" : exhaustive ? "--exhaustive"
-                : checkDeterminism ? "--check-determinism" : null);
+        return new Bounds(bound == null ? Integer.MAX_VALUE : bound,
+                Duration.ofSeconds(exhaustiveSeconds == null ? EXHAUSTIVE_SECONDS : exhaustiveSeconds));
     }
 
     /** The seeds to run, or the share of this machine; empty for a single run. */

@@ -34,7 +34,7 @@ final class IneffectiveOptions {
     private static final List<String> OF_LIMITS = List.of("--max-msgs-per-op", "--max-median", "--max-latency");
 
     /** The options that replace a test by many runs of their own. */
-    private static final List<String> OF_SERIES = List.of("--seeds", "--exhaustive", "--check-determinism");
+    static final List<String> OF_SERIES = List.of("--seeds", "--exhaustive", "--check-determinism");
 
     /** The other options that turn the search off. */
     private static final List<String> OF_SINGLE_RUNS =

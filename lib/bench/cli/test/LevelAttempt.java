@@ -6,7 +6,6 @@ import bench.course.LevelHeader;
 import bench.program.ShellWords;
 import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.verify.TestSpec;
 
 /**
  * An attempt at a level with {@code maelstrom challenge}. If the user's options change the level's test, the test still
@@ -27,11 +26,6 @@ record LevelAttempt(Challenge challenge, TestOptions official, LevelHeader heade
     /** Returns the level that the user passes if the test is valid, or nothing if the options change that test. */
     Optional<String> levelToPass() {
         return optionThatChangesTest().isEmpty() ? Optional.of(challenge.level()) : Optional.empty();
-    }
-
-    /** Returns a test that is graded as strictly as a level, even if it cannot pass one. */
-    TestSpec grade(TestSpec test) {
-        return levelToPass().isPresent() ? test.withLevel(challenge.level()).allowingEarlyStop() : test.graded();
     }
 
     /** Returns a line with the level's {@code maelstrom test} command, or else with why this test cannot pass it. */
@@ -57,7 +51,7 @@ record LevelAttempt(Challenge challenge, TestOptions official, LevelHeader heade
         if (!actual.required().containsAll(official.required())) {
             return Optional.of("--require");
         }
-        Optional<String> searchOption = typed.search.changeOfTest();
+        Optional<String> searchOption = Stream.of("--scenario", "--debug").filter(typed::isGiven).findFirst();
         if (searchOption.isPresent()) {
             return searchOption;
         }

@@ -86,6 +86,15 @@ record OptionLayers(
         return new OptionLayers(input, program, file, flags.search.readScenario(), flags, options, nodeArgs);
     }
 
+    /** Whether any layer has the option with this long name. The command {@code why} counts as such an option. */
+    boolean has(String name) {
+        if (name.equals("why")) {
+            return input.purpose() instanceof TestInput.Why;
+        }
+        Optional<TestOption<?>> ofTest = TestOption.named(name);
+        return ofTest.isPresent() ? options.has(ofTest.get()) : flags.isGiven(name);
+    }
+
     /** Returns the first two layers. */
     private static TestOptions defaultsOf(TestInput input) {
         if (input.purpose() instanceof LevelAttempt level) {

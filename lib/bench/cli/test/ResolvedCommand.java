@@ -10,7 +10,6 @@ import bench.cli.options.ArgumentChecker;
 import bench.cli.options.SearchOptions;
 import bench.cli.test.OptionLayers.FileLayer;
 import bench.engine.EngineKind;
-import bench.engine.RunFlag;
 import bench.program.ShellWords;
 import bench.program.StaleBinary;
 import bench.report.StoredRun;
@@ -44,6 +43,34 @@ record ResolvedCommand(
     /** The workload of a scenario that names none, because it has requests of its own. */
     private static final String OWN_WORKLOAD = "own";
 
+    /** The options and the command that only the simulator supports. A message names the first one given. */
+    private static final List<String> SIM_ONLY =
+            List.of(
+                    "why",
+                    "--check-determinism",
+                    "--seeds",
+                    "--exhaustive",
+                    "--scenario",
+                    "--shrink",
+                    "--debug",
+                    "--stress",
+                    "--bulk-input");
+
+    /** An option that cannot be combined with some others, unless the command also has one of the exceptions. */
+    private record Conflict(String option, List<String> others, List<String> exceptions) {}
+
+    /** The options that contradict each other. {@link IneffectiveOptions} has those that merely have no effect. */
+    private static final List<Conflict> CONFLICTS =
+            List.of(
+                    // A watch session repeats a single test. It runs a scenario as it is, even one with stress.
+                    new Conflict("--watch", List.of("--check-determinism", "--seeds", "--exhaustive"), List.of()),
+                    new Conflict("--watch", List.of("--stress", "--bulk-input"), List.of("--scenario")),
+                    // It neither investigates a failure nor waits for a debugger.
+                    new Conflict("--watch", List.of("why", "--shrink", "--debug"), List.of()),
+                    // A debugger gets a single run, which may be in real time.
+                    new Conflict("--exhaustive", List.of("--seeds", "--shrink"), List.of("--debug")),
+                    new Conflict("--let-nodes-end", SIM_ONLY, List.of("--debug")));
+
     /** What a command does with its test. */
     sealed interface Mode {
         record Single() implements Mode {}
@@ -68,38 +95,20 @@ record ResolvedCommand(
      * @throws UsageException if an option is invalid, contradicts another, or asks for something in vain
      */
     static ResolvedCommand resolve(OptionLayers layers, ArgumentChecker checker) {
-        Context context = checker.context();
-        TestInput input = layers.input();
         TestFlags flags = layers.flags();
-        boolean isWhy = input.purpose() instanceof TestInput.Why;
 
         // The steps decide which options have an effect, and whether the workload may have any name.
         TestOptions unchecked =
                 layers.options().withPlan(layers.scenario().map(ScenarioFile::uncheckedPlan).orElse(null));
-        IneffectiveOptions ineffective = IneffectiveOptions.of(flags, unchecked, input.purpose());
+        IneffectiveOptions ineffective = IneffectiveOptions.of(flags, unchecked, layers.input().purpose());
         String notes = notes(layers, ineffective.check(layers), checker);
+        TestOptions options = validate(unchecked, layers);
 
-        Optional<String> simOnly = isWhy ? Optional.of("why") : simOnlyOption(layers);
-        TestSpec spec = toSpec(layers, validate(unchecked, layers), simOnly, context);
-        if (input.purpose() instanceof LevelAttempt level) {
-            spec = level.grade(spec);
-        } else if (isWhy) {
-            spec = spec.askingForShrink();
-        }
+        refuseConflicts(layers);
+        Mode mode = chooseMode(layers);
+        TestSpec spec = toSpec(layers, options, checker.context());
 
-        Mode mode;
-        try {
-            if (input.purpose() instanceof TestInput.Why why) {
-                mode = modeOfWhy(flags, why);
-            } else {
-                mode = modeOfTest(flags, spec, simOnly);
-            }
-        } catch (UsageException e) {
-            flags.search.streamForNotes(context).print(notes); // they say which file the options have come from
-            throw e;
-        }
-
-        Arguments arguments = flags.test.withNodesListed(input.asTest());
+        Arguments arguments = flags.test.withNodesListed(layers.input().asTest());
         Optional<String> expectedVerdict =
                 layers.scenario().map(ScenarioFile::expected).filter(text -> !text.isEmpty());
         return new ResolvedCommand(spec, mode, notes, flags, arguments, ineffective.names(), expectedVerdict);
@@ -136,21 +145,12 @@ record ResolvedCommand(
         return lines.stream().map("%s\n"::formatted).collect(Collectors.joining());
     }
 
-    /** Returns the first option that only the simulator supports, if there is one. */
-    private static Optional<String> simOnlyOption(OptionLayers layers) {
-        Stream<String> ofTest =
-                Stream.of(TestOption.STRESS, TestOption.BULK_INPUT)
-                        .filter(layers.options()::has)
-                        .map(each -> each.flag);
-        return layers.flags().search.simOnly().or(ofTest::findFirst);
-    }
-
     /** Validates the options, and then the steps of the scenario against them. */
     private static TestOptions validate(TestOptions unchecked, OptionLayers layers) {
         boolean hasWorkload = unchecked.has(TestOption.WORKLOAD);
         TestOptions options = (hasWorkload ? unchecked : unchecked.with(TestOption.WORKLOAD, OWN_WORKLOAD)).validated();
         if (layers.scenario().isPresent()) {
-            options = options.withPlan(layers.scenario().get().validate(options.withPlan(null)).plan());
+            options = options.withPlan(layers.scenario().get().validate(options).plan());
         }
 
         if (layers.input().purpose() instanceof LevelAttempt level) {
@@ -160,93 +160,109 @@ record ResolvedCommand(
         return options;
     }
 
-    /** @param simOnly the option or command that needs the simulator, if there is one */
-    private static TestSpec toSpec(
-            OptionLayers layers, TestOptions options, Optional<String> simOnly, Context context) {
+    private static void refuseConflicts(OptionLayers layers) {
+        for (Conflict conflict : CONFLICTS) {
+            if (layers.has(conflict.option) && conflict.exceptions.stream().noneMatch(layers::has)) {
+                for (String other : conflict.others) {
+                    require(!layers.has(other), conflict.option + " cannot be combined with " + other);
+                }
+            }
+        }
+    }
+
+    private static Mode chooseMode(OptionLayers layers) {
+        SearchOptions search = layers.flags().search;
+        if (layers.input().purpose() instanceof TestInput.Why why) {
+            String advice = "use test --exhaustive to find a failing run and save its scenario";
+            require(!layers.has("--exhaustive"), "why explains one run: " + advice);
+            return new Mode.Why(search.seeds(), why.stored());
+        }
+        if (layers.has("--watch")) {
+            return new Mode.Watch();
+        }
+        if (layers.has("--debug")) {
+            return new Mode.Debug();
+        }
+        if (layers.has("--exhaustive")) {
+            return new Mode.Exhaustive(search.bounds());
+        }
+        if (layers.has("--seeds")) {
+            return new Mode.Sweep(search.seeds().orElseThrow());
+        }
+        return layers.has("--check-determinism") ? new Mode.CheckDeterminism() : new Mode.Single();
+    }
+
+    private static TestSpec toSpec(OptionLayers layers, TestOptions options, Context context) {
+        TestInput input = layers.input();
         TestFlags flags = layers.flags();
-        TestSpec spec =
-                TestSpec.of(layers.input().bin(), options)
-                        .withName(layers.input().name())
-                        .withArgs(layers.nodeArgs())
-                        .withTestCount(flags.testCount)
-                        .withFlags(flags.output.runFlags());
+        Policy policy = choosePolicy(layers, context);
+        OptionalLong searchSeed = policy.searches() ? flags.search.seed(context) : OptionalLong.empty();
+        OptionalInt randomizedRuns = policy.searches() ? flags.search.randomizedRuns(context) : OptionalInt.empty();
 
-        // Somebody who names a run, as with --seed, wants only that run, and no search.
-        boolean hasSeed = layers.options().has(TestOption.SEED);
-        if (hasSeed || simOnly.isPresent()) {
-            spec = spec.with(Policy.ONCE);
-        }
-        spec = flags.search.configure(spec, context);
-        if (hasSeed && spec.policy() == Policy.ONCE) {
-            spec = spec.with(Policy.SEEDED);
-        }
-        if (hasSeed || flags.watch) {
-            spec = spec.avoidingUpstream();
-        }
+        // An attempt is graded as strictly as its level, even if its options keep it from passing that level.
+        boolean isGraded = input.purpose() instanceof LevelAttempt || layers.has("--grade");
+        Optional<String> level =
+                input.purpose() instanceof LevelAttempt attempt ? attempt.levelToPass() : Optional.empty();
 
-        Optional<EngineKind> engine = chooseEngine(layers, spec, simOnly);
-        return engine.isPresent() ? spec.withEngine(engine.get()) : spec;
+        return new TestSpec(
+                input.bin(),
+                searchSeed.isPresent() ? options.withSeed(searchSeed.getAsLong()) : options,
+                layers.nodeArgs(),
+                level.orElse(input.name()),
+                level,
+                chooseEngine(layers),
+                flags.testCount,
+                randomizedRuns,
+                /* asksForShrink= */ layers.has("--shrink") || layers.has("why"),
+                flags.search.shrinkTime(),
+                flags.output.runFlags(),
+                policy,
+                isGraded,
+                /* avoidsUpstream= */ layers.has("--seed") || layers.has("--watch"),
+                /* mayStopEarly= */ level.isPresent(),
+                /* difference= */ Optional.empty());
+    }
+
+    /** Somebody who names a run, as with {@code --seed} or a scenario, wants only that run, and no search. */
+    private static Policy choosePolicy(OptionLayers layers, Context context) {
+        if (layers.has("--debug")) {
+            return Policy.DEBUG;
+        }
+        if (layers.has("--seed")) {
+            return Policy.SEEDED;
+        }
+        if (layers.has("--once") || SIM_ONLY.stream().anyMatch(layers::has)) {
+            return Policy.ONCE;
+        }
+        return layers.flags().search.policy(context);
     }
 
     /** Returns the engine that the options name or need, or nothing if they leave the choice to the planner. */
-    private static Optional<EngineKind> chooseEngine(OptionLayers layers, TestSpec spec, Optional<String> simOnly) {
-        String named = layers.flags().engine;
-        boolean needsLive = spec.flags().contains(RunFlag.LET_NODES_END);
-        if (named == null && simOnly.isEmpty()) {
+    private static Optional<EngineKind> chooseEngine(OptionLayers layers) {
+        Optional<String> needsSimulator = SIM_ONLY.stream().filter(layers::has).findFirst();
+        boolean needsLive = layers.has("--let-nodes-end");
+        if (layers.flags().engine == null) {
+            if (needsSimulator.isPresent()) {
+                return Optional.of(EngineKind.SIM);
+            }
             return needsLive ? Optional.of(EngineKind.LIVE) : Optional.empty();
         }
-        EngineKind engine = named == null ? EngineKind.SIM : EngineKind.named(named);
-        if (spec.policy() == Policy.DEBUG) {
-            return Optional.of(engine); // which engine --debug needs is known only after the build
-        }
 
-        if (simOnly.isPresent()) {
-            require(engine == EngineKind.SIM, "--engine", engine, simOnly.get() + " needs --engine sim");
+        EngineKind named = EngineKind.named(layers.flags().engine);
+        if (layers.has("--debug")) {
+            return Optional.of(named); // which engine --debug needs is known only after the build
+        }
+        if (needsSimulator.isPresent()) {
+            require(named == EngineKind.SIM, "--engine", named, needsSimulator.get() + " needs --engine sim");
         }
         if (needsLive) {
-            require(engine == EngineKind.LIVE, "--engine", engine, "--let-nodes-end needs --engine live");
+            require(named == EngineKind.LIVE, "--engine", named, "--let-nodes-end needs --engine live");
         }
-        if (layers.options().has(TestOption.SEED)) {
+        if (layers.has("--seed")) {
             String rule = "Upstream Maelstrom cannot replay a run; --engine sim can";
-            require(engine != EngineKind.JEPSEN, "--seed", spec.options().seed(), rule);
+            require(named != EngineKind.JEPSEN, "--seed", layers.options().seed(), rule);
         }
-        return Optional.of(engine);
-    }
-
-    private static Mode modeOfTest(TestFlags flags, TestSpec spec, Optional<String> simOnly) {
-        if (flags.watch) {
-            refuseBesideWatch(flags, simOnly);
-            return new Mode.Watch();
-        }
-        if (spec.policy() == Policy.DEBUG) {
-            return new Mode.Debug();
-        }
-        Optional<SearchOptions.Bounds> bounds = flags.search.exhaustive();
-        if (bounds.isPresent()) {
-            return new Mode.Exhaustive(bounds.get());
-        }
-        Optional<Seeds> seeds = flags.search.seeds();
-        if (seeds.isPresent()) {
-            return new Mode.Sweep(seeds.get());
-        }
-        return flags.has("--check-determinism") ? new Mode.CheckDeterminism() : new Mode.Single();
-    }
-
-    /** Of the options that need the simulator, {@code --watch} supports only a scenario, which it runs as it is. */
-    private static void refuseBesideWatch(TestFlags flags, Optional<String> simOnly) {
-        if (simOnly.isPresent()) {
-            require(simOnly.get().equals("--scenario"), "--watch cannot be combined with " + simOnly.get());
-        }
-        for (String option : List.of("--shrink", "--debug")) {
-            require(!flags.has(option), "--watch cannot be combined with " + option);
-        }
-    }
-
-    private static Mode modeOfWhy(TestFlags flags, TestInput.Why why) {
-        require(!flags.watch, "--watch cannot be combined with why");
-        String advice = "use test --exhaustive to find a failing run and save its scenario";
-        require(flags.search.exhaustive().isEmpty(), "why explains one run: " + advice);
-        return new Mode.Why(flags.search.seeds(), why.stored());
+        return Optional.of(named);
     }
 
     /** Returns the {@code maelstrom why} command that explains a run of this test, once a seed is added. */

@@ -75,7 +75,7 @@ final class TestDispatcher {
      */
     int run() throws IOException, InterruptedException {
         TestFlags typed = input.flags();
-        typed.search.ofMany().ifPresent(typed.output::refuseResultFilesWith);
+        IneffectiveOptions.OF_SERIES.stream().filter(typed::isGiven).forEach(typed.output::refuseResultFilesWith);
         receivers = typed.output.checkedReceivers();
         String name = input.name();
         try {

@@ -106,10 +106,15 @@ final class TestFlags {
         }
     }
 
-    /** Whether an option without a default has a value. */
-    boolean has(String flag) {
+    /** Whether an option without a default is given. A switch that is off is not. */
+    boolean isGiven(String flag) {
         Object value = spec.findOption(flag).getValue();
-        return value != null && !value.equals(false) && !value.equals("");
+        return value != null && !value.equals(false);
+    }
+
+    /** Whether an option without a default is given, with a value that is not empty. */
+    boolean has(String flag) {
+        return isGiven(flag) && !"".equals(spec.findOption(flag).getValue());
     }
 
     /** Returns the long names of the options in the arguments that were parsed. A switch that is off is left out. */

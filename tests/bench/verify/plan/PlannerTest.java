@@ -195,8 +195,8 @@ challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        |
             case "" -> spec;
             case "--once", "--seeds", "--exhaustive" -> spec.with(Policy.ONCE);
             case "--seed" -> spec.with(Policy.SEEDED).avoidingUpstream();
-            case "--shrink", "why" -> spec.with(Policy.ONCE).askingForShrink();
-            case "--shrink-time" -> spec.withShrinkTime(Duration.ofSeconds(1));
+            case "--shrink", "why" -> withShrinking(spec.with(Policy.ONCE), true, Optional.empty());
+            case "--shrink-time" -> withShrinking(spec, false, Optional.of(Duration.ofSeconds(1)));
             case "--require" -> spec.with(Policy.ONCE).withOptions(level.test());
             case "--without" -> {
                 String options = "-w lin-kv --concurrency 2n --without cas --require liveness";
@@ -205,7 +205,7 @@ challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        |
             case "--search-seed" -> spec.with(Policy.REPEAT);
             case "--watch" -> spec.avoidingUpstream();
             case "watch" -> level.benchSpec(context, ECHO, 1);
-            case "scorecard" -> spec.thorough();
+            case "scorecard" -> spec.with(Policy.THOROUGH);
             case "scorecard CLASS", "Levels" -> spec.with(Policy.STATELESS);
             case "soak" ->
                     new LevelSoak(
@@ -219,6 +219,26 @@ challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        |
                             .spec(context);
             default -> throw new IllegalArgumentException(command);
         };
+    }
+
+    private static TestSpec withShrinking(TestSpec spec, boolean asksForShrink, Optional<Duration> shrinkTime) {
+        return new TestSpec(
+                spec.bin(),
+                spec.options(),
+                spec.args(),
+                spec.name(),
+                spec.level(),
+                spec.engine(),
+                spec.testCount(),
+                spec.randomizedRuns(),
+                asksForShrink,
+                shrinkTime,
+                spec.flags(),
+                spec.policy(),
+                spec.isGraded(),
+                spec.avoidsUpstream(),
+                spec.mayStopEarly(),
+                spec.difference());
     }
 
     /** The first word of its kind. The quiet run with which a level begins is "Quiet". */
