@@ -24,7 +24,7 @@ public record Counterexample(RunResult original, Shrinking shrinking, RunReport 
      * @param toRemember   the scenario that later tests repeat. It is the smaller one, unless that names single stalls
      *                     by their source lines, which any edit of the program moves
      * @param mayBeSmaller whether a larger budget would probably give a smaller scenario
-     * @param isOutOfTime  whether shrinking has used up the {@link TestSpec#shrinkTime}
+     * @param isOutOfTime  whether shrinking has used up the {@link TestSpec#timeLimitOfShrinking}
      */
     public record Shrinking(
             Optional<ShrinkResult> result,

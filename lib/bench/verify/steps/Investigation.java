@@ -194,13 +194,21 @@ public final class Investigation {
         }
     }
 
-    /** Shrinks a run within the command's budget, and then tries to give it small values and few stalls. */
+    /**
+     * Shrinks a run within the command's budget, and then tries to give it small values and few stalls. If the user has
+     * asked for shrinking, the budget is a time. A test that shrinks by itself gets an amount of work instead, so that
+     * it shows the same run on every machine.
+     */
     private Shrinking shrink(RecordedRun failed) {
-        Optional<Deadline> usersLimit = spec.shrinkTime().map(Deadline::in);
-        BooleanSupplier isOutOfTime = () -> usersLimit.isPresent() && usersLimit.get().hasPassed();
+        Optional<Deadline> deadline = spec.timeLimitOfShrinking().map(Deadline::in);
+        BooleanSupplier isOutOfTime = () -> deadline.isPresent() && deadline.get().hasPassed();
 
         runs.listener.on(new TestEvent.ShrinkingBegan(failed.result()));
-        CounterexampleSearch search = searchWithBudget(failed, isOutOfTime);
+        Player player = runs.player(failed.test());
+        CounterexampleSearch search =
+                spec.asksForShrink()
+                        ? CounterexampleSearch.withDeadline(failed, player, progressOf(failed), deadline.orElseThrow())
+                        : CounterexampleSearch.withWork(failed, player, progressOf(failed), runs.costs(), isOutOfTime);
         Optional<ShrinkResult> shrunk = search.shrink();
         boolean isBudgetUsedUp = search.isBudgetUsedUp();
         boolean wasOutOfTime = isOutOfTime.getAsBoolean();
@@ -232,19 +240,6 @@ public final class Investigation {
                 CounterexampleSearch.withWork(race.get(), runs.player(scenario), noProgress, costs, isOutOfTime);
         ShrinkResult unchanged = new ShrinkResult(scenario, scenario, shrunk.retries(), /* runs= */ 0);
         return shrunk.followedBy(search.shrink().map(search::withSmallNumbers).orElse(unchanged));
-    }
-
-    /**
-     * Returns a search that is limited by a time if the user has asked for shrinking. A test that shrinks by itself
-     * gets an amount of work instead, so that it shows the same run on every machine.
-     */
-    private CounterexampleSearch searchWithBudget(RecordedRun failed, BooleanSupplier isOutOfTime) {
-        Player player = runs.player(failed.test());
-        if (spec.asksForShrink()) {
-            Duration time = spec.shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
-            return CounterexampleSearch.withDeadline(failed, player, progressOf(failed), Deadline.in(time));
-        }
-        return CounterexampleSearch.withWork(failed, player, progressOf(failed), runs.costs(), isOutOfTime);
     }
 
     /** Returns a listener that passes the progress of shrinking on to the test's listener. */
