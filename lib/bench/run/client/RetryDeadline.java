@@ -11,7 +11,7 @@ import bench.run.RunRules;
 public final class RetryDeadline {
 
     /** The pause between two attempts. Longer pauses would miss the moments in which a struggling cluster serves. */
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    public static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A node may go through all its values before it sends the missing ones. Level 3c allows this much per value. */
     private static final long NANOS_PER_OPERATION = TimeUnit.MILLISECONDS.toNanos(100);
@@ -62,10 +62,9 @@ public final class RetryDeadline {
      */
     public <T> T retryUntil(Predicate<T> isSuccess, Supplier<T> attempt) {
         while (true) {
-            boolean beginsLate = hasExpired();
+            boolean isLast = hasExpired();
             T result = attempt.get();
-            boolean wasLast = beginsLate && hasExpired(); // the attempt may have moved the deadline
-            if (isSuccess.test(result) || wasLast) {
+            if (isSuccess.test(result) || isLast) {
                 return result;
             }
             loop.sleep(PAUSE_NANOS);

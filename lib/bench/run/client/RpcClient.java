@@ -88,14 +88,9 @@ public final class RpcClient {
 
     /** Sends a request, and runs the event loop until the answer has come or the timeout is over. */
     public Answer call(String node, ObjectNode request, long timeoutMillis) {
-        return loop.await(send(node, request, timeoutMillis));
-    }
-
-    /** Sends a request, and returns at once. {@link EventLoop#await} waits for the answer. */
-    public Future<Answer> send(String node, ObjectNode request, long timeoutMillis) {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         send(node, request, timeoutMillis, answer::complete);
-        return answer;
+        return loop.await(answer);
     }
 
     /** Sends a request, and returns at once. A later event calls {@code onAnswer}. */

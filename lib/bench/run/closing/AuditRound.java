@@ -16,8 +16,8 @@ import bench.workload.ReplicaAudit;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Asks one node after another the questions of a {@link ReplicaAudit}, and compares their answers. These questions
- * never break a run: if a node answers with an error, the question is asked again, and finally skipped.
+ * Asks all nodes the questions of a {@link ReplicaAudit}, and compares their answers. These questions never break a
+ * run: if a node answers with an error, the question is asked again, and finally skipped.
  */
 final class AuditRound {
 
@@ -29,7 +29,7 @@ final class AuditRound {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** The time that one node has for all questions. */
+    /** The time that the nodes have for all questions. */
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final EventLoop loop;
@@ -83,10 +83,11 @@ final class AuditRound {
     /** @param findsCycles whether the final values are also checked for dependency cycles between transactions */
     Result askAndCompare(List<String> nodes, boolean findsCycles) {
         long beginNanos = loop.now();
+        List<ObjectNode> questions = audit.requests();
+        List<Questioning> interviews = nodes.stream().map(node -> new Questioning(node, questions)).toList();
+        Interview.conductAll(loop, interviews);
         Map<String, List<ObjectNode>> replies = new LinkedHashMap<>();
-        for (String node : nodes) {
-            replies.put(node, askAllQuestions(node));
-        }
+        interviews.forEach(interview -> replies.put(interview.node, interview.replies));
 
         List<Finding> notes = new ArrayList<>(refusals.values());
         try {
@@ -101,37 +102,55 @@ final class AuditRound {
         }
     }
 
-    /** Returns a node's replies in the order of the questions, with null for each unanswered question. */
-    private List<ObjectNode> askAllQuestions(String node) {
-        List<ObjectNode> questions = audit.requests();
-        List<ObjectNode> replies = new ArrayList<>();
-        RpcClient client = clients.get();
-        RetryDeadline deadline = RetryDeadline.fixed(loop, LIMIT_NANOS);
-        int silences = 0;
-        String lastRefusal = "the time ran out";
+    /** Asks one node all questions, one after the other. */
+    private final class Questioning implements Interview {
 
-        for (ObjectNode question : questions) {
-            ObjectNode reply = null;
-            for (int tries = 0; reply == null && tries < MAX_TRIES; tries++) {
-                if (tries > 0) {
-                    loop.sleep(PAUSE_NANOS);
-                }
-                if (deadline.hasExpired() || silences == MAX_SILENCES) {
-                    break;
-                }
-                switch (client.call(node, question.deepCopy(), timeoutMillis)) {
-                    case RpcClient.Reply(ObjectNode body) -> reply = body;
-                    case RpcClient.Failure failure -> lastRefusal = failure.describe(Printable::text);
-                    case RpcClient.Silence _ -> {
-                        silences++;
-                        lastRefusal = "no reply";
-                    }
+        private final String node;
+        private final List<ObjectNode> questions;
+        private final RpcClient client = clients.get();
+        private final RetryDeadline deadline = RetryDeadline.fixed(loop, LIMIT_NANOS);
+
+        /** The replies in the order of the questions, with null for each unanswered question. */
+        private final List<ObjectNode> replies;
+
+        private int questionIndex;
+        private int triesOfQuestion;
+        private int silences;
+        private String lastRefusal = "the time ran out";
+
+        Questioning(String node, List<ObjectNode> questions) {
+            this.node = node;
+            this.questions = questions;
+            this.replies = Arrays.asList(new ObjectNode[questions.size()]);
+        }
+
+        @Override
+        public Optional<Request> nextRequest() {
+            if (questionIndex == questions.size() || deadline.hasExpired() || silences == MAX_SILENCES) {
+                noteUnanswered(node, replies, lastRefusal);
+                return Optional.empty();
+            }
+            return Optional.of(new Request(client, node, questions.get(questionIndex).deepCopy(), timeoutMillis));
+        }
+
+        @Override
+        public long readAnswer(RpcClient.Answer answer) {
+            triesOfQuestion++;
+            switch (answer) {
+                case RpcClient.Reply(ObjectNode body) -> replies.set(questionIndex, body);
+                case RpcClient.Failure failure -> lastRefusal = failure.describe(Printable::text);
+                case RpcClient.Silence _ -> {
+                    silences++;
+                    lastRefusal = "no reply";
                 }
             }
-            replies.add(reply);
+            if (replies.get(questionIndex) == null && triesOfQuestion < MAX_TRIES) {
+                return PAUSE_NANOS;
+            }
+            questionIndex++;
+            triesOfQuestion = 0;
+            return 0;
         }
-        noteUnanswered(node, replies, lastRefusal);
-        return replies;
     }
 
     private void noteUnanswered(String node, List<ObjectNode> replies, String reason) {

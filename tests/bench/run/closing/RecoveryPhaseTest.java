@@ -155,6 +155,12 @@ class RecoveryPhaseTest {
     }
 
     @Test
+    void aSilentNodeToWhichAFollowerLeavesARequestIsAskedUntilTheEnd() {
+        Refusals refusals = (node, _) -> node.equals("n1") ? SILENCE : between(3, 60, 11).of(node, null);
+        assertEquals("invalid: no-answers", run(REGISTERS.formatted(LIVENESS), refusals).reason().toString());
+    }
+
+    @Test
     void thereIsNoPhaseIfAFaultNeverEnds() {
         String scenario = REGISTERS.formatted(LIVENESS).replace("6 s  heal\n", "");
         assertEquals("valid", run(scenario, between(3, 1_000, 0)).reason().toString());
