@@ -45,6 +45,7 @@ record Command(String script, TestOptions options, List<String> args) {
 
     @Override
     public String toString() {
-        return script + " " + String.join(" ", CommandWriter.write(options.reset(TestOption.SEED), List.of(), List.of()));
+        TestOptions withoutSeed = options.reset(TestOption.SEED);
+        return script + " " + String.join(" ", CommandWriter.write(withoutSeed, List.of(), List.of()));
     }
 }
