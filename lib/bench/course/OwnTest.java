@@ -75,7 +75,7 @@ public record OwnTest(String source, List<String> options) {
     static List<Line> linesInHead(Path file, Pattern pattern) throws IOException {
         List<String> lines;
         try (InputStream in = Files.newInputStream(file)) {
-            lines = LenientText.decode(file, in.readNBytes(HEAD_BYTES)).lines().toList();
+            lines = LenientText.decode(in.readNBytes(HEAD_BYTES)).lines().toList();
         }
 
         List<Line> found = new ArrayList<>();

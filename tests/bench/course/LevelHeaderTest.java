@@ -78,10 +78,21 @@ class LevelHeaderTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"// test 7c: –power-loss", "// test 7c —power-loss", "// test 7c: – a", "#\u00a0test 7c: -- a"})
+            strings = {
+                "// test 7c: –power-loss",
+                "// test 7c —power-loss",
+                "// test 7c: – a",
+                "// test 7c: “-- a”",
+                "#\u00a0test 7c: -- a"
+            })
     void aHeaderWithATypographicCharacterIsNoComment(String header) {
         String message = assertThrows(BuildException.class, () -> read(";" + header)).getMessage();
         assertTrue(message.startsWith("node.py, line 2: U+"), message);
+    }
+
+    @Test
+    void proseWithADashIsAComment() throws IOException {
+        assertEquals(read("# nothing"), read("# Test 7c—the hard one"));
     }
 
     @ParameterizedTest

@@ -55,8 +55,8 @@ class CustomRequestsTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    {"type":"lock"} -> {"type":"lock_ok"          | the answer is not JSON from
-                    {type:"lock"}                                 | the request is not JSON from type:"lock"} on
+                    {"type":"lock"} -> {"type":"lock_ok"          | the answer is not JSON (Unexpected end-of-input
+                    {type:"lock"}                                 | the request is not JSON (Unexpected character
                     {"element":1}                                 | the request must be an object with a type
                     {"src":"c1","body":{"type":"lock"}}           | write only the body of the message
                     {"type":"lock"} -> {"body":{"type":"ok"}}     | write only the body of the message

@@ -2,13 +2,16 @@ package bench.base.io;
 
 import module java.base;
 import bench.base.text.Printable;
-import org.mozilla.universalchardet.ReaderFactory;
+import org.mozilla.universalchardet.UniversalDetector;
 import tools.jackson.core.JacksonException;
 
 /**
- * Reads text files as users' editors save them: in UTF-8 with or without a byte order mark (BOM), in UTF-16 with one,
- * or in an older encoding such as Windows-1252. The library juniversalchardet detects the encoding. Without a BOM,
- * it can guess wrong if a file has only a few letters outside ASCII, and then those letters come out wrong.
+ * Reads text files as users' editors save them: in the encoding that a byte order mark (BOM) names, such as UTF-16, and
+ * otherwise in UTF-8.
+ *
+ * <p>No encoding is guessed, because a scenario has too few letters outside ASCII for that: a guess takes "Grüße" for
+ * Cyrillic, and "ç" for Thai. In a file in Windows-1252, such letters become replacement characters. They do no harm in
+ * a comment, and {@link PastedLines} refuses them anywhere else.
  */
 public final class LenientText {
 
@@ -43,7 +46,7 @@ public final class LenientText {
      * @throws Unreadable if the file is not text
      */
     public static String read(Path file) throws IOException {
-        String text = decode(file, bytes(file));
+        String text = decode(bytes(file));
         if (text.chars().limit(2).anyMatch(c -> c == 0)) {
             String reason = "it is binary, or in UTF-16 without a byte-order mark: save it as UTF-8";
             throw new Unreadable(file, WHOLE_FILE, reason);
@@ -63,23 +66,13 @@ public final class LenientText {
         return Files.readAllBytes(file);
     }
 
-    /**
-     * Returns the text without its BOM. A byte that does not fit the encoding becomes a replacement character.
-     *
-     * @param file the file's path or name, for the error message
-     */
-    public static String decode(Object file, byte[] bytes) {
-        try (Reader reader = ReaderFactory.createBufferedReader(bytes, StandardCharsets.UTF_8)) {
-            return reader.readAllAsString();
-        } catch (UnsupportedCharsetException e) {
-            String reason = "it seems to be in " + e.getCharsetName() + ", which Java cannot read: save it as UTF-8";
-            throw new Unreadable(file, WHOLE_FILE, reason);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Returns the text without its BOM. A byte that does not fit the encoding becomes a replacement character. */
+    public static String decode(byte[] bytes) {
+        String encoding = Objects.requireNonNullElse(UniversalDetector.detectCharsetFromBOM(bytes), "UTF-8");
+        return withoutBom(new String(bytes, Charset.forName(encoding, StandardCharsets.UTF_8)));
     }
 
-    /** Reads a file whose encoding needs no guess, because the bench has written it, or its format demands UTF-8. */
+    /** Reads a file that the bench has written, or whose format demands UTF-8. */
     public static String readUtf8(Path file) throws IOException {
         return decodeUtf8(file, bytes(file));
     }

@@ -9,20 +9,17 @@ import module java.base;
  */
 public final class PastedLines {
 
-    /**
-     * Typographic dashes and the minus sign. The dashes of Windows-1252 become the control characters 0x96 and 0x97 if
-     * a short file is taken for ISO 8859.
-     */
-    private static final String DASH = "[\\p{Pd}\\u2212\\x96\\x97&&[^-]]";
+    /** Typographic dashes and the minus sign. */
+    private static final String DASH = "[\\p{Pd}\\u2212&&[^-]]";
 
-    /** Curly, angled, low and full-width quotation marks, and the control characters that they become likewise. */
-    private static final String QUOTE = "[\\p{Pi}\\p{Pf}\\u201A\\u201E\\uFF02\\uFF07\\x91-\\x94]";
+    /** Curly, angled, low and full-width quotation marks. */
+    private static final String QUOTE = "[\\p{Pi}\\p{Pf}\\u201A\\u201E\\uFF02\\uFF07]";
 
-    /**
-     * Unusual spaces and invisible characters. A no-break space of Windows-1252 becomes the replacement character if
-     * the rest of its file is ASCII.
-     */
-    private static final String SPACE = "[\\p{Z}\\p{Cf}\\uFFFD&&[^ ]]";
+    /** Unusual spaces and invisible characters. */
+    private static final String SPACE = "[\\p{Z}\\p{Cf}&&[^ ]]";
+
+    /** The replacement character. Each of the above becomes this if its file is in Windows-1252, as any "é" does. */
+    private static final String NOT_UTF8 = "\uFFFD";
 
     private static final String ARROW = "\u2192";
 
@@ -46,8 +43,9 @@ public final class PastedLines {
     private static final Pattern MISREAD_BY_SHELL =
             Pattern.compile("(?<=^|^-)%1$s|^%2$s|%2$s$|%3$s".formatted(DASH, QUOTE, SPACE));
 
-    private static final Pattern DASHES = Pattern.compile("-?" + DASH + "+-?");
-    private static final Pattern ANY_SPACE = Pattern.compile(SPACE);
+    /** Matches dashes that begin a word, and so may be those of an option. In "1—the easy one", they do not. */
+    private static final Pattern LEADING_DASHES =
+            Pattern.compile("(?<![^ :])-*%s+-*|(?<= |:%2$s)-*%2$s+-*".formatted(DASH, NOT_UTF8));
 
     private PastedLines() {}
 
@@ -56,18 +54,25 @@ public final class PastedLines {
         return find(COMMENT_START, line).map(start -> line.substring(0, start.start()).stripTrailing()).orElse(line);
     }
 
-    /** Describes the first typographic character outside ASCII quotes, in a line whose comment has been removed. */
+    /**
+     * Describes the first typographic character outside ASCII quotes, in a line whose comment has been removed. A
+     * character that could not be decoded counts within quotes, too.
+     */
     public static Optional<String> findTypographic(String line) {
+        if (line.contains(NOT_UTF8)) {
+            String cause = "a character is not in UTF-8, such as an accented letter or a typographic dash or space";
+            return Optional.of(cause + ": save the file as UTF-8");
+        }
         return find(TYPOGRAPHIC, line).map(character -> describe(character.group()));
     }
 
     /**
-     * Returns how a line may look to its author: with two hyphens for a dash, and a plain space for any other space.
-     * Use this only to tell a command from prose, so that the command is refused instead of skipped.
+     * Returns how a line may look to its author: with two hyphens for a dash, a plain space for any other space, and no
+     * curly quotes. Use this only to tell a command from prose, so that the command is refused instead of skipped.
      */
     public static String appearance(String line) {
-        String withHyphens = DASHES.matcher(line).replaceAll("--");
-        return ANY_SPACE.matcher(withHyphens).replaceAll(" ");
+        String plain = line.replaceAll(QUOTE, "").replaceAll(SPACE, " ");
+        return LEADING_DASHES.matcher(plain).replaceAll("--").replace(NOT_UTF8, " ");
     }
 
     /** Describes the first argument that a shell has misread because of a typographic or invisible character. */

@@ -61,7 +61,7 @@ public final class LedgerFile implements AutoCloseable {
      * that is cut off does not count, which is told to {@code notes}; any other damage is refused.
      */
     public static void read(Object source, byte[] text, Consumer<Tally> sink, Consumer<String> notes) {
-        String plain = Printable.colourless(LenientText.decode(source, text));
+        String plain = Printable.colourless(LenientText.decode(text));
         String printed = LISTED.matcher(plain).replaceAll("}\n");
         List<String> lines = printed.stripTrailing().lines().map(TallyLine::jsonIn)
                 .map(line -> line.startsWith("{") || line.contains("\"seeds\"") || isOfSoak(line) ? line : "")

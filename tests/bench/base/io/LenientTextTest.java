@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.io.PastedLines;
+import bench.scenario.ScenarioFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,12 +33,23 @@ class LenientTextTest {
         assertEquals(TEXT, read("\uFEFF" + TEXT, charset));
     }
 
-    /** In a text as short as {@link #TEXT}, the library takes the letters of Windows-1252 for Greek ones. */
+    /** A guess takes these for Thai, and for Chinese in an encoding that Java lacks. */
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "windows-1252"})
-    void anEncodingWithoutAMarkIsDetected(String charset) throws IOException {
-        String text = "# Zoë’s test – a value gets lost in the café.\n" + TEXT;
-        assertEquals(text, read(text, charset));
+    @ValueSource(strings = {"ça va", "§ 1", "~{~a~}"})
+    void aTextWithoutAMarkIsUtf8(String text) throws IOException {
+        assertEquals(text, read(text, "UTF-8"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Grüße", "ação", "a\u00a0b"})
+    void windows1252IsRefusedInAStepButNotInAComment(String word) throws IOException {
+        String scenario = "# %1$s\ntest -w echo\n----\n1 s  n0 echo \"%2$s\" # %1$s\n";
+        String inComments = read(scenario.formatted(word, "plain"), "windows-1252");
+        assertEquals(1, ScenarioFile.parse("x", inComments).steps().size());
+
+        String inStep = read(scenario.formatted("plain", word), "windows-1252");
+        String message = assertThrows(LenientText.Unreadable.class, () -> ScenarioFile.parse("x", inStep)).getMessage();
+        assertTrue(message.startsWith("x, line 4: a character is not in UTF-8"), message);
     }
 
     @ParameterizedTest
@@ -48,14 +60,12 @@ class LenientTextTest {
     }
 
     @Test
-    void anEncodingThatJavaLacksIsNamed() {
-        byte[] bytes = {(byte) 0xFE, (byte) 0xFF, 0, 0, 1};
-        String message = assertThrows(LenientText.Unreadable.class, () -> LenientText.decode("x", bytes)).getMessage();
-        assertTrue(message.matches("x: .*UCS-4.*save it as UTF-8"), message);
+    void aMarkOfAnEncodingThatJavaLacksCountsAsBinary() {
+        assertEquals("\uFFFD\uFFFD\0\0a", LenientText.decode(new byte[] {(byte) 0xFE, (byte) 0xFF, 0, 0, 'a'}));
     }
 
     @Test
-    void aFileOfTheBenchIsNotLeftToAGuess() throws IOException {
+    void aFileOfTheBenchIsUtf8() throws IOException {
         String text = "\u001B[32m\"öc\"";
         assertEquals(text, LenientText.readUtf8(Files.writeString(folder.resolve("results.edn"), text)));
     }

@@ -179,11 +179,14 @@ class CatalogueTest {
                         "\n/* Test: —rate 5 */",
                         "\n#\u00a0test:\u00a0-w echo",
                         "\n# test: -w “echo”",
+                        "\n/* test: “-w echo” */",
+                        "# Grüße\n; test: –w echo",
                         "# test: -w echo \\\n#\u00a0--rate 5");
         for (String header : headers) {
             Path script = Files.write(home.resolve("my.py"), (header + "\nimport sys\n").getBytes(charset));
             var mistake = assertThrows(BuildException.class, () -> OwnTest.of(home, List.of(script)), header);
-            assertTrue(mistake.getMessage().matches("my.py, line 2: U.+ is a typographic .*"), mistake::getMessage);
+            String cause = charset.startsWith("UTF") ? "U.+ is a typographic .*" : "a character is not in UTF-8.*";
+            assertTrue(mistake.getMessage().matches("my.py, line 2: " + cause), mistake::getMessage);
         }
     }
 }

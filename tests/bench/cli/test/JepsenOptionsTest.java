@@ -63,7 +63,7 @@ class JepsenOptionsTest {
                     nodes   | a;a     | line 2
                     nodes   | lin-kv  | line 1
                     nodes   | a;bé;   | line 2
-                    nodes   | a;b\u00a0; | line 2: U+
+                    nodes   | a;b\u00a0; | line 2: a character is not in UTF-8
                     nodes   | n0      | twice
                     missing | a       | missing
                     .       | a       | folder
