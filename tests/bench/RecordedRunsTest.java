@@ -163,7 +163,7 @@ class RecordedRunsTest {
         @Override
         public void record(long nanos, Event event) {
             switch (event) {
-                case Event.Send send -> add(nanos, send.src(), send.dest(), send.body());
+                case Event.Send send -> add(nanos, send.src(), send.dest(), send.body().text());
                 case Event.Recv recv -> add(nanos, recv.id());
                 case Event.Operation each -> add(nanos, each.op().process(), each.op().type(), each.op().f());
                 default -> {}

@@ -75,7 +75,7 @@ final class GuideSession {
                                             .createObjectNode()
                                             .put("src", send.src())
                                             .put("dest", send.dest())
-                                            .set("body", JsonMapper.shared().readTree(send.body())));
+                                            .set("body", send.body().json()));
                         }
                     });
         }

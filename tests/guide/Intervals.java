@@ -2,7 +2,6 @@ import module java.base;
 import bench.history.Event;
 import bench.net.Service;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Draws the calls on one key of a store as intervals from request to reply, above the value that a single copy would
@@ -49,8 +48,8 @@ final class Intervals {
         int valueX = LEFT;
         for (Event.Send request : requests.stream().sorted(Comparator.comparingInt(this::arrivalX)).toList()) {
             int y = (nodes.indexOf(request.src()) + 1) * ROW_HEIGHT;
-            JsonNode body = JsonMapper.shared().readTree(request.body());
-            JsonNode reply = JsonMapper.shared().readTree(replies.get(request.id()).body());
+            JsonNode body = request.body().json();
+            JsonNode reply = replies.get(request.id()).body().json();
             if (body.get("type").asString().equals("read")) {
                 String found = reply.path("value").asString(NO_VALUE);
                 drawCall(request, y, "reads " + found, found.equals(value) ? "" : "bad");

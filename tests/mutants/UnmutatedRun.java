@@ -9,7 +9,6 @@ import bench.finding.Frame;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.net.Body;
 import bench.net.Message;
 import bench.report.explain.trace.Trace;
 import bench.run.TestOptions;
@@ -42,7 +41,7 @@ record UnmutatedRun(RunResult result, List<Turn> turns, Map<Long, String> kinds)
         events.accept((_, event) -> {
             if (event instanceof Event.Send send) {
                 String sender = Message.isClient(send.src()) ? " of a client" : "";
-                kinds.put(send.id(), Body.of(send.body()).type() + sender);
+                kinds.put(send.id(), send.body().type() + sender);
             }
         });
         return kinds;

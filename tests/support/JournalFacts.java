@@ -4,10 +4,8 @@ import bench.history.Event;
 import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.Op;
-import bench.history.format.Json;
 import bench.net.Message;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Looks events up in a journal for the {@link TraceOracle}. A position is the number of an event, from 0. */
 final class JournalFacts {
@@ -40,7 +38,7 @@ final class JournalFacts {
         }
 
         JsonNode body() {
-            return Json.tree(send.body());
+            return send.body().json();
         }
 
         String type() {
@@ -49,7 +47,7 @@ final class JournalFacts {
 
         /** Equal for a message and its repetitions. The init of each node counts as the same. */
         JsonNode content() {
-            return ((ObjectNode) body()).remove(List.of("msg_id", "in_reply_to", "node_id"));
+            return send.body().json().deepCopy().remove(List.of("msg_id", "in_reply_to", "node_id"));
         }
 
         /** Where a trace may show it. */

@@ -8,7 +8,6 @@ import bench.course.Catalogue;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
-import bench.net.Header;
 import bench.net.Message;
 import bench.testkit.Cluster;
 import bench.testkit.ClusterBuilder;
@@ -116,7 +115,7 @@ abstract class ScriptPromise {
                 steps,
                 (_, event) -> {
                     if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
-                        types.add(Header.of(send.body()).type());
+                        types.add(send.header().type());
                     }
                 });
         return types;

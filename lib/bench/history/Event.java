@@ -12,16 +12,20 @@ public sealed interface Event {
      * @param claimedSrc the src that its receiver sees. It differs if a node forwards it in its client's name
      * @param request    the number of the message that it answers. Only a journal that is kept pays for finding it
      */
-    record Send(long id, String src, String dest, String body, String claimedSrc, Attribution attribution,
+    record Send(long id, String src, String dest, Body body, String claimedSrc, Attribution attribution,
                 OptionalLong request) implements Event {
 
         public Send(long id, String src, String dest, String body) {
-            this(id, src, dest, body, src, Attribution.UNRECORDED, OptionalLong.empty());
+            this(id, src, dest, Body.of(body), src, Attribution.UNRECORDED, OptionalLong.empty());
+        }
+
+        public Header header() {
+            return body.header();
         }
 
         /** The size of the body in UTF-8. */
         public int bodyBytes() {
-            return body.getBytes(StandardCharsets.UTF_8).length;
+            return body.text().getBytes(StandardCharsets.UTF_8).length;
         }
 
         public Send with(Attribution other) {
@@ -32,7 +36,7 @@ public sealed interface Event {
             return new Send(id, src, dest, body, claimedSrc, attribution, OptionalLong.of(message));
         }
 
-        public Send withBody(String other) {
+        public Send withBody(Body other) {
             return new Send(id, src, dest, other, claimedSrc, attribution, request);
         }
     }

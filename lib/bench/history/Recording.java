@@ -1,27 +1,21 @@
 package bench.history;
 
 import module java.base;
+import bench.history.format.JournalFile;
 
 /**
  * Keeps a run's events so that they can be replayed any number of times. All of them go to the file
- * {@code journal.jsonl}. They also stay in memory up to a limit; beyond it, a replay reads their text from the file,
- * as {@link SpilledEvents} describes.
+ * {@code journal.jsonl}. They also stay in memory up to a limit; beyond it, a replay reads the file.
  */
 public final class Recording implements Journal, AutoCloseable {
 
     /** The most text of a journal that a page shows; a browser opens this much in two or three seconds. */
     public static final int MAX_TEXT_BYTES = 32_000_000;
 
-    /** An event takes about 100 bytes, so these take a twelfth of the heap, and at least 200 MB. */
+    /** An event takes about 150 bytes, so these take an eighth of the heap, and at least 300 MB. */
     private static final int MAX_EVENTS = Math.clamp(Runtime.getRuntime().maxMemory() / 1_200, 2_000_000, 20_000_000);
     /** The report of a large run makes about six passes over all events, which is fastest from memory. */
     private static final long MAX_CHARACTERS = Math.max(100_000_000, Runtime.getRuntime().maxMemory() / 10);
-
-    /**
-     * The limit on the outlines in {@link SpilledEvents}, as a multiple of the limit on whole events in memory. The
-     * report of a still longer run hardly fits in the heap, so further outlines would only take memory from the run.
-     */
-    private static final int OUTLINES_FACTOR = 3;
 
     /** A run has some megabytes. Nodes that send large messages as fast as they can write a gigabyte in seconds. */
     private static final long MAX_FILE_CHARACTERS = 2_000_000_000;
@@ -32,11 +26,14 @@ public final class Recording implements Journal, AutoCloseable {
     /** How many events go to the writer at a time. */
     private static final int BATCH = 4_096;
 
+    private final Path file;
     private final BackgroundWriter writer;
     private final int maxEvents;
     private final long maxFileCharacters;
     private final List<Event> events = new ArrayList<>();
-    private final SpilledEvents spilledEvents;
+
+    /** The operations that have been spilled. The file has them as JSON, which lacks their keywords and own times. */
+    private final List<Event> spilledOperations = new ArrayList<>();
 
     /** The time of each event. An object for each pair would keep the garbage collector busy. */
     private long[] times = new long[BATCH];
@@ -45,7 +42,7 @@ public final class Recording implements Journal, AutoCloseable {
     private long characters;
     /** The part of these characters that takes no memory, because a message shares its body with the one before. */
     private long sharedCharacters;
-    private String lastBody;
+    private Body lastBody;
     private long fileCharacters;
     private boolean spilled;
     private boolean isClosed;
@@ -59,10 +56,10 @@ public final class Recording implements Journal, AutoCloseable {
 
     /** Events beyond the first limit go to the file, and those beyond the second, about so many, are left out. */
     public Recording(Path file, int maxEvents, long maxFileCharacters) {
+        this.file = file;
         this.writer = new BackgroundWriter(file);
         this.maxEvents = maxEvents;
         this.maxFileCharacters = maxFileCharacters;
-        this.spilledEvents = new SpilledEvents(file, OUTLINES_FACTOR * maxEvents);
     }
 
     @Override
@@ -101,7 +98,7 @@ public final class Recording implements Journal, AutoCloseable {
         write();
         awaitWriter();
         fileCharacters += characters + (long) EVENT_CHARACTERS * events.size();
-        spilledEvents.add(events, times);
+        events.stream().filter(Event.Operation.class::isInstance).forEach(spilledOperations::add);
         events.clear();
         written = 0;
         characters = 0;
@@ -148,7 +145,9 @@ public final class Recording implements Journal, AutoCloseable {
             spill();
         }
         if (failure == null) {
-            spilledEvents.replay(journal);
+            Iterator<Event> operations = spilledOperations.iterator();
+            JournalFile.read(file, (nanos, event) ->
+                    journal.record(nanos, event instanceof Event.Operation ? operations.next() : event));
         }
     }
 

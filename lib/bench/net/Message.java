@@ -1,6 +1,7 @@
 package bench.net;
 
 import module java.base;
+import bench.history.Body;
 import bench.history.format.Json;
 
 /**
@@ -10,7 +11,8 @@ import bench.history.format.Json;
  */
 public record Message(long id, String src, String dest, Body body, String claimedSrc) {
 
-    private static final int ENVELOPE_LENGTH = 64;
+    /** About how many characters a line has besides its body. */
+    public static final int ENVELOPE_LENGTH = 64;
     private static final Pattern IDS = Pattern.compile(
             ",\"(?:msg_id|in_reply_to)\":\\d+|\"(?:msg_id|in_reply_to)\":\\d+,?");
 

@@ -1,9 +1,9 @@
 package bench.net;
 
 import module java.base;
-import bench.history.BodyMemo;
 import bench.history.Cause;
 import bench.history.Event;
+import bench.history.Header;
 import bench.history.Journal;
 
 /**
@@ -16,7 +16,6 @@ import bench.history.Journal;
 public final class ReplyLinker implements Journal {
 
     private final Journal journal;
-    private final BodyMemo<Header> headers = new BodyMemo<>(send -> Header.of(send.body()));
 
     /** The ids of the requests that servers have sent, in ascending order. Most lists have a single id. */
     private final Map<ServerCall, List<Long>> serverRequests = new HashMap<>();
@@ -41,7 +40,7 @@ public final class ReplyLinker implements Journal {
 
     /** Returns a reply with the id of its request, if that is known, and any other message unchanged. */
     private Event.Send link(Event.Send send) {
-        Header header = headers.get(send);
+        Header header = send.header();
         if (header.isReply()) {
             return Message.isClient(send.dest())
                     ? linkReplyToClient(send, header.inReplyTo())

@@ -3,8 +3,8 @@ package bench.net;
 import module java.base;
 import bench.finding.NodeError;
 import bench.finding.NodeError.Type;
+import bench.history.Body;
 import bench.history.format.InputLimits;
-import bench.history.format.PlainJsonReader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.exc.StreamConstraintsException;
@@ -12,7 +12,9 @@ import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -21,10 +23,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record StdoutLine(String text, String src, String dest, Body body, boolean goesOn, NodeError mistake) {
 
-    private static final JsonMapper JSON = JsonMapper.builder(InputLimits.jsonFactory())
+    private static final ObjectReader JSON = JsonMapper.builder(InputLimits.jsonFactory())
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS) // Maelstrom reads the first value of a line,
             .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS) // and takes a tab in a string
-            .build();
+            .build().readerFor(JsonNode.class);
     private static final Set<String> FIELDS = Set.of("id", "src", "dest", "body");
 
     /** A line that is wrong for a reason other than its text. */
@@ -37,13 +39,9 @@ public record StdoutLine(String text, String src, String dest, Body body, boolea
         if (text.isBlank()) {
             return wrong(text, Type.EMPTY_LINE.with());
         }
-        PlainJsonReader.Envelope plain = PlainJsonReader.readEnvelope(text).orElse(null);
-        if (plain != null && plain.body() != null) {
-            return parse(text, plain.fields(), Body.of(plain.body()), false);
-        }
         try (JsonParser parser = JSON.createParser(text)) {
-            JsonNode json = JSON.readTree(parser);
-            return parse(text, json, null, goesOn(parser));
+            JsonNode json = JSON.readValue(parser);
+            return parse(text, json, goesOn(parser));
         } catch (UnexpectedEndOfInputException e) {
             return wrong(text, Type.UNFINISHED_JSON.with());
         } catch (StreamConstraintsException e) {
@@ -73,13 +71,9 @@ public record StdoutLine(String text, String src, String dest, Body body, boolea
         }
     }
 
-    /** @param plainBody null if the body is in the tree */
-    private static StdoutLine parse(String text, JsonNode json, Body plainBody, boolean goesOn) {
+    private static StdoutLine parse(String text, JsonNode json, boolean goesOn) {
         JsonNode src = json.path("src");
         JsonNode dest = json.path("dest");
-        if (plainBody != null && json.size() == 2 && src.isString() && dest.isString()) { // nearly every line
-            return new StdoutLine(text, src.stringValue(), dest.stringValue(), plainBody, goesOn, null);
-        }
         if (!json.isObject()) {
             return wrong(text, Type.NOT_A_MESSAGE.with());
         }
@@ -102,9 +96,8 @@ public record StdoutLine(String text, String src, String dest, Body body, boolea
         if (!body.isObject() && !empty) {
             return wrong(text, Type.BAD_BODY.with());
         }
-        ObjectNode fields = body instanceof ObjectNode object ? object : JSON.createObjectNode();
-        return new StdoutLine(text, src.stringValue(), dest.stringValue(),
-                plainBody != null ? plainBody : Body.of(fields), goesOn, null);
+        ObjectNode fields = body instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode();
+        return new StdoutLine(text, src.stringValue(), dest.stringValue(), Body.of(fields), goesOn, null);
     }
 
     private static String insteadOfAString(JsonNode json, String field) {

@@ -2,8 +2,8 @@ package bench.run;
 
 import module java.base;
 import bench.history.Event;
+import bench.history.Header;
 import bench.history.Op;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.nemesis.Fingerprint;
 import bench.net.nemesis.Fingerprint.Cause;
@@ -69,7 +69,7 @@ public final class Fingerprinter {
     }
 
     private Optional<Fingerprint> noteSend(long nanos, Event.Send send) {
-        Header header = Header.of(send.body());
+        Header header = send.header();
         Cause cause = causeOf(nanos, send, header);
         causesByMessageId.put(send.id(), cause);
         if (!header.msgId().isEmpty()) {

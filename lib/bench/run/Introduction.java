@@ -5,12 +5,12 @@ import bench.base.text.Printable;
 import bench.finding.NodeError;
 import bench.finding.NodeError.Type;
 import bench.history.Event;
+import bench.history.Header;
 import bench.history.Journal;
 import bench.history.OpError;
 import bench.history.Thrown;
 import bench.net.Cluster;
 import bench.net.EventLoop;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.Network;
 import bench.net.Node;
@@ -109,7 +109,7 @@ final class Introduction implements Journal {
     @Override
     public void record(long nanos, Event event) {
         if (event instanceof Event.Send send && askedNodes.contains(send.src()) && !Message.isClient(send.dest())) {
-            Header header = Header.of(send.body());
+            Header header = send.header();
             boolean expectsReply = !header.isReply() && !header.msgId().isEmpty();
             if (expectsReply) {
                 ownRequests.put(send.src(), send);
@@ -186,7 +186,7 @@ final class Introduction implements Journal {
         String topic = asked.type.equals("init") ? "protocol" : "broadcast";
         Event.Send own = ownRequests.get(asked.id);
         if (own != null) {
-            String type = Printable.text(Header.of(own.body()).type());
+            String type = Printable.text(own.header().type());
             return Type.NO_ANSWER_AFTER_REQUEST.with(asked.type, seconds, type, own.dest(), topic);
         }
         return Type.NO_ANSWER.with(asked.type, seconds, topic);

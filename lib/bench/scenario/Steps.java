@@ -1,6 +1,7 @@
 package bench.scenario;
 
 import module java.base;
+import bench.history.Body;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
@@ -11,7 +12,7 @@ import bench.run.TestOptions;
 public final class Steps implements Journal {
 
     private final SortedMap<Long, List<Event>> byTime = new TreeMap<>();
-    private final Map<Long, String> bodies = new HashMap<>();
+    private final Map<Long, Body> bodies = new HashMap<>();
 
     @Override
     public void record(long nanos, Event event) {
@@ -30,8 +31,8 @@ public final class Steps implements Journal {
         return byTime.getOrDefault(nanos, List.of());
     }
 
-    /** The body of the message with this number: a JSON object. */
-    public String body(long id) {
+    /** The body of the message with this number. */
+    public Body body(long id) {
         return bodies.get(id);
     }
 

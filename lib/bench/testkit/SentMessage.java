@@ -2,7 +2,6 @@ package bench.testkit;
 
 import module java.base;
 import bench.history.Event;
-import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -13,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 public record SentMessage(Duration time, String src, String dest, JsonNode body) {
 
     static SentMessage of(long nanos, Event.Send send) {
-        return new SentMessage(Duration.ofNanos(nanos), send.src(), send.dest(), Json.tree(send.body()));
+        return new SentMessage(Duration.ofNanos(nanos), send.src(), send.dest(), send.body().json().deepCopy());
     }
 
     /** Returns the body's {@code type}, or an empty string if it has none. */

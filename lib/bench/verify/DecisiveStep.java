@@ -3,11 +3,11 @@ package bench.verify;
 import module java.base;
 import bench.base.Version;
 import bench.base.text.Times;
+import bench.history.Body;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.history.format.ValueText;
-import bench.net.Header;
 import bench.net.Message;
 import bench.report.explain.ExplanationFile;
 import bench.scenario.Steps;
@@ -118,11 +118,11 @@ public record DecisiveStep(NoReturn.Answer answer, Steps steps) {
     }
 
     private String body(long id) {
-        String body = steps.body(id);
+        Body body = steps.body(id);
         if (body.length() <= MAX_BODY_LENGTH) {
-            return body;
+            return body.text();
         }
-        List<Object> mustStayVisible = List.of(Header.of(body).type());
-        return new ValueText(mustStayVisible).shorten(Json.tree(body), MAX_BODY_LENGTH);
+        List<Object> mustStayVisible = List.of(body.type());
+        return new ValueText(mustStayVisible).shorten(body.json(), MAX_BODY_LENGTH);
     }
 }

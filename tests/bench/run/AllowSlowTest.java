@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.json.JsonMapper;
 
 /** What fails a run with {@code --allow-slow}, and what the other options of larger runs do. */
 class AllowSlowTest {
@@ -254,7 +253,7 @@ if (adds == 50) return new AddOk()                          | invalid: lost
                                     && send.src().startsWith("c")
                                     && !send.src().equals("c0")) {
                                 ids.computeIfAbsent(send.src(), _ -> new ArrayList<>())
-                                        .add(JsonMapper.shared().readTree(send.body()).path("msg_id").asInt());
+                                        .add(send.body().json().path("msg_id").asInt());
                             }
                         });
         assertEquals(4, ids.size());

@@ -57,7 +57,7 @@ class TestRunTest {
         List<Long> requests = new ArrayList<>();
         List<Long> crashes = new ArrayList<>();
         FakeNode.run("-w echo --node-count 1 --time-limit 20", (nanos, event) -> {
-            if (event instanceof Event.Send send && send.body().contains("\"echo\"")) {
+            if (event instanceof Event.Send send && send.body().text().contains("\"echo\"")) {
                 requests.add(nanos);
             } else if (event instanceof Event.NodeChange change && change.state() == Event.State.CRASHED) {
                 crashes.add(nanos);

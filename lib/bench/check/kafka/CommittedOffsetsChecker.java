@@ -11,7 +11,6 @@ import bench.check.kafka.Commits.Commit;
 import bench.history.Event;
 import bench.history.History;
 import bench.history.Op;
-import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -97,8 +96,9 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
 
     private void onRequest(long nanos, Event.Send send) {
         awaitingReply.remove(send.src()); // a client that sends again has stopped waiting for its last request
-        if (!send.body().contains(COMMIT) && !send.body().contains(LIST)) {
-            return; // saves parsing all other requests
+        String type = send.header().type();
+        if (!type.equals(COMMIT) && !type.equals(LIST)) {
+            return;
         }
 
         OffsetRequest request = new OffsetRequest(send, nanos);
@@ -111,7 +111,7 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     private void onReply(long nanos, Event.Send send) {
         String client = send.dest();
         OffsetRequest request = awaitingReply.get(client);
-        JsonNode reply = Json.tree(send.body());
+        JsonNode reply = send.body().json();
         // The message may be a late reply to an earlier request of this client.
         if (!reply.path("in_reply_to").equals(request.body.path("msg_id"))) {
             return;

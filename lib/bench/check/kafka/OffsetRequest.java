@@ -3,7 +3,6 @@ package bench.check.kafka;
 import module java.base;
 import bench.history.Event;
 import bench.history.Op;
-import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
 
 /** A client's request to commit or to list offsets, with what has become of it so far. */
@@ -24,7 +23,7 @@ final class OffsetRequest {
 
     OffsetRequest(Event.Send message, long sentNanos) {
         this.message = message;
-        this.body = Json.tree(message.body());
+        this.body = message.body().json();
         this.sentNanos = sentNanos;
     }
 

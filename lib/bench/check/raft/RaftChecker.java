@@ -14,7 +14,6 @@ import bench.history.Event.Send;
 import bench.history.FaultType.Property;
 import bench.history.Journal;
 import bench.history.Op;
-import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -200,7 +199,7 @@ public final class RaftChecker implements Journal {
 
     private void onSend(Server sender, Send send) {
         lastMessageId = send.id();
-        MessageReader.Body body = reader.read(Json.tree(send.body()));
+        MessageReader.Body body = reader.read(send.body().json());
         Optional<RaftMessage> message = body.parse();
         census.add(sender, send, body, message);
 

@@ -3,6 +3,7 @@ package bench.cli.print;
 import module java.base;
 import bench.base.text.Printable;
 import bench.base.text.Times;
+import bench.history.Body;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.run.log.HelperLine;
@@ -33,10 +34,10 @@ public final class JournalPrinter implements Journal {
     @Override
     public void record(long nanos, Event event) {
         switch (event) {
-            case Event.Send(long id, String src, String dest, String body, _, _, _) -> {
-                bodiesInFlight.put(id, body);
+            case Event.Send(long id, String src, String dest, Body body, _, _, _) -> {
+                bodiesInFlight.put(id, body.text());
                 if (printsSends) {
-                    printMessage(nanos, "send", src, dest, body);
+                    printMessage(nanos, "send", src, dest, body.text());
                 }
             }
             case Event.Recv(long id, String src, String dest) -> {

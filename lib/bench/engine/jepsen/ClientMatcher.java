@@ -48,7 +48,7 @@ final class ClientMatcher {
             if (!Message.isClient(message.src())) {
                 return Optional.empty();
             }
-            JsonNode body = Json.tree(message.body());
+            JsonNode body = message.body().json();
             if (IGNORED_TYPES.contains(body.path("type").asString(""))) {
                 return Optional.empty();
             }

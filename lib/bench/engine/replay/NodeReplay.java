@@ -7,8 +7,6 @@ import bench.engine.replay.ReplayPlan.Scope;
 import bench.engine.replay.Turn.Trigger;
 import bench.history.Cause;
 import bench.history.Event;
-import bench.net.Body;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.Node;
 import bench.net.StdoutLine;
@@ -149,7 +147,7 @@ final class NodeReplay {
         Cause arrival = new Cause.Arrival(send.id());
         receivedMessages.put(arrival, send);
 
-        Message message = new Message(send.id(), send.src(), send.dest(), Body.of(send.body()), send.claimedSrc());
+        Message message = new Message(send.id(), send.src(), send.dest(), send.body(), send.claimedSrc());
         currentDelivery = arrival;
         node.orElseThrow().receive(message);
         currentDelivery = null;
@@ -194,7 +192,7 @@ final class NodeReplay {
             return false;
         }
         if (expected.event() instanceof Event.Send send) {
-            return send.dest().equals(line.dest()) && send.body().equals(line.body().text());
+            return send.dest().equals(line.dest()) && send.body().equals(line.body());
         }
         // In the original run, the node printed an invalid line here. The journal lacks that line, so any line matches.
         // That is safe: the line's stack is later looked up by its node error, which a different line would not have.
@@ -249,7 +247,7 @@ final class NodeReplay {
     }
 
     private static boolean isInit(Event.Send message) {
-        return Header.of(message.body()).type().equals("init");
+        return message.header().type().equals("init");
     }
 
     /** Copies the node's fields and files, and charges that work to the state budget and to the replay budget. */

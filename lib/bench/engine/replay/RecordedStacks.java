@@ -79,7 +79,7 @@ public final class RecordedStacks {
      * with equal content must be asked for in the order of the journal.
      */
     public synchronized Write takeWriteOf(Event.Send send) {
-        Deque<Write> sameContent = writes.get(new Content(send.claimedSrc(), send.dest(), send.body()));
+        Deque<Write> sameContent = writes.get(new Content(send.claimedSrc(), send.dest(), send.body().text()));
         if (sameContent == null || sameContent.isEmpty() || !confirmedMessages.contains(send.id())) {
             return Write.UNKNOWN;
         }

@@ -5,7 +5,6 @@ import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.history.format.Json;
 import bench.net.Message;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
@@ -150,7 +149,7 @@ final class StartupTrial {
     private static Journal collectingRequestTypes(Set<String> types) {
         return (_, event) -> {
             if (event instanceof Event.Send send && Message.isClient(send.src())) {
-                types.add(Json.tree(send.body()).path("type").asString(""));
+                types.add(send.body().type());
             }
         };
     }

@@ -55,7 +55,7 @@ public final class Edn {
     }
 
     /** Appends one operation as {@link #write(Op)} writes it. */
-    public static StringBuilder append(Op op, StringBuilder out) {
+    private static StringBuilder append(Op op, StringBuilder out) {
         out.append("{:index ").append(op.index()).append(", :time ").append(op.time())
                 .append(", :type :").append(op.type().label()).append(", :process ");
         (op.isClient() ? out.append(op.process()) : out.append(":nemesis"))

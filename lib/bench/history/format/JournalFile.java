@@ -2,6 +2,7 @@ package bench.history.format;
 
 import module java.base;
 import bench.history.Attribution;
+import bench.history.Body;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.history.FaultTarget;
@@ -9,13 +10,16 @@ import bench.history.Journal;
 import bench.history.KillPoint;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.history.format.PlainJsonReader.Envelope;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The file format of the journal: one JSON object a line. Each has {@code t}, nanoseconds since the first launch, and
@@ -23,8 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class JournalFile {
 
-    /** The line of a sent message, up to its body, which is the last field. */
-    private static final Pattern SEND = Pattern.compile("(\\{\"t\":\\d+,\"event\":\"send\".*?),\"body\":");
+    /** Reads the value of one field, and leaves the rest of the line to the parser. */
+    private static final ObjectReader FIELD_READER =
+            Json.TREE_READER.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private JournalFile() {
     }
@@ -71,7 +76,7 @@ public final class JournalFile {
                             .ifAny("as", send.claimedSrc().equals(send.src()) ? null : send.claimedSrc());
                     attribution(send.attribution());
                     send.request().ifPresent(answered -> out.writeNumberProperty("request", answered));
-                    out.writeName("body").writeRawValue(send.body()); // already JSON; SpilledEvents needs it last
+                    out.writeName("body").writeRawValue(send.body().text());
                 }
                 case Event.Recv(long id, String src, String dest) -> message("recv", id, src, dest);
                 case Event.Lost(long id, String src, String dest, Event.Loss why) ->
@@ -140,53 +145,62 @@ public final class JournalFile {
     /** Replays all events of a file, in order. A last line that a full disk has cut off does not count. */
     public static void read(Path file, Journal journal) {
         try (var in = new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-                Optional<Envelope> plain = PlainJsonReader.readEnvelope(line);
-                JsonNode json;
+            Body lastBody = Body.of("{}");
+            for (String text = in.readLine(); text != null; text = in.readLine()) {
+                Line line;
                 try {
-                    json = fields(line, plain);
+                    line = Line.parse(text);
                 } catch (StreamReadException e) {
                     if (in.readLine() == null) {
                         return;
                     }
                     throw e;
                 }
-                journal.record(json.path("t").asLong(), event(json, plain.map(Envelope::body)));
+                if (line.body != null && !line.body.equals(lastBody.text())) {
+                    lastBody = Body.of(line.body); // as in a run, consecutive messages share a body if they can
+                }
+                journal.record(line.fields.path("t").asLong(), event(line.fields, lastBody));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Replays a complete line that this process has written. A body is known to be JSON, and is not parsed. */
-    public static void readOwnLine(String line, Journal journal) {
-        Optional<Envelope> plain = splitOwnLine(line);
-        JsonNode json = fields(line, plain);
-        journal.record(json.path("t").asLong(), event(json, plain.map(Envelope::body)));
-    }
+    /**
+     * A line of a journal. A report reads each line several times, and few bodies, so a body gets no tree yet.
+     *
+     * @param body the text of the field {@code body}, or null if the line has none
+     */
+    private record Line(ObjectNode fields, String body) {
 
-    /** Separates the body of a line from its other fields. Returns empty if the line must be parsed whole. */
-    private static Optional<Envelope> splitOwnLine(String line) {
-        Matcher send = SEND.matcher(line);
-        if (!send.lookingAt()) {
-            return PlainJsonReader.readEnvelope(line);
+        static Line parse(String text) {
+            ObjectNode fields = JsonNodeFactory.instance.objectNode();
+            String body = null;
+            try (JsonParser parser = FIELD_READER.createParser(text)) {
+                parser.nextToken();
+                for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+                    parser.nextToken();
+                    if (name.equals("body")) {
+                        int start = (int) parser.currentTokenLocation().getCharOffset();
+                        parser.skipChildren();
+                        body = text.substring(start, (int) parser.currentLocation().getCharOffset());
+                    } else {
+                        fields.set(name, FIELD_READER.readValue(parser));
+                    }
+                }
+            }
+            return new Line(fields, body);
         }
-        String withoutBody = send.group(1) + "}";
-        String body = line.substring(send.end(), line.length() - 1); // only the line's closing brace follows
-        return PlainJsonReader.read(withoutBody).map(fields -> new Envelope(fields, body));
     }
 
-    private static JsonNode fields(String line, Optional<Envelope> plain) {
-        return plain.isPresent() ? plain.get().fields() : JsonMapper.shared().readTree(line);
-    }
-
-    private static Event event(JsonNode json, Optional<String> plainBody) {
+    /** @param body is used only if the event is a sent message */
+    private static Event event(JsonNode json, Body body) {
         long id = json.path("id").asLong();
         String src = json.path("src").asString();
         String dest = json.path("dest").asString();
         String node = json.path("node").asString();
         return switch (json.path("event").asString()) {
-            case "send" -> new Event.Send(id, src, dest, plainBody.orElseGet(json.path("body")::toString),
+            case "send" -> new Event.Send(id, src, dest, body,
                     json.path("as").asString(src), attribution(json), json.path("request").longValueOpt());
             case "recv" -> new Event.Recv(id, src, dest);
             case "lost" -> new Event.Lost(id, src, dest, constant(Event.Loss.class, json.path("why")));

@@ -4,12 +4,22 @@ import module java.base;
 import bench.history.Op;
 import bench.history.OpError;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.io.JsonStringEncoder;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Writes and reads the plain values of a history as JSON, the notation of nodes and clients, in which the text "1"
@@ -17,10 +27,18 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Json {
 
+    /** Jackson's default limits, without that on nesting. They are for text that the bench itself has written. */
+    public static final StreamReadConstraints ANY_DEPTH =
+            StreamReadConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build();
+
     /** Has no limit on nesting: a node's value may be at the reader's limit, and is written inside other values. */
-    static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder()
+    static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder().streamReadConstraints(ANY_DEPTH)
             .streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build())
             .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build());
+
+    // Unlike the mapper, these two look up their serializer and deserializer only once.
+    private static final ObjectWriter TREE_WRITER = MAPPER.writerFor(JsonNode.class);
+    static final ObjectReader TREE_READER = MAPPER.readerFor(JsonNode.class);
 
     /** The control characters and lone surrogates that JSON allows in a string. */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\x7f-\\x9f\\p{Cs}]");
@@ -77,13 +95,49 @@ public final class Json {
 
     /** The body of a message as compact text. */
     public static String text(JsonNode body) {
-        return MAPPER.writeValueAsString(body);
+        return TREE_WRITER.writeValueAsString(body);
     }
 
     /** Parses the body of a message. */
     public static JsonNode tree(String body) {
-        JsonNode plain = PlainJsonReader.read(body).orElse(null);
-        return plain != null ? plain : JsonMapper.shared().readTree(body);
+        return TREE_READER.readValue(body);
+    }
+
+    /**
+     * Returns the tree that writing and parsing this one would give. For example, a long of 5 becomes an int, and a
+     * float becomes a double.
+     *
+     * @throws StreamConstraintsException if the tree is nested too deeply for these limits, or has too long a name
+     */
+    public static ObjectNode copyAsParsed(ObjectNode json, StreamReadConstraints limits) {
+        return (ObjectNode) copyAsParsed(json, limits, 1);
+    }
+
+    /** Shares the strings, numbers and constants that parsing would not change, because those are immutable. */
+    private static JsonNode copyAsParsed(JsonNode json, StreamReadConstraints limits, int depth) {
+        if (json instanceof IntNode || json instanceof StringNode) {
+            return json;
+        } else if (json instanceof LongNode number) {
+            return number.canConvertToInt() ? IntNode.valueOf(number.intValue()) : number;
+        } else if (json instanceof ArrayNode array) {
+            limits.validateNestingDepth(depth);
+            List<JsonNode> items = new ArrayList<>(array.values());
+            items.replaceAll(item -> copyAsParsed(item, limits, depth + 1));
+            return new ArrayNode(JsonNodeFactory.instance, items);
+        } else if (json instanceof ObjectNode object) {
+            limits.validateNestingDepth(depth);
+            ObjectNode copy = JsonNodeFactory.instance.objectNode();
+            object.forEachEntry((name, value) -> {
+                limits.validateNameLength(name.length());
+                copy.set(name, copyAsParsed(value, limits, depth + 1));
+            });
+            return copy;
+        } else if (json.isNull() || json.isBoolean() || json.isDouble() && Double.isFinite(json.doubleValue())) {
+            return json;
+        }
+        // Jackson converts the rare rest, some in two rounds: 1e400 is read as infinity, which is written as a string.
+        JsonNode parsed = tree(text(json));
+        return parsed.isBigInteger() ? parsed : copyAsParsed(parsed, limits, depth);
     }
 
     /** Integers become a Long or a BigInteger, other numbers a Double. */

@@ -6,7 +6,6 @@ import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.KillPoint;
 import bench.net.EventLoop;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.Node;
 
@@ -91,7 +90,7 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     }
 
     private void onSend(Event.Send send) {
-        String messageType = Header.of(send.body()).type();
+        String messageType = send.header().type();
         FaultTriggers.Kind moment = FaultTriggers.Kind.ofSend(stepCause(send.src()), messageType);
         if (nodes.contains(send.dest())) {
             typesInFlight.put(send.id(), messageType);

@@ -1,7 +1,6 @@
 package bench.node.jvm;
 
 import module java.base;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.StdoutLine;
 
@@ -63,7 +62,7 @@ final class BlockedReplyDetector {
         if (slept.compareTo(RPC_TIMEOUT) < 0) {
             return hasDuplicates(requestsToSender);
         }
-        return !requestsToSender.isEmpty() || Header.isReply(message.text());
+        return !requestsToSender.isEmpty() || message.body().header().isReply();
     }
 
     private static boolean hasDuplicates(List<String> lines) {

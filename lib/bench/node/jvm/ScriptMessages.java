@@ -2,36 +2,46 @@ package bench.node.jvm;
 
 import module java.base;
 import bench.finding.NodeError;
-import bench.history.format.PlainJsonReader;
-import bench.history.format.PlainTrees;
-import bench.net.Body;
-import bench.net.BodyFactory;
+import bench.history.Body;
+import bench.history.format.Json;
 import bench.net.Message;
 import bench.net.StdoutLine;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A fast path for the JSON messages of an in-process script, which avoids parsing most of them.
+ * Passes the messages of an in-process script to and from the network as {@linkplain Body bodies}, so that nobody has
+ * to parse them.
  *
  * <p>The helper ({@code lib/Maelstrom.java}) sends and receives lines of text, but lets the simulator convert between
- * lines and JSON trees. A line that was formatted from a tree a moment ago need not be parsed again, neither by the
- * network nor by its receiver. This works for <i>plain</i> JSON, whose numbers are integers and whose strings are ASCII
- * without escapes. For other messages, {@link #parse} and {@link #format} return null, and the helper uses Jackson.
+ * lines and JSON trees. This class does so only for the bench's own helper, of which it knows that it never changes a
+ * tree that it has sent or received.
  */
 final class ScriptMessages {
 
-    private final BodyFactory bodies = new BodyFactory();
+    /**
+     * A body beyond these limits is left to the helper, and then to the parser of lines. So it ends in the same error
+     * as in a process, if in any. The depth is far below the limits of both.
+     */
+    private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder().maxNestingDepth(100).build();
+
+    /** The last tree that was turned into a body, and that body. Gossip sends the same one to each peer. */
+    private JsonNode lastTree;
+
+    private Body lastBody;
 
     /** The message that {@link #format} has just formatted, and that the helper sends next. Otherwise null. */
     private StdoutLine lastFormatted;
 
-    /** Returns the tree of a message that the helper has just received as this line, or null if it is not plain. */
-    JsonNode parse(Message message, String line) {
-        ObjectNode body = message.body().takeSpareTree(); // the tree from which the sender made the line
-        if (body == null) {
-            return PlainJsonReader.read(line).orElse(null);
-        }
+    /** Returns the tree of a message that the helper has just received. */
+    JsonNode parse(Message message) {
+        // The helper reads a request into a record. But a script can ask for a reply as a JsonNode, and then change it.
+        ObjectNode shared = message.body().json();
+        ObjectNode body = shared.hasNonNull("in_reply_to") ? shared.deepCopy() : shared;
+
         ObjectNode envelope = body.objectNode();
         envelope.put("src", message.claimedSrc());
         envelope.put("dest", message.dest());
@@ -39,21 +49,68 @@ final class ScriptMessages {
         return envelope;
     }
 
-    /** Returns the line for a message that the helper is about to send, or null if the message is not plain. */
+    /** Returns the line for a message that the helper is about to send, or null if the helper must write it itself. */
     String format(JsonNode message) {
         String src = message.get("src").stringValue(null); // null before init
         String dest = message.get("dest").stringValue();
-        Optional<Body> body = bodies.ofPlain((ObjectNode) message.get("body"));
-        boolean hasPlainAddresses = src != null && PlainTrees.isPlain(src) && PlainTrees.isPlain(dest);
-        if (!hasPlainAddresses || body.isEmpty()) {
+        if (src == null || !(bodyOf(message.get("body")).orElse(null) instanceof Body body)) {
             return null;
         }
 
-        String line = "{\"src\":\"" + src + "\",\"dest\":\"" + dest + "\",\"body\":" + body.get().text() + "}";
+        StringBuilder line = new StringBuilder(body.length() + Message.ENVELOPE_LENGTH);
+        Json.quote(src, line.append("{\"src\":"));
+        Json.quote(dest, line.append(",\"dest\":"));
+        line.append(",\"body\":").append(body.text()).append('}');
+
         boolean hasTrailingText = false;
         NodeError noError = null;
-        lastFormatted = new StdoutLine(line, src, dest, body.get(), hasTrailingText, noError);
-        return line;
+        lastFormatted = new StdoutLine(line.toString(), src, dest, body, hasTrailingText, noError);
+        return lastFormatted.text();
+    }
+
+    /**
+     * Returns the body for a tree, or empty if a parser may refuse its text.
+     *
+     * @param tree an object, or the raw text of one, which {@code sendAll} passes
+     */
+    private Optional<Body> bodyOf(JsonNode tree) {
+        if (lastTree == null || !haveSameText(lastTree, tree)) {
+            try {
+                lastBody = Body.of((ObjectNode) (tree.isObject() ? tree : Json.tree(Json.text(tree))), LIMITS);
+            } catch (JacksonException _) {
+                return Optional.empty();
+            }
+            lastTree = tree;
+        }
+        return Optional.of(lastBody);
+    }
+
+    /** Whether two trees are sure to be written alike. Unlike in {@code equals}, the order of fields counts. */
+    private static boolean haveSameText(JsonNode first, JsonNode second) {
+        if (first instanceof ArrayNode firstArray && second instanceof ArrayNode secondArray) {
+            return haveSameText(firstArray.values(), secondArray.values());
+        }
+        if (first instanceof ObjectNode firstObject && second instanceof ObjectNode secondObject) {
+            return haveSameText(firstObject.values(), secondObject.values())
+                    && Arrays.equals(firstObject.propertyNames().toArray(), secondObject.propertyNames().toArray());
+        }
+        // A binary value may wrap an array of the script, which can have changed since it was sent.
+        return first.equals(second) && !first.isBinary();
+    }
+
+    private static boolean haveSameText(Collection<JsonNode> first, Collection<JsonNode> second) {
+        if (first.size() != second.size()) {
+            return false;
+        }
+        // The bench usually runs without the optimizing JIT compiler (C2), and iterators would take most of the time.
+        Object[] firstItems = first.toArray();
+        Object[] secondItems = second.toArray();
+        for (int i = 0; i < firstItems.length; i++) {
+            if (!haveSameText((JsonNode) firstItems[i], (JsonNode) secondItems[i])) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

@@ -1,7 +1,7 @@
 package bench.report.cost;
 
 import module java.base;
-import bench.net.Header;
+import bench.history.Header;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;

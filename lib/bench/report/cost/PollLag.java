@@ -1,7 +1,7 @@
 package bench.report.cost;
 
 import module java.base;
-import bench.history.format.Json;
+import bench.history.Body;
 import bench.report.cost.Profile.Latency;
 import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;
@@ -44,19 +44,19 @@ final class PollLag {
         return lag.count() > 0 ? Optional.of(lag) : Optional.empty();
     }
 
-    private void read(LinkedMessage message, String body) {
+    private void read(LinkedMessage message, Body body) {
         switch (message.type()) {
-            case "poll" -> requestedOffsets.put(message, Json.tree(body).path("offsets"));
+            case "poll" -> requestedOffsets.put(message, body.json().path("offsets"));
             case "send_ok" -> {
                 // A reply without an offset gets -1, which is below all real offsets.
-                long offset = Json.tree(body).path("offset").asLong(-1);
+                long offset = body.json().path("offset").asLong(-1);
                 String key = message.request().orElseThrow().header().key();
                 ackNanosByOffset(key).putIfAbsent(offset, message.nanos());
             }
             case "poll_ok" -> {
                 LinkedMessage poll = message.request().orElseThrow();
                 if (requestedOffsets.remove(poll) instanceof JsonNode offsets) {
-                    lagsNanos.add(lagNanos(poll.nanos(), offsets, Json.tree(body).path("msgs")));
+                    lagsNanos.add(lagNanos(poll.nanos(), offsets, body.json().path("msgs")));
                 }
             }
             default -> {}

@@ -1,8 +1,8 @@
 package bench.report.cost;
 
 import module java.base;
+import bench.history.Header;
 import bench.history.Op;
-import bench.net.Header;
 import bench.report.cost.Flows.Flow;
 import bench.report.cost.Profile.Latency;
 import bench.report.cost.Profile.Row;

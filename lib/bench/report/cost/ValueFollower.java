@@ -133,7 +133,7 @@ final class ValueFollower {
         if (valueField == null) {
             return;
         }
-        JsonNode value = Json.tree(request.body()).get(valueField);
+        JsonNode value = request.body().json().get(valueField);
         if (value != null && !value.isNull()) {
             pendingAdditions.put(request.id(), Json.read(value));
         }
@@ -142,7 +142,7 @@ final class ValueFollower {
     private void noteServerMessage(Event.Send send) {
         LinkedMessage message = index.message(send.id());
         int[] senderClock = clocks.clockOf(send.src());
-        ParsedBody body = parseAndRefute(message.type(), send.body(), senderClock);
+        ParsedBody body = parseAndRefute(message.type(), send.body().text(), senderClock);
         if (!body.mentions.isEmpty()) {
             typesWithValues.add(message.type());
         }

@@ -1,9 +1,9 @@
 package bench.report.cost;
 
 import module java.base;
+import bench.history.Body;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
-import bench.net.Header;
 import bench.report.cost.Incarnation.Arrival;
 import bench.report.cost.Route.Hop;
 import bench.report.index.LinkedMessage;
@@ -217,10 +217,10 @@ public final class ValuePropagation {
      *
      * @param isInString whether a string has the value as a part of it
      */
-    public Presence presenceOf(Object value, String body, Predicate<String> isInString) {
+    public Presence presenceOf(Object value, Body body, Predicate<String> isInString) {
         List<Map.Entry<Object, BodyField>> scalars = new ArrayList<>();
         BodyScanner.forEachScalar(
-                body, fields.member(Header.of(body).type()), (scalar, field) -> scalars.add(Map.entry(scalar, field)));
+                body.text(), fields.member(body.type()), (scalar, field) -> scalars.add(Map.entry(scalar, field)));
 
         Presence presence = Presence.NONE;
         for (Map.Entry<Object, BodyField> scalar : scalars) {
@@ -239,10 +239,10 @@ public final class ValuePropagation {
         return presence;
     }
 
-    /** Whether a body has a list that is not refuted, or an empty collection, which only a second parse shows. */
-    private static boolean hasCollectionForValues(String body, List<Map.Entry<Object, BodyField>> scalars) {
+    /** Whether a body has a list that is not refuted, or an empty collection, which has no scalars. */
+    private static boolean hasCollectionForValues(Body body, List<Map.Entry<Object, BodyField>> scalars) {
         return scalars.stream().map(Map.Entry::getValue).anyMatch(field -> field.isInList() && !field.isRefuted())
-                || Json.tree(body).valueStream().anyMatch(member -> member.isContainer() && member.isEmpty());
+                || body.json().valueStream().anyMatch(member -> member.isContainer() && member.isEmpty());
     }
 
     /** Whether messages of this type are known to carry values as they are. Others may carry them encoded. */

@@ -4,10 +4,10 @@ import module java.base;
 
 import bench.check.Violation;
 import bench.check.liveness.Recovery;
+import bench.history.Body;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.history.format.Json;
 import bench.report.index.LinkedMessage;
 import bench.report.index.RunIndex;
 import tools.jackson.databind.JsonNode;
@@ -50,8 +50,8 @@ public record RefusedCommit(String node, String key, long offset, long committed
     /** Returns the refusal for an error reply to a commit, if one of its offsets had been acknowledged before. */
     private static Optional<RefusedCommit> ofError(LinkedMessage reply, RunIndex index) {
         LinkedMessage refused = reply.request().orElseThrow();
-        Map<LinkedMessage, String> bodies = index.bodies(List.of(refused, reply));
-        JsonNode body = Json.tree(bodies.get(reply));
+        Map<LinkedMessage, Body> bodies = index.bodies(List.of(refused, reply));
+        JsonNode body = bodies.get(reply).json();
         OpError.Reply error =
                 new OpError.Reply(body.path("code").asInt(OpError.UNKNOWN_CODE), body.path("text").asString(""));
         if (OUTAGE_CODES.contains(error.code())) {
@@ -76,9 +76,9 @@ public record RefusedCommit(String node, String key, long offset, long committed
         return message.isClientRequest() && message.type().equals(COMMIT) && isAcknowledged;
     }
 
-    private static Map<String, Long> offsetsIn(String commit) {
+    private static Map<String, Long> offsetsIn(Body commit) {
         Map<String, Long> offsets = new LinkedHashMap<>();
-        Json.tree(commit).path("offsets").forEachEntry((key, offset) -> offsets.put(key, offset.asLong()));
+        commit.json().path("offsets").forEachEntry((key, offset) -> offsets.put(key, offset.asLong()));
         return offsets;
     }
 

@@ -4,8 +4,8 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Phrases;
+import bench.history.Header;
 import bench.history.Op;
-import bench.net.Header;
 import bench.report.index.LinkedMessage;
 
 /**

@@ -149,7 +149,7 @@ public final class Run {
         if (errors.isEmpty()) {
             return Optional.empty();
         }
-        Map<?, ?> body = new LinkedHashMap<>((Map<?, ?>) Json.read(Json.tree(index.body(errors.getLast()))));
+        Map<?, ?> body = new LinkedHashMap<>((Map<?, ?>) Json.read(index.body(errors.getLast()).json()));
         body.keySet().removeAll(List.of("msg_id", "in_reply_to"));
         return Optional.of(body);
     }

@@ -4,9 +4,9 @@ import module java.base;
 import bench.base.Lazy;
 import bench.check.KeyAccess;
 import bench.check.MissedWrite;
+import bench.history.Body;
+import bench.history.Header;
 import bench.history.Op;
-import bench.history.format.Json;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.Service;
 import bench.report.cost.ValuePropagation.Presence;
@@ -117,17 +117,17 @@ public final class Spread {
         return found;
     }
 
-    private Presence presenceIn(String body) {
-        if (!body.contains(String.valueOf(access.value()))) {
+    private Presence presenceIn(Body body) {
+        if (!body.text().contains(String.valueOf(access.value()))) {
             return Presence.NONE; // saves parsing the body
         }
         if (!access.hasKey()) {
             return run.propagation().presenceOf(access.value(), body, this::appearsIn);
         }
-        if (!appearsIn(Message.withoutIds(body))) {
+        if (!appearsIn(Message.withoutIds(body.text()))) {
             return Presence.NONE;
         }
-        return hasValueWithKey(Json.tree(body), "") ? Presence.CERTAIN : Presence.POSSIBLE;
+        return hasValueWithKey(body.json(), "") ? Presence.CERTAIN : Presence.POSSIBLE;
     }
 
     /**
@@ -294,7 +294,8 @@ public final class Spread {
         }
 
         // If the origin has sent the key, another value may have replaced the write before it could be sent.
-        Predicate<String> hasKey = body -> wordsOf(Message.withoutIds(body)).contains(String.valueOf(access.key()));
+        Predicate<Body> hasKey =
+                body -> wordsOf(Message.withoutIds(body.text())).contains(String.valueOf(access.key()));
         boolean hasSentKey = access.hasKey() && run.index.bodies(sent).values().stream().anyMatch(hasKey);
         return hasSentKey ? Optional.empty() : Optional.of(Progress.LEFT_OUT);
     }

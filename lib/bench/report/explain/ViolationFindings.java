@@ -9,6 +9,7 @@ import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.kafka.OpRecords;
 import bench.finding.Finding;
+import bench.history.Body;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.report.cost.Route;
@@ -33,7 +34,7 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
         Violation firstLatencyLimit =
                 reported.stream().filter(ViolationFindings::isLatencyLimit).findFirst().orElse(null);
 
-        Supplier<Map<LinkedMessage, String>> polls = new Lazy<>(this::readPollRequests);
+        Supplier<Map<LinkedMessage, Body>> polls = new Lazy<>(this::readPollRequests);
         List<Finding> findings = new ArrayList<>();
         for (Violation violation : reported) {
             boolean isFirstLatencyLimit = violation == firstLatencyLimit;
@@ -129,7 +130,7 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
     }
 
     /** Returns the operations that prove a violation. For a missed Kafka message, this adds the poll that missed it. */
-    private List<Op> proofOf(Violation violation, Supplier<Map<LinkedMessage, String>> polls) {
+    private List<Op> proofOf(Violation violation, Supplier<Map<LinkedMessage, Body>> polls) {
         List<Op> proof = new ArrayList<>(violation.operations());
         if (MISSED_MESSAGE_ANOMALIES.contains(violation.anomaly()) && proof.getFirst().isOk()) {
             pollThatMissed(proof.getFirst(), polls.get()).ifPresent(proof::add);
@@ -138,7 +139,7 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
     }
 
     /** Returns the bodies of the clients' polls. This takes a pass over the journal, which all violations share. */
-    private Map<LinkedMessage, String> readPollRequests() {
+    private Map<LinkedMessage, Body> readPollRequests() {
         return run.index.bodies(
                 run.index.messages().stream()
                         .filter(message -> message.isClientRequest() && message.type().equals("poll"))
@@ -152,11 +153,11 @@ public record ViolationFindings(Run run, Map<String, Verdict> verdicts) {
      *
      * @param send the completion of the operation that sent the message
      */
-    private Optional<Op> pollThatMissed(Op send, Map<LinkedMessage, String> pollRequests) {
+    private Optional<Op> pollThatMissed(Op send, Map<LinkedMessage, Body> pollRequests) {
         Map.Entry<String, Long> sent = OpRecords.of(send).maxOffsets().entrySet().iterator().next();
         Set<Op> coveringPolls = new HashSet<>();
         pollRequests.forEach((request, body) -> {
-            if (Json.tree(body).path("offsets").path(sent.getKey()).asLong(Long.MAX_VALUE) <= sent.getValue()) {
+            if (body.json().path("offsets").path(sent.getKey()).asLong(Long.MAX_VALUE) <= sent.getValue()) {
                 request.operation().ifPresent(coveringPolls::add);
             }
         });

@@ -229,7 +229,7 @@ record ViolationText(Run run, Finding finding, ViolationDetail detail) {
         String requestId = exchange.getFirst().header().msgId();
         LinkedMessage reply = exchange.get(1);
         String format = "%s sent its client %s, but in_reply_to must be %s.";
-        return Optional.of(format.formatted(reply.src(), Phrases.plain(run.index.body(reply)), requestId));
+        return Optional.of(format.formatted(reply.src(), Phrases.plain(run.index.body(reply).text()), requestId));
     }
 
     /** Says when the operation's node last replied, if it has hung since then. */

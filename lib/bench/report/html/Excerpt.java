@@ -2,13 +2,14 @@ package bench.report.html;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.history.Body;
 import bench.history.Event;
+import bench.history.Header;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
 import bench.history.format.ValueText;
-import bench.net.Header;
 import bench.net.Message;
 import bench.report.explain.Explanations;
 import bench.report.explain.Run;
@@ -179,10 +180,10 @@ final class Excerpt {
     }
 
     /** Returns a body with only the type of a message, its length, and the numbers and booleans that fit. */
-    private String outlineOf(Event.Send send) {
+    private Body outlineOf(Event.Send send) {
         ObjectNode outline = JSON.createObjectNode().put("type", type(send))
                 .put("left out", "%,d characters".formatted(send.body().length()));
-        for (Map.Entry<String, JsonNode> field : Json.tree(send.body()).properties()) {
+        for (Map.Entry<String, JsonNode> field : send.body().json().properties()) {
             String name = field.getKey();
             boolean isReservedName = Header.NAMES.contains(name) || outline.has(name);
             if (isReservedName || !ValueText.isNumberOrBoolean(field.getValue())) {
@@ -194,7 +195,7 @@ final class Excerpt {
                 break;
             }
         }
-        return outline.toString();
+        return Body.of(outline.toString());
     }
 
     private String type(Event.Send send) {

@@ -3,8 +3,8 @@ package bench.report.index;
 import module java.base;
 import bench.history.Attribution;
 import bench.history.Event;
+import bench.history.Header;
 import bench.history.Op;
-import bench.net.Header;
 import bench.net.Message;
 
 /**
@@ -33,8 +33,8 @@ public final class LinkedMessage {
     record Summary(Header header, int bytes, long hash) {
 
         static Summary of(Event.Send send) {
-            Header header = Header.of(send.body());
-            String withoutMsgId = withoutField(send.body(), "msg_id", header.msgId());
+            Header header = send.header();
+            String withoutMsgId = withoutField(send.body().text(), "msg_id", header.msgId());
             String content = withoutField(withoutMsgId, "in_reply_to", header.inReplyTo());
 
             // Two independent hashes of 32 bits make a collision unlikely. The JVM has fast code for both.

@@ -1,14 +1,14 @@
 package bench.report.index;
 
 import module java.base;
-import bench.history.BodyMemo;
+import bench.history.Body;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.history.FaultType.Property;
+import bench.history.Header;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.net.CauseInferrer;
-import bench.net.Header;
 import bench.report.index.LinkedMessage.Arrived;
 import bench.report.index.LinkedMessage.Fate;
 import bench.report.index.LinkedMessage.Lost;
@@ -112,15 +112,15 @@ public final class RunIndex {
         return isInPlace ? messages.get((int) id) : displacedMessages.get(id);
     }
 
-    /** Returns the bodies of a few messages, as JSON. This takes one pass over the journal, unless there are none. */
-    public Map<LinkedMessage, String> bodies(Collection<LinkedMessage> wanted) {
-        Map<LinkedMessage, String> bodies = new LinkedHashMap<>();
+    /** Returns the bodies of a few messages. This takes one pass over the journal, unless there are none. */
+    public Map<LinkedMessage, Body> bodies(Collection<LinkedMessage> wanted) {
+        Map<LinkedMessage, Body> bodies = new LinkedHashMap<>();
         forEachBody(Set.copyOf(wanted)::contains, bodies::put);
         return bodies;
     }
 
     /** Returns the body of one message. This takes a pass over the journal, so do not call it in a loop. */
-    public String body(LinkedMessage message) {
+    public Body body(LinkedMessage message) {
         return bodies(List.of(message)).get(message);
     }
 
@@ -128,7 +128,7 @@ public final class RunIndex {
      * Passes the wanted messages with their bodies to a reader, in the order of sending, and keeps none of the bodies.
      * This takes one pass over the journal, unless no message is wanted.
      */
-    public void forEachBody(Predicate<LinkedMessage> isWanted, BiConsumer<LinkedMessage, String> reader) {
+    public void forEachBody(Predicate<LinkedMessage> isWanted, BiConsumer<LinkedMessage, Body> reader) {
         if (messages.stream().noneMatch(isWanted)) {
             return;
         }
@@ -190,7 +190,9 @@ public final class RunIndex {
     /** Fills the index, event by event. */
     private final class Reader implements Journal {
 
-        private final BodyMemo<Summary> summaries = new BodyMemo<>(Summary::of);
+        // A node that sends its whole state to each peer fills a journal with messages that have the same body.
+        private Body lastBody;
+        private Summary lastSummary;
 
         /** By client, the invocation of the operation that it waits for. */
         private final Map<String, Op> openOperations = new HashMap<>();
@@ -228,7 +230,11 @@ public final class RunIndex {
         }
 
         private void readSend(Event.Send send, Moment now) {
-            Summary summary = summaries.get(send);
+            if (!send.body().equals(lastBody)) {
+                lastBody = send.body();
+                lastSummary = Summary.of(send);
+            }
+            Summary summary = lastSummary;
             LinkedMessage cause = messageBehind(send.attribution().cause()).orElse(null);
             LinkedMessage request = send.request().isPresent() ? messageOrNull(send.request().getAsLong()) : null;
             LinkedMessage parent = send.request().isPresent() ? request : parentOfRequest(send, summary.header());

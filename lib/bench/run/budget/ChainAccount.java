@@ -2,7 +2,6 @@ package bench.run.budget;
 
 import module java.base;
 import bench.history.Event;
-import bench.net.Header;
 import bench.net.Message;
 
 /**
@@ -94,7 +93,7 @@ final class ChainAccount {
      * @param isForClient whether a client is waiting. The message is then free, unless the client times out
      */
     Link extendChain(Link cause, Event.Send send, boolean isForClient) {
-        boolean isReply = Header.isReply(send.body());
+        boolean isReply = send.header().isReply();
         int depth = isReply ? Math.max(0, cause.depth - 1) : cause.depth + 1;
         Chain chain = cause.chain;
         Link link = new Link(chain, depth);
@@ -122,7 +121,7 @@ final class ChainAccount {
             debt++;
             return;
         }
-        int contentHash = Objects.hash(send.src(), send.dest(), Message.withoutIds(send.body()));
+        int contentHash = Objects.hash(send.src(), send.dest(), Message.withoutIds(send.body().text()));
         boolean isNew = chain.contentHashes.add(contentHash);
         debt += isNew ? 1 : nodes;
     }

@@ -4,7 +4,6 @@ import module java.base;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.net.EventLoop;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.Node;
 import bench.net.StdoutLine;
@@ -62,7 +61,7 @@ public final class Conduct {
     /** Whether a node hands on a request in its client's name, so that the receiver answers the client. */
     private static boolean isForwarded(String node, StdoutLine line) {
         return Message.isClient(line.src()) && !Message.isClient(line.dest()) && !line.dest().equals(node)
-                && !Header.isReply(line.body().text());
+                && !line.body().header().isReply();
     }
 
     /** Whether a node has sent anything that nobody could use. */

@@ -4,11 +4,10 @@ import module java.base;
 import bench.check.Phrases;
 import bench.finding.Code;
 import bench.finding.NodeError;
+import bench.history.Header;
 import bench.history.OpError;
-import bench.history.format.Json;
 import bench.net.Cluster;
 import bench.net.EventLoop;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.Network;
 import tools.jackson.databind.JsonNode;
@@ -154,7 +153,7 @@ public final class RpcClient {
         JsonNode inReplyTo = body.path("in_reply_to");
         int msgId = inReplyTo.isIntegralNumber() ? inReplyTo.intValue(0) : 0; // 1.0 is not 1
         if (msgId < 1 || !sent.get(msgId)) {
-            return Header.isReply(Json.text(body)) ? Code.STRAY_REPLY : Code.NOT_A_REPLY;
+            return Header.of(body).isReply() ? Code.STRAY_REPLY : Code.NOT_A_REPLY;
         } else if (answeredBy.containsKey(msgId)) {
             return Code.SECOND_REPLY;
         }

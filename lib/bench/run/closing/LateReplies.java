@@ -4,7 +4,6 @@ import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
-import bench.net.Header;
 import bench.net.Message;
 
 /**
@@ -13,7 +12,7 @@ import bench.net.Message;
  */
 final class LateReplies implements Journal {
 
-    private final Map<String, String> lastRequestBodyByClient = new HashMap<>();
+    private final Map<String, String> lastMsgIdByClient = new HashMap<>();
 
     /** The operations that have ended with an unknown outcome, by their client and then by their last msg_id. */
     private final Map<String, Map<String, Op>> abandonedOperations = new HashMap<>();
@@ -25,12 +24,12 @@ final class LateReplies implements Journal {
     public void record(long nanos, Event event) {
         if (event instanceof Event.Send send) {
             if (Message.isClient(send.src())) {
-                lastRequestBodyByClient.put(send.src(), send.body());
+                lastMsgIdByClient.put(send.src(), send.header().msgId());
             } else if (abandonedOperations.containsKey(send.dest())) {
                 noteReply(nanos, send);
             }
         } else if (event instanceof Event.Operation(Op op, _, String client) && isAbandoned(op)) {
-            String msgId = Header.of(lastRequestBodyByClient.get(client)).msgId();
+            String msgId = lastMsgIdByClient.get(client);
             abandonedOperations.computeIfAbsent(client, _ -> new HashMap<>()).put(msgId, op);
         }
     }
@@ -41,7 +40,7 @@ final class LateReplies implements Journal {
     }
 
     private void noteReply(long nanos, Event.Send reply) {
-        String requestId = Header.of(reply.body()).inReplyTo();
+        String requestId = reply.header().inReplyTo();
         Op answered = abandonedOperations.get(reply.dest()).remove(requestId);
         if (answered != null) {
             replyNanos.put(answered, nanos);

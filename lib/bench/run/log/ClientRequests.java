@@ -5,7 +5,6 @@ import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.net.Header;
 
 /**
  * Follows the clients' requests through a run: which of them still wait, which have failed, and what their tasks did.
@@ -109,7 +108,7 @@ public final class ClientRequests {
         }
         Request ofTask = requestsByArrival.get(send.attribution().task());
         if (ofTask == answered) {
-            ofTask.isServedByItsTask |= !Header.isError(send.body());
+            ofTask.isServedByItsTask |= !send.header().isError();
         } else if (ofTask != null) {
             ofTask.taskHasFurtherWork = true;
         }
@@ -136,8 +135,7 @@ public final class ClientRequests {
     /** Whether a message is the reply to the client's request that has started this task. */
     public boolean isReplyToTask(Event.Send reply, Cause task) {
         Event.Send request = requestsByArrival.get(task).lastMessage;
-        return reply.dest().equals(request.src())
-                && Header.of(request.body()).msgId().equals(Header.of(reply.body()).inReplyTo());
+        return reply.dest().equals(request.src()) && request.header().msgId().equals(reply.header().inReplyTo());
     }
 
     /** Returns when the oldest waiting request began, or {@code nowNanos} if no request waits. */

@@ -7,7 +7,6 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
-import bench.net.Header;
 import bench.run.log.ClientRequests.Request;
 
 /**
@@ -45,12 +44,12 @@ public final class LostReplies implements Journal {
 
     /** Notes a reply with the error "crash" that is sent in the same turn in which its request has arrived. */
     private void noteCrashReply(long nanos, Event.Send reply) {
-        if (reply.request().isEmpty() || !Header.isError(reply.body())) {
+        if (reply.request().isEmpty() || !reply.header().isError()) {
             return;
         }
         Cause cause = completeAttribution(nanos, reply.src(), reply.attribution()).cause();
         boolean isCausedByItsRequest = new Cause.Arrival(reply.request().getAsLong()).equals(cause);
-        if (isCausedByItsRequest && Header.of(reply.body()).code().equals(Integer.toString(OpError.CRASH))) {
+        if (isCausedByItsRequest && reply.header().code().equals(Integer.toString(OpError.CRASH))) {
             crashedAtOnce.add(cause);
         }
     }

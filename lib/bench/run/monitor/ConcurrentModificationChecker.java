@@ -7,7 +7,6 @@ import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.Thrown;
-import bench.net.Header;
 import bench.net.Message;
 import bench.run.log.LostReplies;
 import bench.run.log.Occurrence;
@@ -55,7 +54,7 @@ final class ConcurrentModificationChecker {
     }
 
     private void excuseRacesAnsweredBy(Event.Send reply) {
-        if (!racesByTask.isEmpty() && !Header.isError(reply.body())) {
+        if (!racesByTask.isEmpty() && !reply.header().isError()) {
             racesByTask.keySet().removeIf(task -> replies.requests().isReplyToTask(reply, task));
         }
     }

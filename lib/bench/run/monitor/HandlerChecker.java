@@ -4,11 +4,11 @@ import module java.base;
 import bench.check.Violation;
 import bench.finding.Finding;
 import bench.history.Attribution;
+import bench.history.Body;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.Thrown;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.ReplyLinker;
 import bench.run.TestOptions;
@@ -34,7 +34,7 @@ public final class HandlerChecker implements Journal {
     private final ConcurrentModificationChecker races = new ConcurrentModificationChecker(replies);
 
     /** The body of each client's latest request. An operation may consist of requests of several types. */
-    private final Map<String, String> lastRequestByClient = new HashMap<>();
+    private final Map<String, Body> lastRequestByClient = new HashMap<>();
 
     public HandlerChecker(TestOptions options) {
         this.checksHandlers = options.rules().toleratesFailedRequests();
@@ -88,8 +88,8 @@ public final class HandlerChecker implements Journal {
 
     private void noteOperationEnd(Event.Operation operation) {
         Op end = operation.op();
-        String lastRequest = lastRequestByClient.remove(operation.client());
-        String requestType = lastRequest == null || end.isOk() ? end.f() : Header.of(lastRequest).type();
+        Body lastRequest = lastRequestByClient.remove(operation.client());
+        String requestType = lastRequest == null || end.isOk() ? end.f() : lastRequest.type();
         EndedOperation ended = new EndedOperation(end, operation.node(), requestType);
 
         if (checksHandlers) {

@@ -122,7 +122,7 @@ public final class InvariantChecker implements Journal {
         lines.addAll(details.lines().toList());
         for (Event.Send send : turn.sent()) {
             if (send.src().equals(turn.node())) {
-                lines.add("It had just sent to %s: %s".formatted(send.dest(), Phrases.plain(send.body())));
+                lines.add("It had just sent to %s: %s".formatted(send.dest(), Phrases.plain(send.body().text())));
                 break;
             }
         }

@@ -4,7 +4,6 @@ import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
-import bench.net.Header;
 import bench.net.Message;
 import bench.run.RunRules;
 import bench.run.TestOptions;
@@ -69,7 +68,7 @@ public final class MessageLimitMonitor implements Journal {
             isCounting = !op.isFinal(); // the checker stops counting soon after the final reads begin
             countOperation(nanos);
         } else if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
-            countMessage(Header.of(send.body()).type());
+            countMessage(send.header().type());
         }
     }
 

@@ -1,9 +1,7 @@
 package bench.run.monitor;
 
 import module java.base;
-import bench.history.BodyMemo;
 import bench.history.Event;
-import bench.net.Header;
 import bench.net.Message;
 import bench.run.log.ClientRequests;
 
@@ -17,8 +15,6 @@ final class WaitEvidence {
     private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final ClientRequests requests;
-
-    private final BodyMemo<Boolean> isErrorBody = new BodyMemo<>(send -> Header.isError(send.body()));
 
     /** The message ids of the error replies that have not arrived yet. */
     private final Set<Long> errorsInFlight = new HashSet<>();
@@ -45,7 +41,7 @@ final class WaitEvidence {
     }
 
     private void noteSend(Event.Send send) {
-        if (isErrorBody.get(send)) {
+        if (send.header().isError()) {
             errorsInFlight.add(send.id());
         }
         if (!Message.isClient(send.dest())) {
@@ -59,7 +55,7 @@ final class WaitEvidence {
         if (isReply) {
             waitingNodesByMessageId.remove(send.request().getAsLong());
             waitingNodesByMessageId.put(send.id(), send.dest());
-        } else if (!Message.isClient(send.src()) && send.body().contains("\"msg_id\"")) {
+        } else if (!Message.isClient(send.src()) && send.body().text().contains("\"msg_id\"")) {
             waitingNodesByMessageId.put(send.id(), send.src());
         }
     }

@@ -30,7 +30,7 @@ public final class ServiceUseChecker implements Journal {
 
     private static String describe(long nanos, Event.Send request) {
         return "%s used the service %s at %s: %s"
-                .formatted(request.src(), request.dest(), Times.seconds(nanos), Phrases.plain(request.body()));
+                .formatted(request.src(), request.dest(), Times.seconds(nanos), Phrases.plain(request.body().text()));
     }
 
     /** Whether any node has used a service so far. */

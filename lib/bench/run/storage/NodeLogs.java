@@ -3,7 +3,6 @@ package bench.run.storage;
 import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
-import bench.history.format.LineWriter;
 
 /**
  * Writes each node's log to a file in the run's folder {@code node-logs/}. Each line begins with the run's time, as
@@ -15,7 +14,7 @@ public final class NodeLogs implements Journal, AutoCloseable {
     private static final int DECIMAL_PLACES = 3;
 
     private final Store store;
-    private final Map<String, LineWriter> writersByNode = new LinkedHashMap<>();
+    private final Map<String, Writer> writersByNode = new LinkedHashMap<>();
     private boolean isClosed;
 
     // The last line's time and its text. Many nodes log every message, so the next line often has the same time.
@@ -32,19 +31,17 @@ public final class NodeLogs implements Journal, AutoCloseable {
             return;
         }
         try {
-            LineWriter writer = writerOf(log.node());
-            writer.line().append(timestamp(nanos)).append(log.line());
-            writer.endLine();
+            writerOf(log.node()).append(timestamp(nanos)).append(log.line()).append('\n');
         } catch (IOException e) {
             store.note(e);
         }
     }
 
     /** Returns the writer of a node's file, which is created at the node's first line. */
-    private LineWriter writerOf(String node) throws IOException {
+    private Writer writerOf(String node) throws IOException {
         if (!writersByNode.containsKey(node)) {
             Path file = Store.nodeLog(store.folder(), node);
-            writersByNode.put(node, new LineWriter(Files.newOutputStream(file)));
+            writersByNode.put(node, Store.newWriter(file));
         }
         return writersByNode.get(node);
     }
@@ -61,7 +58,7 @@ public final class NodeLogs implements Journal, AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
-        for (LineWriter writer : writersByNode.values()) {
+        for (Writer writer : writersByNode.values()) {
             try {
                 writer.close();
             } catch (IOException e) {

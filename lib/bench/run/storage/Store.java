@@ -13,7 +13,6 @@ import bench.history.format.Edn;
 import bench.history.format.EdnMap;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
-import bench.history.format.LineWriter;
 
 /**
  * The folder of one test, with Jepsen's layout: {@code store/<workload>/<time>/}. As in Jepsen, {@code store/current}
@@ -148,12 +147,16 @@ public final class Store {
         return folder.resolve("node-logs").resolve(node.replaceAll("[/\\\\]", "_") + ".log");
     }
 
+    /** Opens a file for UTF-8. Unlike {@link Files#newBufferedWriter}, it writes a node's lone surrogate as "?". */
+    static Writer newWriter(Path file) throws IOException {
+        return new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8));
+    }
+
     /** Writes {@code history.edn}, and points {@code store/latest} here. */
     public void writeHistory(History history) {
-        try (LineWriter out = new LineWriter(Files.newOutputStream(folder.resolve(HISTORY)))) {
+        try (Writer out = newWriter(folder.resolve(HISTORY))) {
             for (Op op : history.ops()) {
-                Edn.append(op, out.line());
-                out.endLine();
+                out.append(Edn.write(op)).append('\n');
             }
         } catch (IOException e) {
             note(e);

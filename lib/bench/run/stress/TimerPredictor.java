@@ -4,7 +4,6 @@ import module java.base;
 import bench.history.Event;
 import bench.net.DeliveryCost;
 import bench.net.EventLoop;
-import bench.net.Header;
 
 /**
  * Begins a burst of client requests just before a node's periodic timer fires, so that the timer fires between the
@@ -31,7 +30,7 @@ final class TimerPredictor implements Consumer<Event.Send> {
     /** Takes a message that a timer has sent, and schedules a burst for the next time that this timer should fire. */
     @Override
     public void accept(Event.Send send) {
-        List<String> timer = List.of(send.src(), send.dest(), Header.of(send.body()).type());
+        List<String> timer = List.of(send.src(), send.dest(), send.header().type());
         Long previousNanos = lastSendNanos.put(timer, loop.now());
         if (previousNanos == null) {
             return;

@@ -105,7 +105,7 @@ public final class SingleFaultMutations implements Journal {
         if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
             long number = countsByLink.merge(send.src() + " " + send.dest(), 1L, Long::sum);
             SentMessage message = new SentMessage(send.src(), send.dest(), number, nanos);
-            String content = MESSAGE_ID_FIELD.matcher(send.body()).replaceAll("");
+            String content = MESSAGE_ID_FIELD.matcher(send.body().text()).replaceAll("");
             messagesByContent.computeIfAbsent(content, _ -> new ArrayList<>()).add(message);
         } else if (event instanceof Event.Operation operation && !operation.op().isInvoke()) {
             endNanos = nanos;

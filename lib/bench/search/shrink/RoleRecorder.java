@@ -2,9 +2,9 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.history.Event;
+import bench.history.Header;
 import bench.history.Journal;
 import bench.net.DeliveryCost;
-import bench.net.Header;
 import bench.net.Message;
 
 /**
@@ -59,7 +59,7 @@ final class RoleRecorder implements Journal {
     }
 
     private void recordSend(long nanos, Event.Send send) {
-        Header header = Header.of(send.body());
+        Header header = send.header();
         if (Message.isClient(send.dest())) {
             long waitedNanos = nanos - requestArrivalNanos.getOrDefault(send.dest(), nanos);
             if (waitedNanos >= MIN_WAIT_NANOS) {

@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
-import bench.net.Body;
+import bench.history.Body;
 import bench.net.EventLoop;
 import bench.net.EventLoop.Clock;
 import bench.net.Exit;

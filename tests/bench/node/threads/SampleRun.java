@@ -1,7 +1,7 @@
 import module java.base;
 import bench.finding.Frame;
+import bench.history.Body;
 import bench.history.Cause;
-import bench.net.Body;
 import bench.net.EventLoop;
 import bench.net.Message;
 import bench.net.nemesis.Fates.Dice;

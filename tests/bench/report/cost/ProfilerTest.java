@@ -2,9 +2,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.history.Body;
 import bench.history.Event;
+import bench.history.Header;
 import bench.history.format.Json;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.ReplyLinker;
 import bench.report.cost.Profile;
@@ -100,8 +101,9 @@ counter                  | -w g-counter --node-count 3 --rate 30 --latency 10 --
         }
         all = new ArrayList<>();
         for (int at = 0; at < journal.size(); at++) {
-            if (journal.get(at).event() instanceof Event.Send(long id, String src, String dest, String body, _, _, _)) {
-                all.add(new Sent(at, journal.get(at).nanos(), id, src, dest, body, JsonMapper.shared().readTree(body)));
+            if (journal.get(at).event() instanceof Event.Send(long id, String src, String dest, Body body, _, _, _)) {
+                JsonNode json = JsonMapper.shared().readTree(body.text());
+                all.add(new Sent(at, journal.get(at).nanos(), id, src, dest, body.text(), json));
             }
         }
     }
@@ -278,7 +280,7 @@ counter                  | -w g-counter --node-count 3 --rate 30 --latency 10 --
                             "",
                             body.path("key").asString(""),
                             !Header.NAMES.containsAll(body.propertyNames())),
-                    Header.of(Json.text(body)));
+                    Body.of(Json.text(body)).header());
         }
     }
 }

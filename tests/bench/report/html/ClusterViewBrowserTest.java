@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.history.Event;
 import bench.history.format.JournalFile;
-import bench.history.format.Json;
 import bench.report.explain.Explanations;
 import bench.report.html.Headline;
 import org.junit.jupiter.api.AfterAll;
@@ -95,7 +94,7 @@ class ClusterViewBrowserTest {
         Map<String, Long> arrivals = new HashMap<>();
         JournalFile.read(folder.resolve("store/latest/journal.jsonl"), (nanos, event) -> {
             if (event instanceof Event.Send send) {
-                JsonNode body = Json.tree(send.body());
+                JsonNode body = send.body().json();
                 if (Stream.of("message", "value").anyMatch(field -> body.path(field).toString().equals(value))) {
                     carriers.add(send.id());
                 }

@@ -7,12 +7,12 @@ import bench.history.FaultTarget;
 import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.Partition;
+import bench.history.format.Keyword;
 import bench.report.cost.Profiler;
 import bench.report.cost.Sample;
 import bench.report.cost.ValuePropagation;
 import bench.report.explain.FaultSummary;
 import bench.report.index.LinkedMessage;
-import bench.history.format.Keyword;
 import bench.report.index.LinkedMessage.Arrived;
 import bench.report.index.LinkedMessage.Lost;
 import bench.report.index.Moment;
@@ -117,6 +117,6 @@ class RunIndexTest {
         RunIndex index = indexOf(new Event.Send(7, "n1", "n0", "{\"type\":\"early\"}"), SEND);
 
         assertEquals("gossip", index.message(0).type());
-        assertEquals("{\"type\":\"early\"}", index.body(index.message(7)));
+        assertEquals("{\"type\":\"early\"}", index.body(index.message(7)).text());
     }
 }

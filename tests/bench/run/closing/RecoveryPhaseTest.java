@@ -240,7 +240,7 @@ class RecoveryPhaseTest {
         run(REGISTERS.formatted(LIVENESS).replace("6 s", "5 s  n0 write [1 3]\n6 s"), between(3, 6, 0));
         List<String> writes =
                 requests.stream()
-                        .map(send -> Message.withoutIds(send.body()))
+                        .map(send -> Message.withoutIds(send.body().text()))
                         .filter(body -> body.contains("\"key\":1"))
                         .toList();
         assertEquals(

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.history.Event;
-import bench.net.Header;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.TestOptions;
 import bench.run.result.Figures;
@@ -89,7 +88,7 @@ void main(String[] args) {
         List<Arrival> arrivals = new ArrayList<>();
         steps.replay((nanos, event) -> {
             if (event instanceof Event.Recv recv) {
-                arrivals.add(new Arrival(nanos, recv.dest(), Header.of(steps.body(recv.id())).type()));
+                arrivals.add(new Arrival(nanos, recv.dest(), steps.body(recv.id()).type()));
             }
         });
         return arrivals;
@@ -171,8 +170,8 @@ void main(String[] args) {
                     "greeter",
                     scenario.withPlan(scenario.plan().withFork(0, seed)),
                     (_, event) -> {
-                        if (event instanceof Event.Send send && Header.of(send.body()).type().equals("hello")) {
-                            greetings.add(send.body());
+                        if (event instanceof Event.Send send && send.header().type().equals("hello")) {
+                            greetings.add(send.body().text());
                         }
                     });
         }

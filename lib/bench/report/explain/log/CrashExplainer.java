@@ -237,7 +237,7 @@ public final class CrashExplainer implements Abort {
     private String describeLastMessage(LinkedMessage last, boolean hasCrashed) {
         String subject = hasCrashed ? "The last message before the crash" : "The last message that it received";
         String sender = Message.isClient(last.src()) ? "a client" : last.src();
-        String body = Phrases.plain(index.body(last));
+        String body = Phrases.plain(index.body(last).text());
         long nanos = last.arrival().orElseThrow().nanos();
         return "%s came from %s at %s: %s".formatted(subject, sender, Times.seconds(nanos), body);
     }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.finding.Finding;
+import bench.history.Body;
 import bench.history.Cause;
 import bench.net.Message;
 import bench.net.Service;
@@ -239,7 +240,7 @@ public final class RunawayExplainer implements Abort {
         String node = failure.node();
         String peer = forwards.example().dest();
         int count = forwards.count();
-        String body = quote(index.body(forwards.example()));
+        String body = quote(index.body(forwards.example()).text());
 
         if (peer.equals(node)) {
             return format("%s forwarded the same request to itself %,d times: %s", node, count, body);
@@ -259,10 +260,10 @@ public final class RunawayExplainer implements Abort {
     private List<String> describeUsualReply(Series replies) {
         LinkedMessage reply = replies.example();
         LinkedMessage request = reply.request().orElseThrow();
-        Map<LinkedMessage, String> bodies = index.bodies(List.of(request, reply));
+        Map<LinkedMessage, Body> bodies = index.bodies(List.of(request, reply));
         return List.of(
-                format("%,d of them got the same reply: %s", replies.count(), quote(bodies.get(reply))),
-                "One of those requests: " + quote(bodies.get(request)));
+                format("%,d of them got the same reply: %s", replies.count(), quote(bodies.get(reply).text())),
+                "One of those requests: " + quote(bodies.get(request).text()));
     }
 
     private static String quote(String body) {

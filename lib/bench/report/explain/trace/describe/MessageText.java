@@ -2,8 +2,8 @@ package bench.report.explain.trace.describe;
 
 import module java.base;
 import bench.base.text.Printable;
+import bench.history.Header;
 import bench.history.format.ValueText;
-import bench.net.Header;
 import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.Timeline;
 import tools.jackson.databind.JsonNode;

@@ -2,9 +2,9 @@ package bench.report.explain.trace.timeline;
 
 import module java.base;
 import bench.history.Event;
+import bench.history.Header;
 import bench.history.format.Json;
 import bench.history.format.ValueText;
-import bench.net.Header;
 import bench.net.Message;
 import bench.net.Service;
 import bench.report.index.LinkedMessage;
@@ -66,7 +66,7 @@ public final class MessageEntry extends Entry {
         super(send.src(), send.dest(), linked.sent(), Owner.of(linked));
         this.timeline = timeline;
         this.linked = linked;
-        this.bodyText = send.body();
+        this.bodyText = send.body().text();
         this.fate = timeline.includes(momentOf(linked.fate())) ? linked.fate() : Fate.IN_FLIGHT;
         this.isLate = linked.heldBack().filter(timeline::includes).isPresent();
         this.cause = timeline.lastArrivalOf(linked.attribution().cause());

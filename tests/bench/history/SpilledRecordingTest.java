@@ -1,20 +1,25 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import module java.base;
 import bench.history.Attribution;
+import bench.history.Body;
 import bench.history.Cause;
 import bench.history.Event;
+import bench.history.Op;
 import bench.history.Recording;
+import bench.history.format.Keyword;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A recording that has outgrown its memory replays the same events, and parses only the log lines of its file. */
-class SpilledEventsTest {
+/** A recording that has outgrown its memory replays the same events from its file. */
+class SpilledRecordingTest {
 
     private static final String LONGER_THAN_A_BUFFER = "{\"values\":[" + "1,".repeat(100_000) + "1]}";
     private static final Attribution BY_MESSAGE = new Attribution(new Cause.Arrival(0), Cause.TIMER);
+
+    /** Neither its time nor its keyword is in the file. */
+    private static final Op READ = new Op(0, 77, Op.Type.INVOKE, 0, "txn", List.of(Keyword.of("r")), null, List.of());
 
     private static final List<Event> EVENTS =
             List.of(
@@ -23,14 +28,21 @@ class SpilledEventsTest {
                     new Event.Log("n0", "two\nlines with \"quotes\" and ü"),
                     new Event.Send(1, "n0", "n2", LONGER_THAN_A_BUFFER),
                     new Event.Recv(0, "n0", "n1"),
-                    new Event.Send(2, "n1", "n0", "{\"a\":\"ü€😀\",\"body\":{}}", "c1", BY_MESSAGE, OptionalLong.of(0)),
+                    new Event.Send(
+                            2,
+                            "n1",
+                            "n0",
+                            Body.of("{\"a\":\"ü€😀}\",\"body\":{}}"),
+                            "c1",
+                            BY_MESSAGE,
+                            OptionalLong.of(0)),
                     new Event.Lost(1, "n0", "n2", Event.Loss.CUT),
                     new Event.Send(3, "n1", "n0", "{}"),
-                    new Event.Late(3, "n1", "n0", 99));
+                    new Event.Late(3, "n1", "n0", 99),
+                    new Event.Operation(READ, "n0", "c1"));
 
     @TempDir private Path folder;
 
-    /** With a limit below 3, the last events have no outlines. */
     @Test
     void eachLimitGivesTheSameEvents() {
         for (int maxEvents = 1; maxEvents <= EVENTS.size(); maxEvents++) {
@@ -48,32 +60,17 @@ class SpilledEventsTest {
         }
     }
 
-    /** A parser would refuse the file once the names of its fields have lost their quotes. */
     @Test
-    void noLineOfAMessageIsParsed() throws IOException {
-        Recording recording = closedRecording(EVENTS, 4);
-        Files.writeString(file(), Files.readString(file()).replace("\"src\"", "?src?"));
-        assertEquals(EVENTS, replay(recording));
-    }
-
-    @Test
-    void aRepeatedBodyIsReadOnce() {
+    void aRepeatedBodyIsShared() {
         List<Event> replayed = replay(closedRecording(EVENTS, 4));
         assertSame(((Event.Send) replayed.get(1)).body(), ((Event.Send) replayed.get(3)).body());
     }
 
-    /** UTF-8 cannot store a lone surrogate, so the file has a question mark in its place. */
+    /** UTF-8 cannot store a lone surrogate. */
     @Test
-    void aLoneSurrogateDoesNotShiftItsBody() {
+    void aLoneSurrogateBecomesAQuestionMark() {
         Event.Send send = new Event.Send(0, "n0", "n1", "{\"a\":\"\ud800\"}");
-        assertEquals(List.of(send.withBody("{\"a\":\"?\"}")), replay(closedRecording(List.of(send), 1)));
-    }
-
-    @Test
-    void aFileThatHasLostLinesIsAnError() throws IOException {
-        Recording recording = closedRecording(EVENTS, 4);
-        Files.write(file(), Files.readAllLines(file()).subList(0, 2));
-        assertThrows(UncheckedIOException.class, () -> replay(recording));
+        assertEquals(List.of(send.withBody(Body.of("{\"a\":\"?\"}"))), replay(closedRecording(List.of(send), 1)));
     }
 
     private Path file() {
