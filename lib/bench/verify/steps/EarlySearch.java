@@ -30,17 +30,22 @@ final class EarlySearch implements AutoCloseable {
     }
 
     /**
-     * Whether other runs of this program can safely be made beside its official run. That holds only for an in-process
-     * script on the helper that uses neither files nor libraries of its own. Any other program may use a fixed file or
-     * port, or may have to move to processes in the middle of a test.
+     * Whether other runs of this program can safely be made beside its official run. That holds only for in-process
+     * Java that cannot reach anything outside its nodes. Any other program may use a fixed file or port.
      */
     static boolean isSafeFor(Host host, Context context) {
-        if (!(host.runtime() instanceof NodeRuntime.SharedJvm script)) {
-            return false;
-        }
         if (!host.isDeterministic() || context.isDebugged()) {
             return false;
         }
+        return switch (host.runtime()) {
+            case NodeRuntime.SharedJvm script -> isSelfContained(script);
+            case NodeRuntime.ThreadedJvm jvm -> jvm.program().isSelfContained();
+            default -> false;
+        };
+    }
+
+    /** Whether a script on the helper uses neither files nor libraries of its own. */
+    private static boolean isSelfContained(NodeRuntime.SharedJvm script) {
         Predicate<String> anyClass = _ -> true;
         boolean usesFiles = ClassFiles.usesFiles(script.build().jar(), anyClass);
         return !usesFiles && script.build().libraries().stream().allMatch(ClassFiles::isJackson);

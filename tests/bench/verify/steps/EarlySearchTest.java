@@ -6,6 +6,7 @@ import bench.base.Context;
 import bench.finding.Code;
 import bench.finding.Finding;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,15 @@ class EarlySearchTest {
         String serial = output(1, node, "--node-count 3 --time-limit 20 " + options);
         assertTrue(serial.contains(verdict), serial);
         assertEquals(serial, output(3, node, "--node-count 3 --time-limit 20 " + options));
+    }
+
+    @Test
+    void theOutputIsTheSameForANodeWithThreads() throws IOException {
+        String node = "tests/benchmarks/nodes/hub_with_threads.java";
+        String options = "--node-count 3 --time-limit 10 --other-runs 8";
+        String serial = output(1, node, options);
+        assertTrue(serial.contains("Everything looks good!"), serial);
+        assertEquals(serial, output(3, node, options));
     }
 
     /** A further thread may begin a run that the budget then leaves out. */
