@@ -49,12 +49,12 @@ public final class HiddenExceptions {
             return;
         }
 
-        recordFatal(cause);
-        if (isInPeriodicTask()) {
+        boolean isOfProgram = recordFatal(cause);
+        if (isOfProgram && isInPeriodicTask()) {
             log(cause, Fate.PERIODIC); // even a deliberate exception matters here: the task will never run again
         } else if (looksLikeBug(cause)) {
             log(cause, Fate.FUTURE);
-        } else if (!node.stack.programFrames(cause.getStackTrace()).isEmpty()) {
+        } else if (isOfProgram) {
             node.observer.caught(cause);
         }
     }
@@ -92,11 +92,17 @@ public final class HiddenExceptions {
         reason.ifPresent(node.scheduler::abortWithoutBlocking);
     }
 
-    /** Remembers an exception for {@link #lastFatal()}, if it has passed through the program's code. */
-    private void recordFatal(Throwable cause) {
-        if (Stream.of(cause.getStackTrace()).anyMatch(node.stack::isInProgram)) {
+    /**
+     * Remembers an exception for {@link #lastFatal()} if it has passed through the program's code, and returns whether
+     * it has. Each stage of a chain of futures stores the same exception, so its stack is only read for the first.
+     */
+    private boolean recordFatal(Throwable cause) {
+        boolean isRecorded = lastFatal.isPresent() && lastFatal.get() == cause;
+        if (isRecorded || Stream.of(cause.getStackTrace()).anyMatch(node.stack::isInProgram)) {
             lastFatal = Optional.of(cause);
+            return true;
         }
+        return false;
     }
 
     /**
@@ -104,9 +110,7 @@ public final class HiddenExceptions {
      * frame of the program lies in between, the exception ends only some other future that the task has completed.
      */
     private boolean isInPeriodicTask() {
-        return node.stack
-                .framesAboveProgram(new Throwable().getStackTrace())
-                .anyMatch(frame -> frame.getMethodName().equals("runAndReset"));
+        return node.stack.hasMethodAboveProgram("runAndReset");
     }
 
     /** Whether an exception looks like a bug, and not like the program's way to report a timeout or an error reply. */
@@ -164,11 +168,18 @@ public final class HiddenExceptions {
     }
 
     private static Throwable rootCauseOf(Throwable exception) {
-        return chainOfCauses(exception).toList().getLast();
+        return chainOfCauses(exception).getLast();
     }
 
     /** Returns the exception, its cause, the cause of that, and so on. */
-    static Stream<Throwable> chainOfCauses(Throwable exception) {
-        return Stream.iterate(exception, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+    static List<Throwable> chainOfCauses(Throwable exception) {
+        List<Throwable> chain = new ArrayList<>();
+        for (Throwable link = exception; link != null; link = link.getCause()) {
+            chain.add(link);
+            if (chain.size() == MAX_CAUSES) {
+                break;
+            }
+        }
+        return chain;
     }
 }

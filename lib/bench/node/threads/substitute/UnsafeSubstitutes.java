@@ -6,7 +6,7 @@ import bench.node.threads.ThreadedNode;
 
 /**
  * Replaces {@code jdk.internal.misc.Unsafe} for the simulator's copy of {@code java.util.concurrent}. It uses
- * reflection, so the bench's JVM needs no option that opens the JDK's internals. Nothing here has to be atomic, because
+ * VarHandles, so the bench's JVM needs no option that opens the JDK's internals. Nothing here has to be atomic, because
  * only one thread of a node runs at a time.
  *
  * <p>Each public method has the name of the one that it replaces. Its first parameter is the receiver, which is always
@@ -22,7 +22,10 @@ public final class UnsafeSubstitutes {
     private static final long STATIC_FIELD_OFFSET = -1;
 
     /** The instance fields whose offsets have been asked for. All nodes share this list. */
-    private static final List<Field> FIELDS = new CopyOnWriteArrayList<>();
+    private static final List<Accessors> FIELDS = new CopyOnWriteArrayList<>();
+
+    /** The two ways to reach a field. The handle is several times faster, but cannot write a final field. */
+    private record Accessors(VarHandle handle, Field field) {}
 
     private UnsafeSubstitutes() {}
 
@@ -33,10 +36,11 @@ public final class UnsafeSubstitutes {
         Class<?> declaringClass = type == Thread.class ? NodeThread.class : type;
         try {
             Field field = declaringClass.getDeclaredField(name);
-            FIELDS.add(field);
             field.setAccessible(true);
+            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(declaringClass, MethodHandles.lookup());
+            FIELDS.add(new Accessors(lookup.unreflectVarHandle(field), field));
             return FIELDS.size() - 1;
-        } catch (NoSuchFieldException | InaccessibleObjectException e) {
+        } catch (ReflectiveOperationException | InaccessibleObjectException e) {
             throw ThreadedNode.current()
                     .scheduler
                     .abortAsUnsupported("uses the field " + type.getSimpleName() + "." + name);
@@ -45,7 +49,7 @@ public final class UnsafeSubstitutes {
 
     /**
      * Returns the owner for a static field. The only static field that the JDK accesses in this way is the int that
-     * numbers the pools. So the owner is a counter, of which each node gets its own instance.
+     * numbers the pools, with {@link #getAndAddInt}. So the owner is a counter, of which each node gets its own.
      */
     public static Object staticFieldBase(Object unsafe, Field field) {
         if (field.getType() != int.class) {
@@ -67,46 +71,36 @@ public final class UnsafeSubstitutes {
         return 1;
     }
 
-    // ---- References. The methods for int and long also use these, with boxed values. ----
+    private static VarHandle handleAt(long offset) {
+        return FIELDS.get((int) offset).handle;
+    }
+
+    // ---- References ----
 
     public static Object getReference(Object unsafe, Object owner, long offset) {
-        try {
-            if (owner instanceof Object[] array) {
-                return array[(int) offset];
-            }
-            if (offset == STATIC_FIELD_OFFSET) {
-                return counterOfNode(owner).get();
-            }
-            return FIELDS.get((int) offset).get(owner);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-        }
+        return owner instanceof Object[] array ? array[(int) offset] : (Object) handleAt(offset).get(owner);
     }
 
     public static void putReference(Object unsafe, Object owner, long offset, Object value) {
-        try {
-            if (owner instanceof Object[] array) {
-                array[(int) offset] = value;
-            } else if (offset == STATIC_FIELD_OFFSET) {
-                counterOfNode(owner).set((int) value);
-            } else {
-                FIELDS.get((int) offset).set(owner, value);
-            }
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
+        if (owner instanceof Object[] array) {
+            array[(int) offset] = value;
+            return;
+        }
+        Accessors accessors = FIELDS.get((int) offset);
+        if (Modifier.isFinal(accessors.field.getModifiers())) {
+            putFinal(accessors.field, owner, value);
+        } else {
+            accessors.handle.set(owner, value);
         }
     }
 
-    private static AtomicInteger counterOfNode(Object staticFieldBase) {
-        return (AtomicInteger) Hooks.perNode(staticFieldBase);
-    }
-
-    /** Applies a function to a variable, and returns the variable's old value. */
-    @SuppressWarnings("unchecked") // the caller knows the type of its field
-    private static <T> T update(Object owner, long offset, UnaryOperator<T> change) {
-        T old = (T) getReference(/* unsafe= */ null, owner, offset);
-        putReference(/* unsafe= */ null, owner, offset, change.apply(old));
-        return old;
+    /** Writes a final field, as {@code CopyOnWriteArrayList.clone} does to give the clone a lock of its own. */
+    private static void putFinal(Field field, Object owner, Object value) {
+        try {
+            field.set(owner, value);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     public static boolean compareAndSetReference(
@@ -116,78 +110,88 @@ public final class UnsafeSubstitutes {
 
     public static Object compareAndExchangeReference(
             Object unsafe, Object owner, long offset, Object expected, Object value) {
-        return update(owner, offset, (Object old) -> old == expected ? value : old);
+        Object old = getReference(unsafe, owner, offset);
+        if (old == expected) {
+            putReference(unsafe, owner, offset, value);
+        }
+        return old;
     }
 
     public static Object getAndSetReference(Object unsafe, Object owner, long offset, Object value) {
-        return update(owner, offset, _ -> value);
+        Object old = getReference(unsafe, owner, offset);
+        putReference(unsafe, owner, offset, value);
+        return old;
     }
 
     // ---- int ----
 
     public static int getInt(Object unsafe, Object owner, long offset) {
-        return (int) getReference(unsafe, owner, offset);
+        return (int) handleAt(offset).get(owner);
     }
 
     public static void putInt(Object unsafe, Object owner, long offset, int value) {
-        putReference(unsafe, owner, offset, value);
+        handleAt(offset).set(owner, value);
     }
 
     public static boolean compareAndSetInt(Object unsafe, Object owner, long offset, int expected, int value) {
-        return compareAndExchangeInt(unsafe, owner, offset, expected, value) == expected;
+        return handleAt(offset).compareAndSet(owner, expected, value);
     }
 
     public static int compareAndExchangeInt(Object unsafe, Object owner, long offset, int expected, int value) {
-        return update(owner, offset, (Integer old) -> old == expected ? value : old);
+        return (int) handleAt(offset).compareAndExchange(owner, expected, value);
     }
 
     public static int getAndSetInt(Object unsafe, Object owner, long offset, int value) {
-        return update(owner, offset, _ -> value);
+        return (int) handleAt(offset).getAndSet(owner, value);
     }
 
     public static int getAndAddInt(Object unsafe, Object owner, long offset, int value) {
-        return update(owner, offset, (Integer old) -> old + value);
+        if (offset == STATIC_FIELD_OFFSET) {
+            AtomicInteger counterOfNode = (AtomicInteger) Hooks.perNode(owner);
+            return counterOfNode.getAndAdd(value);
+        }
+        return (int) handleAt(offset).getAndAdd(owner, value);
     }
 
     public static int getAndBitwiseOrInt(Object unsafe, Object owner, long offset, int value) {
-        return update(owner, offset, (Integer old) -> old | value);
+        return (int) handleAt(offset).getAndBitwiseOr(owner, value);
     }
 
     public static int getAndBitwiseAndInt(Object unsafe, Object owner, long offset, int value) {
-        return update(owner, offset, (Integer old) -> old & value);
+        return (int) handleAt(offset).getAndBitwiseAnd(owner, value);
     }
 
     // ---- long ----
 
     public static long getLong(Object unsafe, Object owner, long offset) {
-        return (long) getReference(unsafe, owner, offset);
+        return (long) handleAt(offset).get(owner);
     }
 
     public static void putLong(Object unsafe, Object owner, long offset, long value) {
-        putReference(unsafe, owner, offset, value);
+        handleAt(offset).set(owner, value);
     }
 
     public static boolean compareAndSetLong(Object unsafe, Object owner, long offset, long expected, long value) {
-        return compareAndExchangeLong(unsafe, owner, offset, expected, value) == expected;
+        return handleAt(offset).compareAndSet(owner, expected, value);
     }
 
     public static long compareAndExchangeLong(Object unsafe, Object owner, long offset, long expected, long value) {
-        return update(owner, offset, (Long old) -> old == expected ? value : old);
+        return (long) handleAt(offset).compareAndExchange(owner, expected, value);
     }
 
     public static long getAndSetLong(Object unsafe, Object owner, long offset, long value) {
-        return update(owner, offset, _ -> value);
+        return (long) handleAt(offset).getAndSet(owner, value);
     }
 
     public static long getAndAddLong(Object unsafe, Object owner, long offset, long value) {
-        return update(owner, offset, (Long old) -> old + value);
+        return (long) handleAt(offset).getAndAdd(owner, value);
     }
 
     public static long getAndBitwiseOrLong(Object unsafe, Object owner, long offset, long value) {
-        return update(owner, offset, (Long old) -> old | value);
+        return (long) handleAt(offset).getAndBitwiseOr(owner, value);
     }
 
     public static long getAndBitwiseAndLong(Object unsafe, Object owner, long offset, long value) {
-        return update(owner, offset, (Long old) -> old & value);
+        return (long) handleAt(offset).getAndBitwiseAnd(owner, value);
     }
 }
