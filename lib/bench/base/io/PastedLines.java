@@ -10,13 +10,13 @@ import module java.base;
 public final class PastedLines {
 
     /** Typographic dashes and the minus sign. */
-    private static final String DASH = "[\\p{Pd}\\u2212&&[^-]]";
+    private static final Pattern DASH = Pattern.compile("[\\p{Pd}\\u2212&&[^-]]");
 
     /** Curly, angled, low and full-width quotation marks. */
-    private static final String QUOTE = "[\\p{Pi}\\p{Pf}\\u201A\\u201E\\uFF02\\uFF07]";
+    private static final Pattern QUOTE = Pattern.compile("[\\p{Pi}\\p{Pf}\\u201A\\u201E\\uFF02\\uFF07]");
 
     /** Unusual spaces and invisible characters. */
-    private static final String SPACE = "[\\p{Z}\\p{Cf}&&[^ ]]";
+    private static final Pattern SPACE = Pattern.compile("[\\p{Z}\\p{Cf}&&[^ ]]");
 
     /** The replacement character. Each of the above becomes this if its file is in Windows-1252, as any "é" does. */
     private static final String NOT_UTF8 = "\uFFFD";
@@ -37,7 +37,7 @@ public final class PastedLines {
      */
     private static final Pattern COMMENT_START = outsideQuotes("(?<!\\S)(?:#(?![0-9{#_])|;|//)");
 
-    private static final Pattern TYPOGRAPHIC = outsideQuotes(String.join("|", DASH, QUOTE, SPACE, ARROW));
+    private static final Pattern TYPOGRAPHIC = outsideQuotes("%s|%s|%s|%s".formatted(DASH, QUOTE, SPACE, ARROW));
 
     /** Matches a character that a shell has misread. Within a word, a dash or a quote may belong to a file's name. */
     private static final Pattern MISREAD_BY_SHELL =
@@ -71,7 +71,8 @@ public final class PastedLines {
      * curly quotes. Use this only to tell a command from prose, so that the command is refused instead of skipped.
      */
     public static String appearance(String line) {
-        String plain = line.replaceAll(QUOTE, "").replaceAll(SPACE, " ");
+        String withoutQuotes = QUOTE.matcher(line).replaceAll("");
+        String plain = SPACE.matcher(withoutQuotes).replaceAll(" ");
         return LEADING_DASHES.matcher(plain).replaceAll("--").replace(NOT_UTF8, " ");
     }
 
@@ -82,6 +83,10 @@ public final class PastedLines {
             Matcher misread = MISREAD_BY_SHELL.matcher(argument);
             if (misread.find()) {
                 return Optional.of(shown + ": " + describe(misread.group()));
+            }
+            if (argument.contains(NOT_UTF8)) {
+                String cause = "a character that could not be decoded, such as a typographic dash or space";
+                return Optional.of(shown + ": U+FFFD stands for " + cause + ": type the argument again");
             }
             if (argument.endsWith("\r")) {
                 return Optional.of(shown + " ends with a carriage return: save its file with Unix line endings");
@@ -96,10 +101,10 @@ public final class PastedLines {
     private static String describe(String character) {
         int codePoint = character.codePointAt(0);
         String name = "U+%04X (%s)".formatted(codePoint, Character.getName(codePoint).toLowerCase(Locale.ROOT));
-        if (character.matches(DASH)) {
+        if (DASH.matcher(character).matches()) {
             return name + " is a typographic dash: type - or --";
         }
-        if (character.matches(QUOTE)) {
+        if (QUOTE.matcher(character).matches()) {
             return name + " is a typographic quotation mark: type \" or '";
         }
         if (character.equals(ARROW)) {

@@ -10,8 +10,14 @@ import bench.history.History;
  * @param ends how operations ended, in the order of the history: completions, and invocations that never completed
  * @param sightings each message of those operations, in the same order
  * @param logs the log of each key that has a message
+ * @param polledKeys the keys of which a poll has returned a message. An empty list says the same as a missing key
  */
-record KafkaHistory(History history, List<OpRecords> ends, List<Sighting> sightings, Map<String, KeyLog> logs) {
+record KafkaHistory(
+        History history,
+        List<OpRecords> ends,
+        List<Sighting> sightings,
+        Map<String, KeyLog> logs,
+        List<String> polledKeys) {
 
     private static final KeyLog EMPTY_LOG = new KeyLog(List.of());
 
@@ -29,21 +35,20 @@ record KafkaHistory(History history, List<OpRecords> ends, List<Sighting> sighti
         Collector<Sighting, ?, KeyLog> toLog = Collectors.collectingAndThen(Collectors.toList(), KeyLog::new);
         Map<String, KeyLog> logs =
                 sightings.stream().collect(Collectors.groupingBy(Sighting::key, LinkedHashMap::new, toLog));
-        return new KafkaHistory(history, ends, sightings, logs);
+        return new KafkaHistory(history, ends, sightings, logs, findPolledKeys(ends, logs));
     }
 
-    KeyLog log(String key) {
-        return logs.getOrDefault(key, EMPTY_LOG);
-    }
-
-    /** Returns the keys of which a poll has returned a message. An empty list says the same as a missing key. */
-    List<String> polledKeys() {
+    private static List<String> findPolledKeys(List<OpRecords> ends, Map<String, KeyLog> logs) {
         return ends.stream()
                 .filter(end -> !end.isSend())
                 .flatMap(poll -> poll.messages().keySet().stream())
                 .distinct()
-                .filter(key -> !log(key).pollers.isEmpty())
+                .filter(key -> logs.containsKey(key) && !logs.get(key).pollers.isEmpty())
                 .toList();
+    }
+
+    KeyLog log(String key) {
+        return logs.getOrDefault(key, EMPTY_LOG);
     }
 
     /** Returns the successful sends and polls. */

@@ -29,10 +29,12 @@ interface Interview {
     }
 
     private static void proceed(EventLoop loop, Interview interview, Set<Interview> unfinished) {
-        if (!(interview.nextRequest().orElse(null) instanceof Request request)) {
+        Optional<Request> next = interview.nextRequest();
+        if (next.isEmpty()) {
             unfinished.remove(interview);
             return;
         }
+        Request request = next.get();
         request.client.send(
                 request.node,
                 request.body,

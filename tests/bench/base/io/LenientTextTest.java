@@ -143,6 +143,7 @@ class LenientTextTest {
                     a.java”        | 'a.java”': U+201D
                     --rate\u00a05  | '--rate\u00a05': U+00A0
                     ec\u200bho     | 'ec\u200bho': U+200B
+                    \uFFFDbin      | '\uFFFDbin': U+FFFD stands for
                     `5\r`          | '5' ends with a carriage return
                     ` `            | One argument is only a space
                     """)
