@@ -52,7 +52,7 @@ final class Inbox {
      */
     Optional<Delivery> takeAnswered(Send send, Reply reply, JsonNode inReplyTo) {
         List<Delivery> matches = candidateRequests(send, reply, inReplyTo);
-        boolean isUnambiguous = matches.stream().map(Delivery::request).distinct().limit(2).count() == 1;
+        boolean isUnambiguous = matches.size() == 1 || matches.stream().map(Delivery::request).distinct().count() == 1;
         if (!isUnambiguous) {
             possiblyAnswered.addAll(matches);
             return Optional.empty();
@@ -71,12 +71,16 @@ final class Inbox {
      * If no link singles out one request, the term of an accepting reply narrows the choice.
      */
     private List<Delivery> candidateRequests(Send send, Reply reply, JsonNode inReplyTo) {
-        List<Delivery> possible =
-                unanswered.stream()
-                        .filter(delivery -> delivery.isFrom(send.dest()))
-                        .filter(delivery -> isRightKindOfReply(reply, delivery.request()))
-                        .toList();
-        List<Delivery> identified = possible.stream().filter(delivery -> isLinked(delivery, send, inReplyTo)).toList();
+        List<Delivery> possible = new ArrayList<>();
+        List<Delivery> identified = new ArrayList<>();
+        for (Delivery delivery : unanswered) {
+            if (delivery.isFrom(send.dest()) && isRightKindOfReply(reply, delivery.request())) {
+                possible.add(delivery);
+                if (isLinked(delivery, send, inReplyTo)) {
+                    identified.add(delivery);
+                }
+            }
+        }
         if (identified.size() == 1) {
             return identified;
         }

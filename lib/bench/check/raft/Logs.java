@@ -60,12 +60,14 @@ final class Logs {
 
     /** Returns the position at an index of the log that ends with {@code last}, or {@link Position#NONE} if unknown. */
     Position positionAt(Position last, long index) {
-        for (Position end : endsOfTerms(last)) {
+        Position end = last;
+        while (end != null) {
             Position beforeTerm = termBeginnings.get(end.term());
             boolean isWithinTerm = beforeTerm != null && beforeTerm.index() < index && index < end.index();
             if (index == end.index() || isWithinTerm) {
                 return new Position(end.term(), index);
             }
+            end = beforeTerm;
         }
         return Position.NONE;
     }

@@ -21,11 +21,16 @@ final class MessageReader {
     /** Larger numbers count as unreadable. This is under half of the range of a long, so sums cannot overflow. */
     private static final double MAX_NUMBER = 4e18;
 
+    private static final int FIELD_COUNT = Field.values().length;
+
     private final Set<Field> everRead = EnumSet.noneOf(Field.class);
     private final Set<Field> everUnreadable = EnumSet.noneOf(Field.class);
 
     /** Caches {@link Field#named}, which is too slow to call for each field of each message. */
     private final Map<String, Optional<Field>> fieldsByName = new HashMap<>();
+
+    /** Caches {@link Field#normalize} for the types of messages. */
+    private final Map<String, String> normalizedTypes = new HashMap<>();
 
     Body read(JsonNode json) {
         return new Body(json);
@@ -49,21 +54,23 @@ final class MessageReader {
     final class Body {
 
         final JsonNode object;
-        private final Map<Field, JsonNode> values = new EnumMap<>(Field.class);
+
+        /** By the ordinal of the field; null if it is missing. */
+        private final JsonNode[] values = new JsonNode[FIELD_COUNT];
 
         private Body(JsonNode object) {
             this.object = object;
-            object.forEachEntry((name, value) -> {
-                Optional<Field> field = fieldsByName.computeIfAbsent(name, Field::named);
-                if (field.isPresent() && !value.isNull()) {
-                    values.putIfAbsent(field.get(), value);
+            for (Map.Entry<String, JsonNode> property : object.properties()) {
+                Optional<Field> field = fieldsByName.computeIfAbsent(property.getKey(), Field::named);
+                if (field.isPresent() && !property.getValue().isNull() && !has(field.get())) {
+                    values[field.get().ordinal()] = property.getValue();
                 }
-            });
+            }
         }
 
         /** Returns the value of a field, or a missing node. */
         JsonNode get(Field field) {
-            return values.getOrDefault(field, MissingNode.getInstance());
+            return has(field) ? values[field.ordinal()] : MissingNode.getInstance();
         }
 
         String type() {
@@ -78,7 +85,7 @@ final class MessageReader {
          * messages. Its {@code append_entries} has {@code success}, too, and its replies have {@code prev_log_index}.
          */
         Optional<RaftMessage> parse() {
-            String type = Field.normalize(type());
+            String type = normalizedTypes.computeIfAbsent(type(), Field::normalize);
             boolean isPreVote = type.contains("prevote") || get(Field.PRE_VOTE).booleanValue(false);
             return requestByType(type, isPreVote).or(() -> reply(type, isPreVote)).or(() -> requestByFields(isPreVote));
         }
@@ -180,7 +187,7 @@ final class MessageReader {
         }
 
         private boolean has(Field field) {
-            return values.containsKey(field);
+            return values[field.ordinal()] != null;
         }
 
         private boolean hasNumericTerm() {

@@ -26,6 +26,17 @@ record Position(long term, long index) implements Comparable<Position> {
         return term != other.term ? Long.compare(term, other.term) : Long.compare(index, other.index);
     }
 
+    /** Replaces the generated method, which is slow without the optimizing compiler: each sent entry is looked up. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Position position && term == position.term && index == position.index;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(term * 1_000_003 + index);
+    }
+
     @Override
     public String toString() {
         return "entry " + index + " of term " + term;

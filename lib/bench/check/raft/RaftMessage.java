@@ -48,6 +48,9 @@ sealed interface RaftMessage {
 
         /** Returns this request without its entries after an index. */
         AppendEntries upTo(long index) {
+            if (index >= end().index()) {
+                return this;
+            }
             List<Position> kept = entries.stream().filter(entry -> entry.index() <= index).toList();
             return new AppendEntries(term, previous, kept, leaderCommit);
         }

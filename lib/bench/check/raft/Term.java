@@ -79,7 +79,9 @@ final class Term {
     List<Position> uncommittedUpTo(long index) {
         Map<Long, Long> range =
                 termByIndex.subMap(leaderCommit, /* fromInclusive= */ false, index, /* toInclusive= */ true);
-        return range.entrySet().stream().map(entry -> new Position(entry.getValue(), entry.getKey())).toList();
+        List<Position> entries = new ArrayList<>();
+        range.forEach((entryIndex, term) -> entries.add(new Position(term, entryIndex)));
+        return entries;
     }
 
     /**
@@ -154,7 +156,8 @@ final class Term {
     private static long highestIndexOn(int nodes, Map<String, Long> matchIndexes) {
         // If 3 nodes are needed and the followers have acknowledged 9, 7, 4 and 2, the leader and two of them have 7.
         int followers = nodes - 1;
-        List<Long> highestFirst = matchIndexes.values().stream().sorted(Comparator.reverseOrder()).toList();
+        List<Long> highestFirst = new ArrayList<>(matchIndexes.values());
+        highestFirst.sort(Comparator.reverseOrder());
         return followers <= highestFirst.size() ? highestFirst.get(followers - 1) : 0;
     }
 

@@ -126,7 +126,7 @@ public final class Fates {
         long delayMillis = delayMillis(random) + extraMillis;
         long secondDelayMillis = delayMillis(random) + extraMillis;
         return new Fate(lost, doubled, delayMillis, secondDelayMillis, heldUntilNanos,
-                mishap == null && !delays.equals(Delays.NONE) ? delays.drawMillis(random(stream.link), random) : 0);
+                mishap == null && delays.canOccur() ? delays.drawMillis(random(stream.link), random) : 0);
     }
 
     private Stream stream(Link link) {
@@ -173,6 +173,10 @@ public final class Fates {
         public static final Delays NONE = new Delays(0, 0);
 
         private static final double MOST_MILLIS = 20;
+
+        private boolean canOccur() {
+            return messages > 0 || links > 0;
+        }
 
         /** @param ofLink draws the same numbers for each message of a link */
         private long drawMillis(RandomGenerator ofLink, RandomGenerator ofMessage) {

@@ -10,7 +10,7 @@ final class Campaign {
     /** The candidate's first {@code request_vote} of this term. */
     final TimedMessage request;
 
-    private final List<TimedMessage> answers = new ArrayList<>();
+    private final SequencedMap<String, TimedMessage> firstAnswerBySender = new LinkedHashMap<>();
     private OptionalLong wonNanos = OptionalLong.empty();
 
     Campaign(long term, TimedMessage request) {
@@ -24,7 +24,7 @@ final class Campaign {
 
     /** Returns the first answer of each node that has answered: a vote, a refusal or an error. */
     List<TimedMessage> answers() {
-        return Collections.unmodifiableList(answers);
+        return List.copyOf(firstAnswerBySender.values());
     }
 
     /** Whether the votes of a majority have reached the candidate. */
@@ -38,10 +38,7 @@ final class Campaign {
     }
 
     void noteAnswer(TimedMessage answer) {
-        boolean hasAnswered = answers.stream().anyMatch(earlier -> earlier.sender().equals(answer.sender()));
-        if (!hasAnswered) {
-            answers.add(answer);
-        }
+        firstAnswerBySender.putIfAbsent(answer.sender(), answer);
     }
 
     /** Notes that the candidate has a majority at this time. Further votes do not change the time of the win. */
