@@ -1,14 +1,25 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//SOURCES save/Workshop.java save/UsageMeter.java
+//SOURCES save/Workshop.java save/UsageMeter.java save/KotlinCompiler.java
 
 // What it costs to get a level's result after an edit, with this checkout and as a ratio to another one: after a save
-// in `maelstrom watch`, and with a new `maelstrom challenge`. It tests our solutions, and the naive nodes that learners
-// write first. Each checkout uses its own helper and its latest simulator. It needs Linux.
+// in `maelstrom watch`, and with a new `maelstrom challenge`. It tests our solutions, the naive nodes that learners
+// write first, and costly nodes. Each checkout uses its own solutions, helper and version of Jackson. All other nodes
+// are those of this checkout. It needs Linux.
 //
-//     lib/bin/jbang tests/benchmarks/SaveToResult.java [--limit SECONDS] OTHER-CHECKOUT [PAIRS [SELECTION ...]]
+//     lib/bin/jbang tests/benchmarks/SaveToResult.java [--limit SECONDS] [--seed N] OTHER-CHECKOUT [PAIRS [ROW ...]]
 //
-// There are 5 pairs by default. A selection names rows by any part of their first cell, such as "naive" or "solution".
+// There are 5 pairs by default. They have the search seeds N, N + 1 and so on, from 1 by default, which also decide
+// the official runs. `watch` takes no seed, so its rows are random. No test sees the failures of an earlier one.
+//
+// A ROW selects rows by any part of their first cell, such as "7d" or one of these groups:
+//
+//     solution   the six solutions
+//     naive      first attempts
+//     costly     the nodes that keep a user waiting longest; tune the bench on these
+//     control    other costly nodes, which show whether such a gain holds in general
+//
+// "To failure" is the time until the headline of a failure is printed, and "to end" includes its explanation.
 // A test that has no verdict after the limit, 120 s by default, is stopped, and its checkout leaves that row.
 //
 // With --saves, it shows what a long session costs: the worker's heap and threads, store/, and CPU time while idle.
@@ -18,7 +29,9 @@
 static final int DEFAULT_PAIRS = 5;
 static final int SAMPLES = 5;
 static final Duration IDLE = Duration.ofSeconds(10);
-static final Path NAIVE_NODES = Path.of("tests/benchmarks/nodes");
+static final Path NODES = Path.of("tests/benchmarks/nodes");
+static final Path PLAIN_RAFT = Path.of("lib/examples/plain_raft.java");
+static final Path MICRORAFT = Path.of("lib/examples/microraft");
 
 static final List<Row> ROWS = List.of(
         Row.solution("watch", "3c", "broadcast.java"),
@@ -38,10 +51,22 @@ static final List<Row> ROWS = List.of(
         Row.naive("watch", "4", "counter.java", "one_key_counter.java"),
         Row.naive("watch", "5b", "kafka.java", "key_per_message.java"),
         Row.naive("watch", "5b", "kafka.java", "key_per_log.java"),
-        Row.naive("watch", "6b", "txn.java", "whole_store.java"));
+        Row.naive("watch", "6b", "txn.java", "whole_store.java"),
+        Row.costly("3d", NODES.resolve("pinger.java")),
+        Row.costly("5c", NODES.resolve("threaded_kafka.java")),
+        Row.costly("7c", PLAIN_RAFT),
+        Row.costly("7d", PLAIN_RAFT),
+        Row.costly("7c", MICRORAFT.resolve("microraft_0_7.java")),
+        Row.control("3c", NODES.resolve("coroutines.kt")),
+        Row.control("3c", NODES.resolve("coroutines.kt")).withBug(),
+        Row.control("5c", NODES.resolve("threaded_kafka.java")).withBug(),
+        Row.control("7c", PLAIN_RAFT).edited("that votes for any log", Pattern.quote(" || !isUpToDate(request)"), ""),
+        Row.control("7d", PLAIN_RAFT).edited("with forgetful followers", Pattern.quote("save(first + known);"), ""),
+        Row.control("7c", MICRORAFT.resolve("microraft_kv.java")));
 
 static final List<Metric> METRICS = List.of(
-        new Metric("time (s)", "%.1f", result -> result.usage().seconds()),
+        new Metric("to failure (s)", "%.1f", result -> result.secondsToFailure().orElse(Double.NaN)),
+        new Metric("to end (s)", "%.1f", result -> result.usage().seconds()),
         new Metric("CPU time (s)", "%.1f", result -> result.usage().cpuSeconds()),
         new Metric("peak memory (MB)", "%.0f", result -> result.usage().peakMegabytes()),
         new Metric("disk (MB)", "%.1f", Workshop.Result::diskMegabytes));
@@ -49,12 +74,13 @@ static final List<Metric> METRICS = List.of(
 final Path home = Path.of("").toAbsolutePath();
 Path scratch;
 Duration timeLimit = Duration.ofSeconds(120);
+long firstSeed = 1;
 
 /**
  * One row of the table.
  *
  * @param fileName the name under which the level expects the node
- * @param adapt changes the node's source, because {@code watch} passes no arguments to a node
+ * @param adapt changes the node's source, such as to plant a bug
  */
 record Row(String title, String command, String level, String fileName, Path node, UnaryOperator<String> adapt) {
 
@@ -65,24 +91,51 @@ record Row(String title, String command, String level, String fileName, Path nod
 
     static Row naive(String command, String level, String fileName, String node) {
         String title = "%s %s naive %s".formatted(command, level, node);
-        return new Row(title, command, level, fileName, NAIVE_NODES.resolve(node), UnaryOperator.identity());
+        return new Row(title, command, level, fileName, NODES.resolve(node), UnaryOperator.identity());
+    }
+
+    static Row costly(String level, Path node) {
+        return challenge("costly", level, node);
+    }
+
+    static Row control(String level, Path node) {
+        return challenge("control", level, node);
+    }
+
+    private static Row challenge(String group, String level, Path node) {
+        String fileName = node.getFileName().toString();
+        String title = "challenge %s %s %s".formatted(level, group, fileName);
+        return new Row(title, "challenge", level, fileName, node, UnaryOperator.identity());
+    }
+
+    /** Whether the node is one of the six scripts at the top of a checkout. */
+    boolean isSolution() {
+        return node.getParent() == null;
     }
 
     /** Returns this row with another interval of gossip. */
     Row every(int millis) {
-        UnaryOperator<String> setInterval = source -> withInterval(source, millis);
-        return new Row(title + " every " + millis + " ms", command, level, fileName, node, setInterval);
+        return edited("every " + millis + " ms", "INTERVAL_MILLIS = \\d+", "INTERVAL_MILLIS = " + millis);
     }
 
-    private String withInterval(String source, int millis) {
-        Matcher interval = Pattern.compile("INTERVAL_MILLIS = \\d+").matcher(source);
-        if (!interval.find()) {
-            throw new IllegalStateException(node + " has no INTERVAL_MILLIS");
-        }
-        return interval.replaceFirst("INTERVAL_MILLIS = " + millis);
+    Row withBug() {
+        return edited("with its bug", "HAS_BUG = false", "HAS_BUG = true");
+    }
+
+    /** Returns this row with the first match of a regular expression replaced in the node's source. */
+    Row edited(String description, String regex, String replacement) {
+        UnaryOperator<String> edit = source -> {
+            Matcher match = Pattern.compile(regex).matcher(source);
+            if (!match.find()) {
+                throw new IllegalStateException(node + " has no " + regex);
+            }
+            return match.replaceFirst(replacement);
+        };
+        return new Row(title + " " + description, command, level, fileName, node, edit);
     }
 }
 
+/** @param value returns NaN if a test has no such value */
 record Metric(String header, String format, ToDoubleFunction<Workshop.Result> value) {}
 
 /** The measurements of one row with one checkout. They end with the first test that has no verdict. */
@@ -101,11 +154,12 @@ class Series implements AutoCloseable {
         }
     }
 
-    void measure() throws IOException, InterruptedException {
+    void measure(long seed) throws IOException, InterruptedException {
         if (hasTimedOut) {
             return;
         }
-        Workshop.Result result = row.command().equals("watch") ? workshop.save() : workshop.challenge(row.level());
+        boolean isWatch = row.command().equals("watch");
+        Workshop.Result result = isWatch ? workshop.save() : workshop.challenge(row.level(), seed);
         hasTimedOut = result.verdict() == Workshop.Verdict.NONE;
         results.add(result);
     }
@@ -130,12 +184,11 @@ class Series implements AutoCloseable {
 
 void main(String... args) throws Exception {
     List<String> arguments = new ArrayList<>(List.of(args));
-    if (arguments.indexOf("--limit") == 0) {
-        arguments.removeFirst();
-        timeLimit = Duration.ofSeconds(Long.parseLong(arguments.removeFirst()));
-    }
+    takeOption(arguments, "--limit").ifPresent(seconds -> timeLimit = Duration.ofSeconds(seconds));
+    takeOption(arguments, "--seed").ifPresent(seed -> firstSeed = seed);
     if (arguments.isEmpty() || !Files.isDirectory(Path.of("/proc/self"))) {
-        System.err.println("Usage, on Linux: SaveToResult.java [--limit SECONDS] OTHER-CHECKOUT [PAIRS [ROW ...]]");
+        System.err.println(
+                "Usage, on Linux: SaveToResult.java [--limit SECONDS] [--seed N] OTHER-CHECKOUT [PAIRS [ROW ...]]");
         System.exit(2);
     }
 
@@ -153,6 +206,16 @@ void main(String... args) throws Exception {
     } finally {
         output("rm", "-rf", scratch.toString());
     }
+}
+
+/** Removes an option and its number from the arguments, and returns the number. */
+OptionalLong takeOption(List<String> arguments, String name) {
+    int index = arguments.indexOf(name);
+    if (index < 0) {
+        return OptionalLong.empty();
+    }
+    arguments.remove(index);
+    return OptionalLong.of(Long.parseLong(arguments.remove(index)));
 }
 
 List<Row> selectRows(List<String> selection) {
@@ -179,7 +242,7 @@ void printComparison(Path other, int pairs, List<Row> rows) throws Exception {
             for (int pair = 0; pair < pairs; pair++) {
                 for (Series series : List.of(theirs, ours)) { // they take turns, so that both see the same machine
                     awaitIdle(other);
-                    series.measure();
+                    series.measure(firstSeed + pair);
                 }
             }
             printRow(row, ours, theirs);
@@ -190,7 +253,7 @@ void printComparison(Path other, int pairs, List<Row> rows) throws Exception {
 void buildAndFillCaches(Path checkout) throws IOException, InterruptedException {
     output(checkout.resolve("lib/bin/maelstrom").toString(), "--version"); // a build has no time limit
     try (Workshop workshop = createWorkshop(checkout, Row.solution("challenge", "1", "echo.java"))) {
-        requirePass(workshop.challenge("1"));
+        requirePass(workshop.challenge("1", firstSeed));
     }
 }
 
@@ -201,18 +264,20 @@ void printRow(Row row, Series ours, Series theirs) {
         double[] ourValues = ours.values(metric);
         double[] theirValues = theirs.values(metric);
         boolean isComparable = !ours.hasTimedOut && !theirs.hasTimedOut;
-        cells.add(ours.hasTimedOut ? "" : metric.format().formatted(median(ourValues)));
-        cells.add(isComparable ? "%.2f".formatted(medianRatio(ourValues, theirValues)) : "");
+        cells.add(ours.hasTimedOut ? "" : formatMedian(metric.format(), DoubleStream.of(ourValues)));
+        cells.add(isComparable ? formatMedian("%.2f", ratios(ourValues, theirValues)) : "");
     }
     IO.println("| " + String.join(" | ", cells) + " |");
 }
 
-double medianRatio(double[] ours, double[] theirs) {
-    return median(IntStream.range(0, ours.length).mapToDouble(pair -> ours[pair] / theirs[pair]).toArray());
+DoubleStream ratios(double[] ours, double[] theirs) {
+    return IntStream.range(0, ours.length).mapToDouble(pair -> ours[pair] / theirs[pair]);
 }
 
-double median(double[] values) {
-    return DoubleStream.of(values).sorted().toArray()[values.length / 2];
+/** Returns the median of the values that are not NaN, or an empty cell if there are none. */
+String formatMedian(String format, DoubleStream values) {
+    double[] sorted = values.filter(value -> !Double.isNaN(value)).sorted().toArray();
+    return sorted.length == 0 ? "" : format.formatted(sorted[sorted.length / 2]);
 }
 
 /**
@@ -241,7 +306,7 @@ long jvmCpuMillis(Path other) {
 }
 
 Workshop createWorkshop(Path checkout, Row row) throws IOException {
-    Path node = home.resolve(row.node());
+    Path node = (row.isSolution() ? checkout : home).resolve(row.node());
     Path copy = Files.createTempDirectory(scratch, "workshop").resolve(row.fileName());
     return new Workshop(checkout, copy, row.adapt().apply(Files.readString(node)), node.getParent(), timeLimit);
 }

@@ -28,8 +28,13 @@ final class UsageMeter {
         sampler.scheduleAtFixedRate(sample, 0, SAMPLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /** Returns the time since the start. */
+    double seconds() {
+        return (System.nanoTime() - startNanos) / 1e9;
+    }
+
     Usage stop() {
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        double seconds = seconds();
         double cpuSeconds = (ticksOfAllCommands() - startTicks) / TICKS_PER_SECOND;
         sampler.close();
         return new Usage(seconds, cpuSeconds, peakBytes.get() / 1e6);

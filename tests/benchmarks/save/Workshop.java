@@ -9,6 +9,11 @@ final class Workshop implements AutoCloseable {
     /** How the line begins with which {@code watch} ends each test. */
     private static final String PROMPT = "Keys:";
 
+    /** Matches the headline of a failure. */
+    private static final Pattern FAILURE = Pattern.compile("\\s*✗.*");
+
+    private static final Pattern JACKSON = Pattern.compile("//DEPS tools\\.jackson\\.core:jackson-databind:\\S+");
+
     private final Path checkout;
     private final Path file;
     private final String source;
@@ -24,8 +29,16 @@ final class Workshop implements AutoCloseable {
         NONE
     }
 
-    /** @param diskMegabytes the size of the files that the test has left in {@code store} */
-    record Result(Verdict verdict, UsageMeter.Usage usage, double diskMegabytes) {}
+    /**
+     * What one test has found, and what it has cost.
+     *
+     * @param secondsToFailure when the test first printed the headline of a failure; empty if it printed none
+     * @param diskMegabytes    the size of the files that the test has left in {@code store}
+     */
+    record Result(Verdict verdict, OptionalDouble secondsToFailure, UsageMeter.Usage usage, double diskMegabytes) {}
+
+    /** What one test has printed, and when the first headline of a failure came. */
+    private record Output(String text, OptionalDouble secondsToFailure) {}
 
     /**
      * Writes the node and the files that it includes.
@@ -36,7 +49,7 @@ final class Workshop implements AutoCloseable {
     Workshop(Path checkout, Path file, String source, Path origin, Duration timeLimit) throws IOException {
         this.checkout = checkout;
         this.file = file;
-        this.source = copyIncludes(source, origin);
+        this.source = withOwnJackson(copyIncludes(source, origin));
         this.timeLimit = timeLimit;
         edit();
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x")); // a node in Python needs it
@@ -46,26 +59,68 @@ final class Workshop implements AutoCloseable {
     private String copyIncludes(String original, Path origin) throws IOException {
         String adapted = original;
         for (String line : original.lines().filter(each -> each.startsWith(INCLUDE_DIRECTIVE)).toList()) {
-            Path included = origin.resolve(line.substring(INCLUDE_DIRECTIVE.length()));
-            if (included.endsWith(HELPER)) {
-                included = checkout.resolve("lib").resolve(HELPER);
+            StringJoiner copies = new StringJoiner(" ", INCLUDE_DIRECTIVE, "");
+            for (String name : line.substring(INCLUDE_DIRECTIVE.length()).split(" +")) {
+                Path included = name.endsWith(HELPER) ? checkout.resolve("lib", HELPER) : origin.resolve(name);
+                Path folder = Files.createDirectories(file.resolveSibling("lib"));
+                Files.copy(included, folder.resolve(included.getFileName()));
+                copies.add("lib/" + included.getFileName());
             }
-            Files.copy(included, Files.createDirectories(file.resolveSibling("lib")).resolve(included.getFileName()));
-            adapted = adapted.replace(line, INCLUDE_DIRECTIVE + "lib/" + included.getFileName());
+            adapted = adapted.replace(line, copies.toString());
         }
         return adapted;
     }
 
-    /** Changes the code, also in its compiled form, so that no cache has seen this version. */
+    /** Returns a script with the Jackson of the checkout's solutions, because any other version costs a bench more. */
+    private String withOwnJackson(String script) throws IOException {
+        Matcher own = JACKSON.matcher(Files.readString(checkout.resolve("echo.java")));
+        if (!own.find()) {
+            throw new IllegalStateException("echo.java in " + checkout + " names no version of Jackson");
+        }
+        return JACKSON.matcher(script).replaceAll(own.group());
+    }
+
+    /**
+     * Changes the code, also in its compiled form, so that no cache has seen this version. It first deletes the
+     * remembered failures, which would spare the next test its search.
+     */
     private void edit() throws IOException {
-        String constant = file.toString().endsWith(".py") ? "EDIT = %d\n" : "static final long EDIT = %dL;\n";
+        forgetFailures();
+        String constant =
+                switch (extension()) {
+                    case "py" -> "EDIT = %d\n";
+                    case "kt" -> "const val EDIT = %dL\n";
+                    default -> "static final long EDIT = %dL;\n";
+                };
         Files.writeString(file, source + constant.formatted(System.nanoTime()));
     }
 
-    /** Edits the node, and tests it with a new {@code maelstrom challenge}. */
-    Result challenge(String level) throws IOException, InterruptedException {
+    private void forgetFailures() throws IOException {
+        Path failures = file.resolveSibling(".maelstrom-failures");
+        if (Files.exists(failures)) {
+            try (Stream<Path> paths = Files.walk(failures)) {
+                for (Path path : paths.toList().reversed()) {
+                    Files.delete(path);
+                }
+            }
+        }
+    }
+
+    private String extension() {
+        String name = file.getFileName().toString();
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+
+    /**
+     * Edits the node, and tests it with a new {@code maelstrom challenge}. The bench does not build Kotlin, so that
+     * build is not measured.
+     *
+     * @param seed decides the official run and the search
+     */
+    Result challenge(String level, long seed) throws IOException, InterruptedException {
         edit();
-        start("challenge", level, file.getFileName().toString(), "--engine", "sim");
+        String program = extension().equals("kt") ? KotlinCompiler.build(file) : file.getFileName().toString();
+        start("challenge", level, program, "--engine", "sim", "--search-seed", Long.toString(seed));
         return awaitResult();
     }
 
@@ -95,24 +150,24 @@ final class Workshop implements AutoCloseable {
     private Result awaitResult() throws IOException, InterruptedException {
         Instant start = Instant.now();
         UsageMeter meter = new UsageMeter(process());
-        Optional<String> output = awaitOutput();
+        Optional<Output> output = awaitOutput(meter);
         UsageMeter.Usage usage = meter.stop();
         if (output.isEmpty()) {
             close();
-            return new Result(Verdict.NONE, usage, storedMegabytesSince(start));
+            return new Result(Verdict.NONE, OptionalDouble.empty(), usage, storedMegabytesSince(start));
         }
 
         double diskMegabytes = storedMegabytesSince(start);
         if (diskMegabytes == 0) {
-            throw new IllegalStateException("The node was not tested:\n" + output.get());
+            throw new IllegalStateException("The node was not tested:\n" + output.get().text());
         }
-        Verdict verdict = output.get().contains(" is passed") ? Verdict.PASSES : Verdict.FAILS;
-        return new Result(verdict, usage, diskMegabytes);
+        Verdict verdict = output.get().text().contains(" is passed") ? Verdict.PASSES : Verdict.FAILS;
+        return new Result(verdict, output.get().secondsToFailure(), usage, diskMegabytes);
     }
 
     /** Returns what the current test prints, or empty if it does not end within the time limit. */
-    private Optional<String> awaitOutput() throws IOException, InterruptedException {
-        FutureTask<String> reading = new FutureTask<>(this::readUntilPromptOrExit);
+    private Optional<Output> awaitOutput(UsageMeter meter) throws IOException, InterruptedException {
+        FutureTask<Output> reading = new FutureTask<>(() -> readUntilPromptOrExit(meter));
         Thread.ofPlatform().daemon().start(reading);
         try {
             return Optional.of(reading.get(timeLimit.toMillis(), TimeUnit.MILLISECONDS));
@@ -123,17 +178,21 @@ final class Workshop implements AutoCloseable {
         }
     }
 
-    private String readUntilPromptOrExit() throws IOException, InterruptedException {
+    private Output readUntilPromptOrExit(UsageMeter meter) throws IOException, InterruptedException {
         BufferedReader reader = command.inputReader(StandardCharsets.UTF_8);
-        StringBuilder output = new StringBuilder();
+        StringBuilder text = new StringBuilder();
+        OptionalDouble secondsToFailure = OptionalDouble.empty();
         for (String line = reader.readLine(); line != null; line = reader.readLine()) {
             if (line.startsWith(PROMPT)) {
-                return output.toString();
+                return new Output(text.toString(), secondsToFailure);
             }
-            output.append(line).append('\n');
+            if (secondsToFailure.isEmpty() && FAILURE.matcher(line).matches()) {
+                secondsToFailure = OptionalDouble.of(meter.seconds());
+            }
+            text.append(line).append('\n');
         }
         command.waitFor();
-        return output.toString();
+        return new Output(text.toString(), secondsToFailure);
     }
 
     /** Returns the size of the files in {@code store} that were written after this time. */
