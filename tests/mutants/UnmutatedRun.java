@@ -1,6 +1,7 @@
 import module java.base;
 import bench.engine.CostModel;
 import bench.engine.replay.RecordedStacks;
+import bench.engine.replay.ReplayBudget;
 import bench.engine.replay.ReplayPlan;
 import bench.engine.replay.StackReplay;
 import bench.engine.replay.Turn;
@@ -26,13 +27,9 @@ record UnmutatedRun(RunResult result, List<Turn> turns, Map<Long, String> kinds)
         RunResult result = player.play(test, (nanos, event) -> recorded.add(journal -> journal.record(nanos, event)));
         Consumer<Journal> events = journal -> recorded.forEach(event -> event.accept(journal));
         RecordedStacks stacks = new RecordedStacks();
-        ReplayPlan.Scope scope = test.hasPlan() ? ReplayPlan.Scope.WHOLE : ReplayPlan.Scope.SELECTION;
-        StackReplay.replayAndCompare(
-                new ReplayPlan(events, List.of(), scope, Optional.empty(), CostModel.IN_JVM),
-                test,
-                player,
-                stacks,
-                Optional.empty());
+        ReplayPlan.Subject wholeRun = ReplayPlan.Subject.of(ReplayPlan.Scope.WHOLE, List.of());
+        ReplayPlan plan = new ReplayPlan(events, wholeRun, new ReplayBudget(ReplayBudget.LONG, CostModel.IN_JVM));
+        StackReplay.replayAndCompare(plan, test, player, stacks, Optional.empty());
         return new UnmutatedRun(result, stacks.turns(), kinds(events));
     }
 

@@ -18,28 +18,28 @@ import bench.run.result.RunResult;
  * milliseconds, and were measured with simple nodes on a slow core.
  */
 public enum CostModel {
-    // The arguments: the costs of a start, a node-second and a message; the budgets for search, shrinking and replay.
+    // The arguments: the costs of a start, a node-second and a message; the budgets for search and shrinking.
 
     /** An in-process script that uses the helper library, lib/Maelstrom.java. */
-    IN_JVM(1, 0.5, 0.075, 6_000, 6_000, 750),
+    IN_JVM(1, 0.5, 0.075, 6_000, 6_000),
 
     /** An in-process Java program with its own threads. Each node loads its own copy of the program's classes. */
-    THREADED_JVM(7, 1, 0.1, 5_000, 10_000, 750),
+    THREADED_JVM(7, 1, 0.1, 5_000, 10_000),
 
     /** An in-process Java program whose nodes each load large libraries, such as logback or Kotlin's coroutines. */
-    THREADED_JVM_WITH_LIBRARIES(80, 2, 0.2, 8_000, 15_000, 750),
+    THREADED_JVM_WITH_LIBRARIES(80, 2, 0.2, 8_000, 15_000),
 
     /** A Go program that was built with the patched runtime. */
-    PATCHED_GO(7, 1, 0.1, 5_000, 10_000, 750),
+    PATCHED_GO(7, 1, 0.1, 5_000, 10_000),
 
     /** A process of machine code, such as compiled C or Rust, with the preloaded library. */
-    NATIVE(12, 2, 0.125, 5_000, 8_000, 650),
+    NATIVE(12, 2, 0.125, 5_000, 8_000),
 
     /** A process of Python, JavaScript or the like. Its start takes most of a short run, so its budgets are larger. */
-    INTERPRETED(110, 2, 0.175, 8_000, 20_000, 550),
+    INTERPRETED(110, 2, 0.175, 8_000, 20_000),
 
     /** A JVM or .NET process, which takes even longer to start than an interpreter. */
-    MANAGED(700, 3, 0.25, 15_000, 20_000, 0);
+    MANAGED(700, 3, 0.25, 15_000, 20_000);
 
     /** A node that loads this many classes uses a large library, which adds hundreds. A solution has a few dozen. */
     private static final int MIN_CLASSES_WITH_LIBRARIES = 80;
@@ -86,21 +86,18 @@ public enum CostModel {
 
     private final double searchBudgetMillis;
     private final double shrinkBudgetMillis;
-    private final double replayBudgetMillis;
 
     CostModel(
             double startMillis,
             double nodeSecondMillis,
             double messageMillis,
             double searchMillis,
-            double shrinkMillis,
-            double replayMillis) {
+            double shrinkMillis) {
         this.startMillis = startMillis;
         this.nodeSecondMillis = nodeSecondMillis;
         this.messageMillis = messageMillis;
         this.searchBudgetMillis = searchMillis;
         this.shrinkBudgetMillis = shrinkMillis;
-        this.replayBudgetMillis = replayMillis;
     }
 
     /**
@@ -141,14 +138,6 @@ public enum CostModel {
     /** Returns the budget for shrinking a failure. Meanwhile the user has the verdict, and waits for the trace. */
     public double shrinkBudgetMillis() {
         return shrinkBudgetMillis;
-    }
-
-    /**
-     * Returns the budget for a replay that records stack traces. Together with loading the hook that records the
-     * stacks, and reading them, a replay then takes about a second.
-     */
-    public double replayBudgetMillis() {
-        return replayBudgetMillis;
     }
 
     /** Returns the cost of starting one node. */

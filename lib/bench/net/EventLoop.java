@@ -83,18 +83,11 @@ public final class EventLoop {
         }
     }
 
-    /** Runs events until {@link #stop}, or until its thread is interrupted, which is an exception. */
-    public void run() {
-        stopped = false;
-        while (!stopped) {
-            runNextEvent();
-        }
-    }
-
     /**
      * Runs events until the condition holds.
      *
      * @throws StoppedException if the loop has been stopped, before or during the wait
+     * @throws CancellationException if the thread is interrupted
      */
     public void runUntil(BooleanSupplier condition) {
         while (!stopped && !condition.getAsBoolean()) {
@@ -163,6 +156,7 @@ public final class EventLoop {
         return handled;
     }
 
+    /** Stops the loop for good: the current wait and every later one throw a {@link StoppedException}. */
     public void stop() {
         stopped = true;
     }

@@ -29,11 +29,8 @@ class LatenessTest {
                 Thread.onSpinWait();
             }
         });
-        loop.at(0, () -> {
-            second.accept(loop);
-            loop.stop();
-        });
-        loop.run();
+        loop.at(0, () -> second.accept(loop));
+        loop.sleep(0);
         return loop;
     }
 
@@ -72,8 +69,8 @@ class LatenessTest {
     @Test
     void inVirtualTimeNothingIsLate() {
         EventLoop loop = new EventLoop(new Clock.Virtual());
-        loop.at(5_000_000, () -> loop.after(0, loop::stop));
-        loop.run();
+        loop.sleepUntil(5_000_000);
+        loop.sleep(0);
         Lateness lateness = loop.lateness();
         assertEquals(0, lateness.quantileMillis(1));
     }
@@ -88,8 +85,7 @@ class LatenessTest {
             Thread.onSpinWait();
         }
         loop.post(() -> order.add("reply"));
-        loop.soon(loop::stop);
-        loop.run();
+        loop.sleep(0);
         assertEquals(List.of("arrival", "reply"), order);
     }
 }

@@ -73,8 +73,7 @@ class NetworkTest {
     private void play(String steps) {
         List.of("n0", "n1", "n2", "c1", "lin-kv").forEach(this::start);
         Stream.of(steps.split(", ")).forEach(this::plan);
-        loop.at(10_000 * MILLI, loop::stop);
-        loop.run();
+        loop.sleepUntil(10_000 * MILLI);
     }
 
     /** The messages of n0 are 10 ms apart, so none waits for another. */

@@ -24,8 +24,7 @@ class NodeClockTest {
 
     /** Lets the loop's clock come to this time. */
     private void passTo(long nanos) {
-        loop.at(nanos, loop::stop);
-        loop.run();
+        loop.sleepUntil(nanos);
     }
 
     @Test

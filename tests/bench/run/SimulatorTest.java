@@ -526,8 +526,7 @@ class SimulatorTest {
         loop.at(4_000_000_000L, () -> node.receive(message(echo.formatted("second"))));
         loop.at(5_000_000_000L, node::resume);
         loop.at(6_000_000_000L, () -> node.receive(message(echo.formatted("third"))));
-        loop.at(7_000_000_000L, loop::stop);
-        loop.run();
+        loop.sleepUntil(7_000_000_000L);
         assertEquals(List.of("first at 5000", "timer at 5000", "second at 5000", "third at 6000"), said);
     }
 }

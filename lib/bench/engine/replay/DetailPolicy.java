@@ -2,6 +2,7 @@ package bench.engine.replay;
 
 import module java.base;
 import bench.engine.replay.NodeTimeline.Step;
+import bench.engine.replay.ReplayPlan.Moment;
 import bench.engine.replay.Turn.Trigger;
 import bench.history.Cause;
 import bench.history.Event;
@@ -10,8 +11,9 @@ import bench.history.Event;
  * Decides how often a replayed node's state is read during a turn. Reading is costly, so that depends on how much the
  * turn matters, and on the budget that is left.
  *
- * <p>A turn matters if it sends or receives a message of the <em>trace</em>, the explanation that the user sees. It
- * also matters if it lies on the <em>trail</em>, the span of time in which the trace follows one write.
+ * <p>The state is read after each line of a turn that the <em>trace</em> shows, the explanation that the user sees. On
+ * the <em>trail</em>, the span of time in which the trace follows one write, it is read around every other turn, too.
+ * That tells which of them the trace should show.
  */
 final class DetailPolicy {
 
@@ -38,39 +40,28 @@ final class DetailPolicy {
         this.receivedMessages = receivedMessages;
     }
 
-    /** Returns the detail for a turn that begins now. This may count the turn against the {@link StateBudget}. */
-    Detail chooseDetail(Trigger trigger, long nowNanos) {
-        boolean isOnTrail = plan.isOnTrail(nowNanos);
-        boolean mattersToTrace = mattersToTrace(trigger, nowNanos);
-        if (!mattersToTrace && !isOnTrail) {
-            return Detail.NONE;
+    /** Returns the detail for a turn that begins now. */
+    Detail chooseDetail(Trigger trigger, Moment now) {
+        if (isShown(trigger, now)) {
+            boolean isAdmitted = handlesMainMessage(trigger, now.nanos()) || plan.budget().admitCopy();
+            return isAdmitted ? Detail.EACH_LINE : Detail.NONE;
         }
-        if (handlesMainMessage(trigger, nowNanos)) {
-            return Detail.EACH_LINE; // even if the budget admits no more turns
-        }
-
-        // A turn that is only on the trail has no step, so a user misses nothing if it is refused.
-        StateBudget budget = plan.stateBudget();
-        boolean isAdmitted = mattersToTrace ? budget.admitTurn() : !budget.isSpent();
-        if (isAdmitted) {
-            return Detail.EACH_LINE;
-        }
-        return isOnTrail && budget.allowsTrail() ? Detail.WHOLE_TURN : Detail.NONE;
+        return plan.isOnTrail(now.nanos()) && plan.budget().admitCopy() ? Detail.WHOLE_TURN : Detail.NONE;
     }
 
-    private boolean mattersToTrace(Trigger trigger, long nowNanos) {
-        if (plan.isAfterTrace(nowNanos)) {
+    private boolean isShown(Trigger trigger, Moment now) {
+        if (plan.isAfterTrace(now.nanos())) {
             return false;
         }
         Event.Send input = receivedMessages.get(trigger.cause());
         if (input != null) {
             return plan.watches(input);
         }
-        // The turn is that of a timer. In a large run, it matters only if it sends a message of the trace.
+        // The turn is that of a timer.
         return switch (plan.scope()) {
             case WHOLE -> true;
             case SAMPLE -> false;
-            case SELECTION, TRAIL, FIRST_TRY -> isAboutToSend(plan::watches, nowNanos);
+            case SELECTION -> plan.showsTimerAt(now) || isAboutToSend(plan::watches, now.nanos());
         };
     }
 

@@ -3,6 +3,7 @@ package bench.engine.replay;
 import module java.base;
 import bench.engine.replay.DetailPolicy.Detail;
 import bench.engine.replay.NodeTimeline.Step;
+import bench.engine.replay.ReplayPlan.Moment;
 import bench.engine.replay.ReplayPlan.Scope;
 import bench.engine.replay.Turn.Trigger;
 import bench.history.Cause;
@@ -37,7 +38,7 @@ final class NodeReplay {
     private final SimulatedLauncher launcher;
     private final NodeDisks disks;
     private final RecordedStacks stacks;
-    private final Runnable onEnd;
+    private final ReplayBudget budget;
     private final DetailPolicy detailPolicy;
 
     /** The inputs that the node has yet to get, and the outputs that it has yet to repeat, in their original order. */
@@ -66,20 +67,13 @@ final class NodeReplay {
     private boolean hasDiverged;
     private boolean isOver;
 
-    /** @param onEnd is called when the node has finished its steps, has diverged, or has run out of time */
-    NodeReplay(
-            String id,
-            ReplayPlan plan,
-            SimulatedLauncher launcher,
-            NodeDisks disks,
-            RecordedStacks stacks,
-            Runnable onEnd) {
+    NodeReplay(String id, ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks) {
         this.id = id;
         this.plan = plan;
         this.launcher = launcher;
         this.disks = disks;
         this.stacks = stacks;
-        this.onEnd = onEnd;
+        this.budget = plan.budget();
         this.remaining = new ArrayDeque<>(plan.stepsOf(id));
         this.detailPolicy = new DetailPolicy(plan, remaining, receivedMessages);
     }
@@ -109,8 +103,12 @@ final class NodeReplay {
 
     /** Applies the inputs whose time has come, up to the next output that the node must repeat first. */
     void advance() {
-        while (!isOver && !hasDiverged && isInputReady()) {
-            apply(remaining.remove().event());
+        while (!isOver() && !hasDiverged && isInputReady()) {
+            Step input = remaining.remove();
+            budget.spendOnStep(input);
+            if (!budget.isExhausted()) {
+                apply(input.event());
+            }
         }
         if (hasDiverged || remaining.isEmpty()) {
             end();
@@ -155,12 +153,12 @@ final class NodeReplay {
 
     private void start() {
         waits.clear();
-        stacks.beginTurn(id, new TurnRecorder(id, launcher.loop.now(), Trigger.START, plan.replayBudget()));
+        stacks.beginTurn(id, new TurnRecorder(id, launcher.loop.now(), Trigger.START, budget));
         SimulatedNode started = launcher.launch(id, this::checkOutput);
         endTurn();
 
         node = Optional.of(started);
-        started.onWakeUp(plan.replayBudget()::spendOnTurn); // replaces the work budget of an ordinary run
+        started.onWakeUp(budget::spendOnTurn); // replaces the work budget of an ordinary run
         started.onSwitch(this::switchTo);
         started.afterTurn(this::endTurn);
     }
@@ -174,7 +172,7 @@ final class NodeReplay {
 
     /** Compares a line that the node has printed with the next step of the original run. */
     private void checkOutput(StdoutLine line) {
-        if (hasDiverged || remaining.isEmpty()) {
+        if (hasDiverged || remaining.isEmpty() || budget.isExhausted()) {
             return;
         }
         hasDiverged = !matches(line, remaining.peek());
@@ -183,6 +181,7 @@ final class NodeReplay {
             long messageId = step.event() instanceof Event.Send send ? send.id() : REFUSED_LINE;
             repeatedMessages.add(messageId);
             stacks.recorder(id).ifPresent(recorder -> recorder.sent(messageId));
+            budget.spendOnStep(step);
         }
         launcher.loop.soon(this::advance);
     }
@@ -226,11 +225,11 @@ final class NodeReplay {
         Optional<Event.Send> input = Optional.ofNullable(receivedMessages.get(trigger.cause()));
         isRestarting = stateBeforeKill.isPresent() && input.isPresent() && isInit(input.get());
 
-        TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger, plan.replayBudget());
-        Detail detail = detailPolicy.chooseDetail(trigger, launcher.loop.now());
+        TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger, budget);
+        Detail detail = detailPolicy.chooseDetail(trigger, new Moment(id, launcher.loop.now()));
         if (detail != Detail.NONE) {
             Optional<NodeState> beforeKill = isRestarting ? stateBeforeKill : Optional.empty();
-            recorder.watchWith(new StateWatch(this::readState, plan.stateBudget(), goalOf(detail), beforeKill));
+            recorder.watchWith(new StateWatch(this::readState, budget, goalOf(detail), beforeKill));
         }
 
         if (isRestarting) {
@@ -250,19 +249,14 @@ final class NodeReplay {
         return message.header().type().equals("init");
     }
 
-    /** Copies the node's fields and files, and charges that work to the state budget and to the replay budget. */
     private NodeState readState() {
-        long copiedBefore = plan.stateBudget().copiedValues();
-        NodeState state = NodeState.of(id, node.orElseThrow(), disks.existingDisk(id), plan.stateBudget());
-        plan.stateBudget().spendOnFiles(state.filesRead());
-        plan.replayBudget().spendOnStateCopy(plan.stateBudget().copiedValues() - copiedBefore);
-        return state;
+        return NodeState.of(id, node.orElseThrow(), disks.existingDisk(id), budget);
     }
 
-    /** Ends the current turn, if there is one. The turn is dropped if the node has diverged. */
+    /** Ends the current turn, if there is one. The turn is dropped if the node has diverged, or was cut short. */
     private void endTurn() {
         Optional<TurnRecorder> recorder = stacks.recorder(id);
-        if (recorder.isPresent() && !hasDiverged) {
+        if (recorder.isPresent() && !hasDiverged && !budget.isExhausted()) {
             Turn turn = recorder.get().end(isRestarting);
             turn.waitsFor().ifPresent(wait -> waits.put(turn.task().number(), wait));
             stacks.endTurn(id, Optional.of(turn));
@@ -277,7 +271,6 @@ final class NodeReplay {
     private void end() {
         isOver = true;
         kill();
-        onEnd.run();
     }
 
     /** Kills the node, if it is running. */
@@ -286,13 +279,14 @@ final class NodeReplay {
         node = Optional.empty();
     }
 
+    /** Whether the node has finished its steps, has diverged, has run out of time, or has used up the budget. */
     boolean isOver() {
-        return isOver;
+        return isOver || budget.isExhausted();
     }
 
-    /** Whether the node has repeated all of its planned messages, and has sent nothing else in between. */
+    /** Whether the node has repeated its planned messages, as far as the budget went, and nothing else in between. */
     boolean matchesOriginal() {
-        return !hasDiverged && remaining.stream().noneMatch(Step::isOutput);
+        return !hasDiverged && (budget.isExhausted() || remaining.stream().noneMatch(Step::isOutput));
     }
 
     /** Returns the ids of the messages that the node has sent again. */

@@ -40,17 +40,19 @@ record NodeState(
     record FileState(long bytes, int hash) {}
 
     /**
-     * Copies the state of a running node, and charges the copied values to the budget.
+     * Copies the state of a running node, and charges that work to the budget.
      *
      * @param disk the node's folder, or empty if the node has not used it
      */
-    static NodeState of(String id, SimulatedNode node, Optional<Path> disk, StateBudget budget) {
+    static NodeState of(String id, SimulatedNode node, Optional<Path> disk, ReplayBudget budget) {
         AtomicBoolean hasOmission = new AtomicBoolean();
         Runnable onOmission = () -> hasOmission.set(true);
+        AtomicInteger values = new AtomicInteger();
         Optional<Fields> fields =
-                node.state().map(script -> SnapshotReader.fieldsOf(script, node.handlers(), onOmission, budget::spend));
+                node.state().map(script -> SnapshotReader.fieldsOf(script, node.handlers(), onOmission, values::set));
         Set<Object> tasks = tasksOf(node.handlers());
         Optional<Map<String, FileState>> files = disk.isEmpty() ? Optional.of(Map.of()) : filesOn(disk.get());
+        budget.spendOnStateCopy(values.get(), files.map(Map::size).orElse(MAX_FILES));
 
         boolean hasAllFields = fields.isPresent() && !hasOmission.get();
         boolean hasOnlyEmptyFiles =
@@ -103,11 +105,6 @@ record NodeState(
         } catch (IOException | UncheckedIOException e) {
             return Optional.empty();
         }
-    }
-
-    /** Returns how many files were looked at for this copy. If the files are unknown, it assumes the maximum. */
-    int filesRead() {
-        return files.map(Map::size).orElse(MAX_FILES);
     }
 
     /** Returns what kind of state has changed since an earlier copy. */

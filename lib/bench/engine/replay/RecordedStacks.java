@@ -132,14 +132,14 @@ public final class RecordedStacks {
         turn.ifPresent(turns::add);
     }
 
-    /** Returns the turns of all nodes, in the order of time. */
+    /** Returns the turns of all nodes, in the order of time, and at equal times in that of the nodes' names. */
     public synchronized List<Turn> turns() {
-        return List.copyOf(turns);
+        return turns.stream().sorted(Comparator.comparingLong(Turn::nanos).thenComparing(Turn::node)).toList();
     }
 
-    /** Returns the stalls that the simulator has injected into the nodes' threads. */
+    /** Returns the stalls that the simulator has injected into the nodes' threads, in the order of time. */
     public List<Stall> stalls() {
-        return List.copyOf(stalls);
+        return stalls.stream().sorted(Comparator.comparingLong(Stall::beginNanos)).toList();
     }
 
     /** Drops the stalls of a node whose replay has diverged from the original run. */

@@ -1,7 +1,12 @@
 package bench.engine.replay;
 
+import module java.base;
+import bench.engine.CostModel;
+import bench.engine.replay.NodeTimeline.Step;
+import bench.history.Event;
+
 /**
- * Limits the total work of a replay that records source lines and stacks.
+ * Limits the work of a replay that records source lines, stacks and fields.
  *
  * <p>Recording makes a node's code up to a thousand times slower, so a node that spins on the clock for a second would
  * keep a replay busy for minutes. The work is counted instead of timed, so that a failure gets its source lines on
@@ -12,11 +17,14 @@ package bench.engine.replay;
  */
 public final class ReplayBudget {
 
-    /**
-     * Eight seconds, twice as long as the longest ordinary replay. That replay follows one write through the cluster,
-     * and copies the nodes' state around every turn on the way. See {@link StateBudget}.
-     */
-    private static final long MAX_NANOS = 8_000_000_000L;
+    /** For a trace that needs every node, such as that of a shrunk run. Most of those take a fraction of this. */
+    public static final Duration LONG = Duration.ofSeconds(8);
+
+    /** For a few steps of a large run. Shrinking gives a better trace than a longer replay would. */
+    public static final Duration SHORT = Duration.ofSeconds(2);
+
+    /** For the sample of a profile. Every test that passes may pay for it. */
+    public static final Duration SAMPLE = Duration.ofSeconds(1);
 
     /** The cost of recording that one source line was executed. */
     private static final long LINE_NANOS = 200;
@@ -33,12 +41,47 @@ public final class ReplayBudget {
     /** The further cost of each value in such a copy. */
     private static final long VALUE_NANOS = 2_000;
 
+    /** The further cost of each file on the node's disk. */
+    private static final long FILE_NANOS = 50_000;
+
+    /** A turn that is watched may always spend this much: enough for some lines of a node with 1,000 entries. */
+    private static final long NANOS_PER_WATCHED_TURN = 30_000_000;
+
+    /** A message that a node sends costs this many times as much as in a plain run, because its stack is recorded. */
+    private static final int OUTPUT_COST_FACTOR = 3;
+
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private final long maxNanos;
+    private final CostModel costs;
     private volatile long spentNanos;
     private Runnable whenExhausted = () -> {};
+    private boolean hasRefusedCopy;
+
+    /** @param costs the costs of starting a node, and of its messages */
+    public ReplayBudget(Duration work, CostModel costs) {
+        this.maxNanos = work.toNanos();
+        this.costs = costs;
+    }
+
+    /** Returns an unspent budget of the same size. */
+    ReplayBudget fresh() {
+        return new ReplayBudget(Duration.ofNanos(maxNanos), costs);
+    }
 
     /** Sets the action that stops the replay. It runs once, perhaps on a node's thread in the middle of a turn. */
     void whenExhausted(Runnable action) {
         whenExhausted = action;
+    }
+
+    /** Charges a node's start, or a message that it receives or sends. Its other steps cost next to nothing. */
+    void spendOnStep(Step step) {
+        if (step.event() instanceof Event.Send send) {
+            double millis = (step.isOutput() ? OUTPUT_COST_FACTOR : 1) * costs.messageMillis(send.body().length());
+            spend((long) (millis * NANOS_PER_MILLI));
+        } else if (step.event() instanceof Event.NodeChange change && change.state() == Event.State.STARTED) {
+            spend((long) (costs.startMillis() * NANOS_PER_MILLI));
+        }
     }
 
     void spendOnLine() {
@@ -53,9 +96,9 @@ public final class ReplayBudget {
         spend(TURN_NANOS);
     }
 
-    /** Charges one copy of a node's state that has this many values, as {@link StateBudget} counts them. */
-    void spendOnStateCopy(long values) {
-        spend(READING_NANOS + values * VALUE_NANOS);
+    /** Charges one copy of a node's state. */
+    void spendOnStateCopy(int values, int files) {
+        spend(READING_NANOS + values * VALUE_NANOS + files * FILE_NANOS);
     }
 
     private void spend(long nanos) {
@@ -68,16 +111,39 @@ public final class ReplayBudget {
         }
     }
 
-    /**
-     * Whether half of the budget is spent. The other half is reserved for recording lines, and for copying the state
-     * around the most important turns.
-     */
-    boolean isRunningShort() {
-        return spentNanos > MAX_NANOS / 2;
+    long spentNanos() {
+        return spentNanos;
     }
 
-    /** Whether the replay was given up. What it has recorded is then incomplete, and must not be shown. */
+    /**
+     * Returns whether the state may be copied for a turn that is not essential, and remembers a refusal. Copies grow
+     * with the length of the run times the size of the state. So they end when half of the budget is spent, which
+     * leaves the other half for the lines, and for the state around the most important turns.
+     */
+    boolean admitCopy() {
+        boolean isRunningShort = spentNanos > maxNanos / 2;
+        if (isRunningShort) {
+            hasRefusedCopy = true;
+        }
+        return !isRunningShort;
+    }
+
+    /**
+     * Returns whether the state may be copied after one more line of a watched turn, and remembers a refusal.
+     *
+     * @param spentBeforeTurn the value of {@link #spentNanos} when the turn began
+     */
+    boolean admitCopyInTurn(long spentBeforeTurn) {
+        return spentNanos - spentBeforeTurn <= NANOS_PER_WATCHED_TURN || admitCopy();
+    }
+
+    /** Whether any changes of fields, or their lines, were left out to save work. */
+    public boolean hasRefusedCopy() {
+        return hasRefusedCopy;
+    }
+
+    /** Whether the budget is used up. The replay has then ended early, and has dropped its unfinished turn. */
     public boolean isExhausted() {
-        return spentNanos > MAX_NANOS;
+        return spentNanos > maxNanos;
     }
 }

@@ -1,7 +1,6 @@
 package bench.engine.replay;
 
 import module java.base;
-import bench.engine.CostModel;
 import bench.engine.replay.NodeTimeline.Step;
 import bench.history.Event;
 import bench.history.Journal;
@@ -12,7 +11,7 @@ import bench.net.Service;
 
 /**
  * Reads the journal of a finished run, and sorts its events into a {@link NodeTimeline} for each node. It also finds
- * the <em>wanted</em> messages, those whose source lines the user is to see. A {@link StepPlanner} then chooses from
+ * the <em>wanted</em> messages, those whose source lines the user is to see. A {@link ReplayPlan} then chooses from
  * the timelines what to replay.
  */
 final class RunTimelines implements Journal {
@@ -20,8 +19,7 @@ final class RunTimelines implements Journal {
     /** A crashed node is killed this much later in a replay, so that it gets to the turn in which it may loop. */
     private static final long CRASH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final CostModel costs;
-    private final double budgetMillis;
+    private final ReplayBudget budget;
 
     /** By node, in the order in which the nodes first started. */
     private final Map<String, NodeTimeline> timelines = new LinkedHashMap<>();
@@ -37,13 +35,9 @@ final class RunTimelines implements Journal {
     private long lastWantedNanos;
     private boolean hasCrashed;
 
-    /**
-     * @param wanted       the ids of the wanted messages, the most important first
-     * @param budgetMillis the estimated cost at which the timeline of a node ends
-     */
-    RunTimelines(List<Long> wanted, CostModel costs, double budgetMillis) {
-        this.costs = costs;
-        this.budgetMillis = budgetMillis;
+    /** @param wanted the ids of the wanted messages, the most important first */
+    RunTimelines(List<Long> wanted, ReplayBudget budget) {
+        this.budget = budget;
         for (Long id : wanted) {
             wantedMessages.put(id, List.of());
         }
@@ -70,7 +64,7 @@ final class RunTimelines implements Journal {
         boolean isToNode = !Message.isClient(send.dest()) && !Service.NAMES.contains(send.dest());
         if (isToNode) {
             NodeTimeline receiver = timelines.get(send.dest()); // null if that node has not started yet
-            if (receiver == null || receiver.isComplete()) {
+            if (receiver == null || receiver.takesSteps()) {
                 sentToNodes.put(send.id(), send);
             }
         }
@@ -100,7 +94,7 @@ final class RunTimelines implements Journal {
     }
 
     private void recordNodeChange(long nanos, Event.NodeChange change) {
-        NodeTimeline timeline = timelines.computeIfAbsent(change.node(), _ -> new NodeTimeline(costs, budgetMillis));
+        NodeTimeline timeline = timelines.computeIfAbsent(change.node(), _ -> new NodeTimeline(budget));
         hasCrashed = change.state() == Event.State.CRASHED;
         boolean goesDeaf = change.state() == Event.State.DEAF; // the node causes this itself, with an invalid line
         timeline.add(hasCrashed ? nanos + CRASH_DELAY_NANOS : nanos, change, goesDeaf);
@@ -113,7 +107,7 @@ final class RunTimelines implements Journal {
     }
 
     private void addStartOrFault(long nanos, Event event) {
-        startsAndFaults.add(new Step(nanos, event, /* isOutput= */ false, /* costSoFarMillis= */ 0));
+        startsAndFaults.add(new Step(nanos, event, /* isOutput= */ false));
     }
 
     private void recordOperation(Op op, String node) {

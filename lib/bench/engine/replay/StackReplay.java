@@ -22,8 +22,8 @@ import bench.run.monitor.InvariantChecker;
 import bench.run.simulation.SimulatedLauncher;
 
 /**
- * Runs some nodes of a finished run again, while they record their stacks. A {@link ReplayPlan} says which nodes, and
- * how far. The original run's journal stands in for the network, the clients and all other nodes.
+ * Runs the nodes of a {@link ReplayPlan} again, one after the other, while they record their stacks. The original run's
+ * journal stands in for the network, the clients and all other nodes. An instance replays one node.
  *
  * <p>A recorded stack counts only if its node has, up to that point, sent the same messages as in the original run.
  */
@@ -32,26 +32,39 @@ public final class StackReplay {
     /** The speed of a clock that is not skewed. */
     private static final int NORMAL_SPEED_PERCENT = 100;
 
+    private final String id;
     private final ReplayPlan plan;
     private final SimulatedLauncher launcher;
     private final RecordedStacks stacks;
-    private final Map<String, NodeReplay> nodes = new LinkedHashMap<>();
+    private final NodeReplay node;
+
+    /** The node's latest start, or null before the first. It is known before the node has finished its first turn. */
+    private volatile SimulatedNode latestStart;
 
     /** The target of the latest clock fault of each type. The journal names a target only where a fault begins. */
     private final Map<FaultType, FaultTarget> clockFaults = new HashMap<>();
 
-    private StackReplay(ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks) {
+    private StackReplay(
+            String id, ReplayPlan plan, TestOptions options, Player player, NodeDisks disks, RecordedStacks stacks) {
+        NodeFactory instrumented = player.nodes().reportingLines();
+        NodeFactory factory =
+                instrumented.madeBy(nodeContext -> {
+                    latestStart = instrumented.create(nodeContext.with(stacks.listener(id)));
+                    return latestStart;
+                });
+        Journal noJournal = Journal.NOBODY; // the messages are compared with the original run, and not stored
+        List<Supplier<InvariantChecker.Condition>> noInvariants = List.of();
+
+        this.id = id;
         this.plan = plan;
-        this.launcher = launcher;
+        this.launcher = new SimulatedLauncher(options, factory, disks::of, noJournal, player.patience(), noInvariants);
         this.stacks = stacks;
-        for (String id : plan.nodes()) {
-            nodes.put(id, new NodeReplay(id, plan, launcher, disks, stacks, this::stopIfAllAreOver));
-        }
+        this.node = new NodeReplay(id, plan, launcher, disks, stacks);
     }
 
     /**
-     * Replays a plan, and returns whether all nodes behaved as in the original run. The replay ends early if it
-     * exhausts its {@link ReplayBudget}.
+     * Replays a plan until its {@link ReplayBudget} ends, and returns whether all nodes behaved as in the original run
+     * up to there.
      *
      * @param stacks      receives what the nodes record
      * @param loopingTurn the {@linkplain NodeFailure#loopingTurn turn} in which a node of the original run looped until
@@ -59,61 +72,47 @@ public final class StackReplay {
      */
     public static boolean replayAndCompare(
             ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks, Optional<String> loopingTurn) {
-        Map<String, SimulatedNode> latestStarts = new HashMap<>();
-        NodeFactory instrumented = player.nodes().reportingLines();
-        NodeFactory factory =
-                instrumented.madeBy(nodeContext -> {
-                    SimulatedNode node = instrumented.create(nodeContext.with(stacks.listener(nodeContext.id())));
-                    latestStarts.put(nodeContext.id(), node);
-                    return node;
-                });
-
+        boolean allMatch = true;
         try (NodeDisks disks = NodeDisks.temporary()) {
-            Journal noJournal = Journal.NOBODY; // the messages are compared with the original run, and not stored
-            List<Supplier<InvariantChecker.Condition>> noInvariants = List.of();
-            SimulatedLauncher launcher =
-                    new SimulatedLauncher(options, factory, disks::of, noJournal, player.patience(), noInvariants);
-            StackReplay replay = new StackReplay(plan, launcher, disks, stacks);
-            plan.replayBudget().whenExhausted(() -> cancel(launcher, latestStarts.values()));
-
-            Optional<NodeFailure> failure = replay.runUnderWatchdog();
-            boolean endsAlike = failure.flatMap(NodeFailure::loopingTurn).equals(loopingTurn);
-            replay.keepTrustworthyRecords(endsAlike);
-            return replay.matchesOriginal(endsAlike);
+            for (String id : plan.nodes()) {
+                if (plan.budget().isExhausted()) {
+                    break;
+                }
+                boolean matches = new StackReplay(id, plan, options, player, disks, stacks).replayNode(loopingTurn);
+                allMatch = allMatch && matches;
+            }
         }
-    }
-
-    private static void cancel(SimulatedLauncher launcher, Collection<SimulatedNode> nodes) {
-        launcher.loop.stop();
-        nodes.forEach(SimulatedNode::cancel); // otherwise a node would finish its turn, however long that is
+        return allMatch;
     }
 
     /**
-     * Whether all nodes have sent the same messages as in the original run, and the replay has ended as that run did.
-     *
-     * @param endsAlike whether both runs ended in the same loop, or both without a loop
+     * Replays the node, confirms the stacks of the messages that it has repeated, and drops what may differ from the
+     * original run. Returns whether the node has sent the same messages, and has ended as in that run.
      */
-    private boolean matchesOriginal(boolean endsAlike) {
-        boolean sentSameMessages = nodes.values().stream().allMatch(NodeReplay::matchesOriginal);
-        return sentSameMessages && (endsAlike || plan.isPartial()); // a partial replay need not reach the loop
+    private boolean replayNode(Optional<String> loopingTurn) {
+        plan.budget().whenExhausted(this::cancelTurn);
+        Optional<NodeFailure> failure = runUnderWatchdog();
+        boolean isCutShort = plan.budget().isExhausted();
+        boolean endsAlike = failure.flatMap(NodeFailure::loopingTurn).equals(loopingTurn);
+
+        stacks.confirm(node.repeatedMessages());
+        if (!node.matchesOriginal()) {
+            stacks.forgetStalls(id);
+        }
+        boolean showsEndOfRun = !isCutShort && endsAlike && node.matchesOriginal() && plan.reachesEnd(id);
+        if (!showsEndOfRun) {
+            stacks.forgetThreads(id);
+        }
+
+        boolean isPartial = isCutShort || !plan.hasAllSteps(id); // such a replay need not reach the loop
+        return node.matchesOriginal() && (endsAlike || isPartial);
     }
 
-    /**
-     * Confirms the stacks of the messages that were repeated, and drops what may differ from the original run.
-     *
-     * @param endsAlike whether both runs ended in the same loop, or both without a loop
-     */
-    private void keepTrustworthyRecords(boolean endsAlike) {
-        nodes.forEach((id, node) -> {
-            stacks.confirm(node.repeatedMessages());
-            if (!node.matchesOriginal()) {
-                stacks.forgetStalls(id);
-            }
-            boolean showsEndOfRun = endsAlike && node.matchesOriginal() && plan.reachesEnd(id);
-            if (!showsEndOfRun) {
-                stacks.forgetThreads(id);
-            }
-        });
+    /** Stops the node, which would otherwise finish its turn, however long that is. */
+    private void cancelTurn() {
+        if (latestStart != null) {
+            latestStart.cancel();
+        }
     }
 
     /**
@@ -130,20 +129,19 @@ public final class StackReplay {
         return Simulator.watch(launcher, TestRun.Observer.NOBODY, runToEnd, ifAbandoned);
     }
 
-    /** Schedules the planned steps, runs them, and finally kills the nodes. */
+    /** Schedules the planned steps, runs them, and finally kills the node. */
     private void runEventLoop() {
         // Faults are scheduled first, so that a fault precedes a node's step at the same time, such as its kill.
         armKillPoints();
         for (Step step : plan.startsAndFaults()) {
             launcher.loop.at(step.nanos(), () -> applyStartOrFault(step.event()));
         }
-        nodes.values().forEach(NodeReplay::schedule);
-        launcher.loop.soon(this::stopIfAllAreOver);
+        node.schedule();
 
         try {
-            launcher.loop.run();
+            launcher.loop.runUntil(node::isOver);
         } finally {
-            nodes.values().forEach(NodeReplay::kill);
+            node.kill();
         }
     }
 
@@ -161,12 +159,6 @@ public final class StackReplay {
         }
     }
 
-    private void stopIfAllAreOver() {
-        if (nodes.values().stream().allMatch(NodeReplay::isOver)) {
-            launcher.loop.stop();
-        }
-    }
-
     private void applyStartOrFault(Event event) {
         switch (event) {
             case Event.NodeChange start -> startOrSkip(start.node());
@@ -176,14 +168,14 @@ public final class StackReplay {
     }
 
     /**
-     * Starts a node, or tells the launcher that its start is left out. The random numbers of a node depend on how many
+     * Starts the node, or tells the launcher that a start is left out. The random numbers of a node depend on how many
      * starts came before it, so every start must be counted, in the original order.
      */
-    private void startOrSkip(String id) {
-        if (plan.covers(id, launcher.loop.now())) {
-            nodes.get(id).advance();
+    private void startOrSkip(String starting) {
+        if (starting.equals(id) && plan.covers(id, launcher.loop.now())) {
+            node.advance();
         } else {
-            launcher.skipStart(id);
+            launcher.skipStart(starting);
         }
     }
 
@@ -211,18 +203,18 @@ public final class StackReplay {
     }
 
     private void beginClockFault(FaultTarget target) {
-        if (target instanceof Skew(String id, long leapMillis, int percent) && nodes.containsKey(id)) {
-            nodes.get(id).skew(TimeUnit.MILLISECONDS.toNanos(leapMillis), percent);
-        } else if (target instanceof ClockStep(String id, long backMillis)) {
-            launcher.wallClocks.setLag(id, TimeUnit.MILLISECONDS.toNanos(backMillis));
+        if (target instanceof Skew(String skewed, long leapMillis, int percent) && skewed.equals(id)) {
+            node.skew(TimeUnit.MILLISECONDS.toNanos(leapMillis), percent);
+        } else if (target instanceof ClockStep(String stepped, long backMillis)) {
+            launcher.wallClocks.setLag(stepped, TimeUnit.MILLISECONDS.toNanos(backMillis));
         }
     }
 
     private void endClockFault(FaultTarget target) {
-        if (target instanceof Skew(String id, _, _) && nodes.containsKey(id)) {
-            nodes.get(id).skew(0, NORMAL_SPEED_PERCENT);
-        } else if (target instanceof ClockStep(String id, _)) {
-            launcher.wallClocks.setLag(id, 0);
+        if (target instanceof Skew(String skewed, _, _) && skewed.equals(id)) {
+            node.skew(0, NORMAL_SPEED_PERCENT);
+        } else if (target instanceof ClockStep(String stepped, _)) {
+            launcher.wallClocks.setLag(stepped, 0);
         }
     }
 }

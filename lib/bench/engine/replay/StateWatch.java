@@ -7,7 +7,7 @@ import bench.finding.Frame;
 
 /**
  * Finds out how one turn changes a node's fields and files, by comparing copies from before and after the turn. While
- * its budget lasts, it can also copy the state after each line that may have changed it, to find the line behind each
+ * the budget lasts, it can also copy the state after each line that may have changed it, to find the line behind each
  * change.
  */
 final class StateWatch {
@@ -32,11 +32,11 @@ final class StateWatch {
     private static final int MAX_READINGS = 2_000;
 
     private final Supplier<NodeState> reader;
-    private final StateBudget budget;
+    private final ReplayBudget budget;
     private final Goal goal;
 
-    /** How many values the budget had counted when the turn began. */
-    private final long copiedBeforeTurn;
+    /** How much of the budget was spent when the turn began. */
+    private final long spentBeforeTurn;
 
     /** The state with which the end of the turn is compared. */
     private final NodeState baseline;
@@ -62,12 +62,12 @@ final class StateWatch {
      * @param beforeKill present if the turn handles the init of a restarted node. The end of the turn is then compared
      *                   with this state, to show what the node has lost
      */
-    StateWatch(Supplier<NodeState> reader, StateBudget budget, Goal goal, Optional<NodeState> beforeKill) {
+    StateWatch(Supplier<NodeState> reader, ReplayBudget budget, Goal goal, Optional<NodeState> beforeKill) {
         this.reader = reader;
         this.budget = budget;
         this.goal = goal;
         this.hasReadEachLine = goal == Goal.CHANGES_AND_LINES;
-        this.copiedBeforeTurn = budget.copiedValues(); // the first copy already counts for this turn
+        this.spentBeforeTurn = budget.spentNanos(); // the first copy already counts for this turn
         this.latestState = reader.get();
         this.baseline = beforeKill.orElse(latestState);
     }
@@ -108,7 +108,7 @@ final class StateWatch {
             return false;
         }
         readings++;
-        return budget.admitLine(copiedBeforeTurn);
+        return budget.admitCopyInTurn(spentBeforeTurn);
     }
 
     private void attribute(Change change, Frame line) {

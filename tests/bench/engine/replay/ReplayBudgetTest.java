@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A replay that takes too much work is given up, and the failure is told without it. */
+/** A replay that takes too much work ends early, keeps what it has recorded, and says why the rest is missing. */
 @Tag("slow")
 class ReplayBudgetTest {
 
@@ -71,12 +71,11 @@ class ReplayBudgetTest {
 
     private static void assertGivenUp(JsonResult result, int status) {
         assertEquals(status, result.status(), result.toString());
-        assertTrue(result.finding("no-source-lines").path("title").asString().contains("budget"), result.toString());
+        String code = result.codes().contains("no-source-lines") ? "no-source-lines" : "source-lines-missing";
+        assertTrue(result.finding(code).path("title").asString().contains("budget"), result.toString());
         assertTrue(result.output().out().contains("budget"), result.toString());
-        assertFalse(steps(result).isEmpty(), result.toString());
-        for (JsonNode step : steps(result)) {
-            assertTrue(step.path("lines").isEmpty() && step.path("fields").isEmpty(), step.toString());
-        }
+        JsonNode unfinished = steps(result).getLast();
+        assertTrue(unfinished.path("lines").isEmpty() && unfinished.path("fields").isEmpty(), unfinished.toString());
     }
 
     @Test
@@ -99,6 +98,15 @@ class ReplayBudgetTest {
     @Test
     void oneLongTurnOfAScriptIsInterrupted() throws IOException {
         assertGivenUp(run(script("for (int i = 0; i < 500_000_000; i++) sum += i;"), 0), 1);
+    }
+
+    @Test
+    void theStepsBeforeTheEndOfTheBudgetKeepTheirLines() throws IOException {
+        String statement = "if (sum++ > 0) for (int i = 0; i < 500_000_000; i++) sum += i;";
+        JsonResult result = run(script(statement), 1);
+        assertGivenUp(result, 1);
+        assertTrue(result.codes().contains("source-lines-missing"), result.toString());
+        assertTrue(result.output().out().contains("n0.sum: 0 → 1"), result.toString());
     }
 
     /** Copying the state after each line of each request would take the whole budget. */

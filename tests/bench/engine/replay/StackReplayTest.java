@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.engine.CostModel;
 import bench.engine.replay.RecordedStacks;
+import bench.engine.replay.ReplayBudget;
 import bench.engine.replay.ReplayPlan;
 import bench.engine.replay.StackReplay;
+import bench.engine.replay.Turn;
 import bench.engine.sim.Player;
+import bench.history.Event;
 import bench.run.TestOptions;
 import bench.scenario.Steps;
 import org.junit.jupiter.api.Tag;
@@ -38,15 +41,43 @@ class StackReplayTest extends ScriptPromise {
         assertFalse(repeats("leader", "--latency 1", 1));
     }
 
+    @Test
+    void aSmallBudgetGoesToTheMostImportantNodeWhichKeepsItsTurns() {
+        TestOptions test = Scripts.parse(List.of(TEST.split(" ")), 1);
+        Steps journal = new Steps();
+        scripts.run("raft", test, journal);
+        List<Long> sentByN2 = new ArrayList<>();
+        journal.replay((_, event) -> {
+            if (event instanceof Event.Send send && send.src().equals("n2")) {
+                sentByN2.add(send.id());
+            }
+        });
+
+        ReplayPlan.Subject subject = ReplayPlan.Subject.of(ReplayPlan.Scope.WHOLE, List.of(sentByN2.getLast()));
+        ReplayBudget budget = new ReplayBudget(Duration.ofMillis(15), CostModel.IN_JVM);
+        ReplayPlan plan = new ReplayPlan(journal::replay, subject, budget);
+        RecordedStacks stacks = new RecordedStacks();
+        assertTrue(StackReplay.replayAndCompare(plan, test, scripts.player("raft"), stacks, Optional.empty()));
+
+        assertTrue(budget.isExhausted());
+        assertEquals(List.of("n2"), stacks.turns().stream().map(Turn::node).distinct().toList());
+        List<Long> repeated = stacks.turns().stream().flatMap(turn -> turn.sent().stream()).toList();
+        assertFalse(repeated.isEmpty());
+        assertTrue(repeated.size() < sentByN2.size());
+        assertEquals(sentByN2.subList(0, repeated.size()), repeated);
+    }
+
     /** Runs Raft, and replays one of its nodes with this script. */
     private boolean repeats(String script, String options, int seed) {
         TestOptions test = Scripts.parse(List.of((TEST + options).split(" ")), seed);
         Steps journal = new Steps();
         scripts.run("raft", test, journal);
         String node = "n" + seed % 3;
-        ReplayPlan plan =
-                new ReplayPlan(
-                        journal::replay, List.of(), ReplayPlan.Scope.SELECTION, Optional.of(node), CostModel.IN_JVM);
+        OptionalLong none = OptionalLong.empty();
+        ReplayPlan.Subject culprit =
+                new ReplayPlan.Subject(ReplayPlan.Scope.SELECTION, List.of(), Set.of(), Optional.of(node), none, none);
+        ReplayBudget budget = new ReplayBudget(ReplayBudget.LONG, CostModel.IN_JVM);
+        ReplayPlan plan = new ReplayPlan(journal::replay, culprit, budget);
         Player player = scripts.player(script);
         Set<String> started = new HashSet<>();
 
@@ -64,7 +95,7 @@ class StackReplayTest extends ScriptPromise {
                         new RecordedStacks(),
                         Optional.empty());
 
-        assertFalse(plan.isPartial());
+        assertFalse(budget.isExhausted());
         assertEquals(Set.of(node), started);
         return isSame;
     }

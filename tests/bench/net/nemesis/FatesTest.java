@@ -30,8 +30,7 @@ class FatesTest {
                 loop.at(i * 1_000_000_000L, () -> network.send("n0", dest, JsonNodeFactory.instance.objectNode()));
             }
         }
-        loop.at(1_000_000_000_000L, loop::stop);
-        loop.run();
+        loop.sleepUntil(1_000_000_000_000L);
         return arrivals;
     }
 

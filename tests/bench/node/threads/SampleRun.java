@@ -109,8 +109,7 @@ final class SampleRun {
     }
 
     void pass(long millis) {
-        loop.after(TimeUnit.MILLISECONDS.toNanos(millis), loop::stop);
-        loop.run();
+        loop.sleep(TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     List<Line> history() {

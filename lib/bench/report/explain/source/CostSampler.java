@@ -5,6 +5,7 @@ import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.engine.replay.RecordedStacks;
+import bench.engine.replay.ReplayBudget;
 import bench.engine.replay.ReplayPlan;
 import bench.engine.replay.Turn;
 import bench.history.Cause;
@@ -72,7 +73,7 @@ public final class CostSampler {
 
     /**
      * Replays a part of a run, and returns what it shows. Returns {@link Sample#NONE} if the program's stacks cannot be
-     * recorded, or if that takes too much work. The profile then has no source lines.
+     * recorded. The profile then has no source lines.
      *
      * @param examples the ids of the messages that the replay should reach, the most important first
      */
@@ -82,16 +83,13 @@ public final class CostSampler {
             return Sample.NONE;
         }
 
-        CostModel costs = replayer.costModel();
-        ReplayPlan plan = new ReplayPlan(run.index::replay, examples, ReplayPlan.Scope.SAMPLE, Optional.empty(), costs);
-        plan.limitStateReading();
+        ReplayPlan.Subject subject = ReplayPlan.Subject.of(ReplayPlan.Scope.SAMPLE, examples);
+        ReplayBudget budget = new ReplayBudget(ReplayBudget.SAMPLE, replayer.costModel());
+        ReplayPlan plan = new ReplayPlan(run.index::replay, subject, budget);
         RecordedStacks stacks;
         try {
             stacks = replayer.replayOriginalBuild(plan, Optional.empty()).stacks();
         } catch (IOException | UncheckedIOException e) {
-            return Sample.NONE;
-        }
-        if (plan.replayBudget().isExhausted()) {
             return Sample.NONE;
         }
 

@@ -61,13 +61,13 @@ record Replayer(SimEngine engine, Request request) {
         if (request.host().runtime() instanceof ThreadedJvm jvm && jvm.fallback().hasRepeated(request.options())) {
             return Optional.of("the nodes of this run are Java processes");
         }
+        if (costModel() == CostModel.MANAGED) {
+            return Optional.of("the nodes run as Java or .NET processes");
+        }
         boolean lacksHook =
                 request.host().runtime() instanceof Preloaded process && !StackHook.existsFor(process.launch());
         if (!lacksHook) {
             return Optional.empty();
-        }
-        if (costModel() == CostModel.MANAGED) {
-            return Optional.of("the nodes run as Java or .NET processes");
         }
         return Optional.of(
                 "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)");
@@ -83,7 +83,7 @@ record Replayer(SimEngine engine, Request request) {
         Optional<NodeFactory> withCoverage = buildGoWithCoverage();
         if (withCoverage.isPresent()) {
             Recording recording = replay(withCoverage.get(), plan, loopingTurn);
-            if (recording.matchesRun || plan.replayBudget().isExhausted()) {
+            if (recording.matchesRun || plan.budget().isExhausted()) {
                 return recording;
             }
         }

@@ -2,11 +2,13 @@ package bench.report.explain.source;
 
 import module java.base;
 
-import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
+import bench.engine.replay.ReplayBudget;
 import bench.engine.replay.ReplayPlan;
+import bench.engine.replay.ReplayPlan.Moment;
 import bench.engine.replay.ReplayPlan.Scope;
+import bench.engine.replay.ReplayPlan.Subject;
 import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.finding.Code;
@@ -36,13 +38,10 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
     private static final int MAX_NODES_OF_TRAIL = 10;
 
     // The reasons in the notes on missing lines.
-    private static final String PARTIAL = "only a part of the run is replayed";
     private static final String LARGE_STATE = "in a run of this size, fields are read only for the main steps";
     private static final String DIFFERED = "the replay that records stacks differed from this run";
     private static final String NO_SOURCES = "the source files of this build were not found near the program";
-    private static final String OUT_OF_BUDGET =
-            "the replay that records lines and fields ran out of its work budget. "
-                    + "A node may spin on the clock, or compute a lot";
+    private static final String OUT_OF_BUDGET = "the replay that records them ran out of its work budget";
 
     /**
      * What a replay is for.
@@ -57,6 +56,11 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
             List<SourceExcerpt> quoted,
             Function<Replay, Trace> tracer,
             Optional<NodeFailure> culprit) {
+
+        /** Whether the failed node has flooded the network. The start of a flood shows the line that sends it. */
+        boolean isFlood() {
+            return culprit.filter(SourceAnnotator::isFlood).isPresent();
+        }
 
         /**
          * Returns a note on missing lines, unless nobody will miss them: the finding has a line of its own, or is about
@@ -136,25 +140,15 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
             return Evidence.withoutLines(outline, target.noteOnGap(Code.NO_SOURCE_LINES, whyNoStacks.get()));
         }
 
-        ReplayPlan plan = planFor(outline, target.culprit.map(NodeFailure::node), replayer.costModel());
-        boolean coversTrace = plan.coversTrace();
-        Optional<Long> firstTry = SourceAnnotator.firstTryId(target.finding);
-        if (!coversTrace && firstTry.isPresent()) {
-            // A request was retried too often to replay all tries. The first try still shows the line that sent it.
-            List<Long> messages = List.of(firstTry.get());
-            plan = new ReplayPlan(run.index::replay, messages, Scope.FIRST_TRY, Optional.empty(), replayer.costModel());
-        }
-
+        Subject subject = subjectOf(target, outline);
+        ReplayBudget budget = new ReplayBudget(workFor(target, subject), replayer.costModel());
+        ReplayPlan plan = new ReplayPlan(run.index::replay, subject, budget);
         Replayer.Recording recording;
         try {
             recording = replayer.replayForTrace(plan, target.culprit.flatMap(NodeFailure::loopingTurn));
         } catch (IOException | UncheckedIOException e) {
             String reason = "stacks could not be recorded: " + e.getMessage();
             return Evidence.withoutLines(outline, target.noteOnGap(Code.NO_SOURCE_LINES, reason));
-        }
-        if (plan.replayBudget().isExhausted()) {
-            Finding note = Finding.of(Code.NO_SOURCE_LINES).with("reason", OUT_OF_BUDGET);
-            return Evidence.withoutLines(outline, Optional.of(note));
         }
 
         SourceFiles files = replayer.findSourceFiles();
@@ -163,31 +157,33 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
         List<SourceExcerpt> excerpts = annotator.chooseExcerpts(target.finding, target.quoted, trace);
         Optional<SourceExcerpt> endlessWait = annotator.findEndlessLockWait();
 
-        Optional<String> whyIncomplete = whyIncomplete(recording, coversTrace);
         boolean hasExcerpts = !target.quoted.isEmpty() || !excerpts.isEmpty() || endlessWait.isPresent();
-        boolean isPrebuiltJava = request.host().isInProcess() && request.program().build().isEmpty();
-        Optional<Finding> note = Optional.empty();
-        if (isPrebuiltJava && !files.hasFoundUserFile()) {
-            note =
-                    target.noteOnGap(
-                            Code.NO_SOURCE_LINES, NO_SOURCES); // without its sources, a jar still shows its fields
+        boolean lacksSources =
+                request.host().isInProcess() && request.program().build().isEmpty() && !files.hasFoundUserFile();
+        Optional<Finding> note;
+        if (lacksSources) {
+            note = target.noteOnGap(Code.NO_SOURCE_LINES, NO_SOURCES); // a jar still shows its fields
         } else if (!hasExcerpts && !hasLinesOrFields(trace)) {
-            String reason = whyIncomplete.orElseGet(annotator::whyNoLines);
-            return Evidence.withoutLines(outline, target.noteOnGap(Code.NO_SOURCE_LINES, reason));
-        } else if (whyIncomplete.isPresent()) {
-            note = target.noteOnGap(Code.SOURCE_LINES_MISSING, whyIncomplete.get());
-        } else if (plan.stateBudget().hasRefused()) {
-            note = target.noteOnGap(Code.SOURCE_LINES_MISSING, withAdviceToShrink(LARGE_STATE));
+            Optional<Finding> why =
+                    noteOnEarlyEnd(Code.NO_SOURCE_LINES, target, recording, budget)
+                            .or(() -> target.noteOnGap(Code.NO_SOURCE_LINES, annotator.whyNoLines()));
+            return Evidence.withoutLines(outline, why);
+        } else {
+            note = noteOnEarlyEnd(Code.SOURCE_LINES_MISSING, target, recording, budget);
+            if (note.isEmpty() && budget.hasRefusedCopy()) {
+                note = target.noteOnGap(Code.SOURCE_LINES_MISSING, withAdviceToShrink(LARGE_STATE));
+            }
         }
         return new Evidence(trace, excerpts, endlessWait, annotator.replay().turns(), note);
     }
 
-    /** Returns why a replay has not recorded all steps of the trace, or empty if it has. */
-    private Optional<String> whyIncomplete(Replayer.Recording recording, boolean coversTrace) {
-        if (!recording.matchesRun()) {
-            return Optional.of(DIFFERED);
+    /** Returns a note that says why a replay has not recorded all that was planned, or empty if it has. */
+    private Optional<Finding> noteOnEarlyEnd(
+            Code code, Target target, Replayer.Recording recording, ReplayBudget budget) {
+        if (budget.isExhausted() && !target.isFlood()) {
+            return Optional.of(Finding.of(code).with("reason", withAdviceToShrink(OUT_OF_BUDGET)));
         }
-        return coversTrace ? Optional.empty() : Optional.of(withAdviceToShrink(PARTIAL));
+        return recording.matchesRun() ? Optional.empty() : target.noteOnGap(code, DIFFERED);
     }
 
     /** Appends the advice to shrink the run, except for a scenario, which is shrunk already or is the user's own. */
@@ -195,33 +191,36 @@ public record SourceLocator(SimEngine engine, Request request, Run run) {
         return request.options().hasPlan() ? reason : reason + ". Add --shrink to get a smaller run";
     }
 
-    /** Plans a replay of the steps of a trace. */
-    private ReplayPlan planFor(Trace trace, Optional<String> culpritNode, CostModel costs) {
-        Scope scope = scopeOf(trace);
-        ReplayPlan plan = new ReplayPlan(run.index::replay, trace.messages(), scope, culpritNode, costs);
-        if (scope != Scope.SELECTION) {
-            trace.trail().ifPresent(trail -> plan.followWriteFrom(trail.beginNanos()));
-        }
+    /** Returns what a replay must record for the steps of a trace. */
+    private Subject subjectOf(Target target, Trace trace) {
+        Scope scope = trace.extent() == Trace.Extent.SELECTION ? Scope.SELECTION : Scope.WHOLE;
+
+        // If a request was retried too often to replay all tries, the first try still shows the line that sent it.
+        List<Long> messages = new ArrayList<>(trace.messages());
+        SourceAnnotator.firstTryId(target.finding).ifPresent(messages::addFirst);
+
+        Set<Moment> timers =
+                trace.steps().stream()
+                        .map(Trace.Step::place)
+                        .filter(place -> !place.node().isEmpty())
+                        .map(place -> new Moment(place.node(), place.nanos()))
+                        .collect(Collectors.toSet());
+
+        boolean followsWrite = trace.trail().isPresent() && run.nodes().size() <= MAX_NODES_OF_TRAIL;
+        OptionalLong trailBegin =
+                followsWrite ? OptionalLong.of(trace.trail().get().beginNanos()) : OptionalLong.empty();
 
         boolean showsFailure = trace.steps().stream().anyMatch(step -> step.role() == Trace.Role.FAILURE);
-        if (showsFailure) {
-            plan.endTraceAt(trace.steps().getLast().place().nanos());
-        }
-
-        // Reading the nodes' fields is costly. But in a small scenario, any change of a field may matter.
-        boolean readsAllFields = request.options().hasPlan() && scope != Scope.TRAIL;
-        if (!readsAllFields) {
-            plan.limitStateReading();
-        }
-        return plan;
+        OptionalLong failure =
+                showsFailure ? OptionalLong.of(trace.steps().getLast().place().nanos()) : OptionalLong.empty();
+        return new Subject(scope, messages, timers, target.culprit.map(NodeFailure::node), trailBegin, failure);
     }
 
-    private Scope scopeOf(Trace trace) {
-        if (trace.extent() != Trace.Extent.SELECTION) {
-            return Scope.WHOLE;
-        }
-        boolean followsLostWrite = trace.trail().isPresent() && run.nodes().size() <= MAX_NODES_OF_TRAIL;
-        return followsLostWrite ? Scope.TRAIL : Scope.SELECTION;
+    /** Returns the size of a replay's budget. A flood would use up any. */
+    private Duration workFor(Target target, Subject subject) {
+        boolean needsAllNodes = subject.scope() == Scope.WHOLE || subject.trailBeginNanos().isPresent();
+        boolean isLong = !target.isFlood() && (needsAllNodes || request.options().hasPlan());
+        return isLong ? ReplayBudget.LONG : ReplayBudget.SHORT;
     }
 
     private static boolean hasLinesOrFields(Trace trace) {

@@ -10,7 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The replay of a long run does not copy a large state after each line, but still explains the failing step. */
 @Tag("slow")
-class StateBudgetTest {
+class LargeStateTest {
 
     /** Its 900th reply is wrong. */
     private static final String SCRIPT =
