@@ -3,6 +3,7 @@ package bench.node;
 import module java.base;
 import bench.finding.NodeError.Type;
 import bench.net.StdoutLine;
+import bench.net.StdoutParser;
 
 /**
  * Reads a node's stdout or stderr as lines of UTF-8.
@@ -25,6 +26,7 @@ public final class LineReader {
 
     private final InputStream in;
     private final int maxBytes;
+    private final StdoutParser parser = new StdoutParser();
 
     /** The bytes of the last read. Those from {@link #position} up to {@link #limit} have not been consumed. */
     private final byte[] buffer = new byte[BUFFER_BYTES];
@@ -54,7 +56,7 @@ public final class LineReader {
 
     /** Parses the line that {@link #next} has just returned as a message. A line that was too long is a node error. */
     public StdoutLine parse(String text) {
-        return wasTooLong ? StdoutLine.wrong(text, Type.LONG_LINE.with(maxBytes)) : StdoutLine.parse(text);
+        return wasTooLong ? StdoutLine.wrong(text, Type.LONG_LINE.with(maxBytes)) : parser.parse(text);
     }
 
     /**

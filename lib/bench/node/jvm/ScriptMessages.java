@@ -6,6 +6,7 @@ import bench.history.Body;
 import bench.history.format.Json;
 import bench.net.Message;
 import bench.net.StdoutLine;
+import bench.net.StdoutParser;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.databind.JsonNode;
@@ -27,6 +28,8 @@ final class ScriptMessages {
      * as in a process, if in any. The depth is far below the limits of both.
      */
     private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder().maxNestingDepth(100).build();
+
+    private final StdoutParser parser = new StdoutParser();
 
     /** The last tree that was turned into a body, and that body. Gossip sends the same one to each peer. */
     private JsonNode lastTree;
@@ -122,6 +125,6 @@ final class ScriptMessages {
         StdoutLine formatted = lastFormatted;
         lastFormatted = null;
         boolean isJustFormatted = formatted != null && prefix.isEmpty() && formatted.text().equals(line);
-        return isJustFormatted ? formatted : StdoutLine.parse(prefix + line);
+        return isJustFormatted ? formatted : parser.parse(prefix + line);
     }
 }
