@@ -10,6 +10,7 @@ import bench.net.nemesis.WallClocks;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.Testbed;
+import bench.run.budget.EarlyStops;
 import bench.run.result.RunResult;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -59,7 +60,7 @@ final class FakeNode implements Node {
     static Scripts.Run run(TestOptions parsed, Journal journal, Supplier<Behaviour> behaviours) {
         EventLoop loop = new EventLoop(new Clock.Virtual());
         Node.Launcher launcher = (id, output) -> new FakeNode(id, output, behaviours.get());
-        Testbed bed = new Testbed(parsed, loop, launcher, new WallClocks(), journal);
+        Testbed bed = new Testbed(parsed, loop, launcher, new WallClocks(), EarlyStops.NONE, journal);
         RunResult outcome = new TestRun(bed, TestRun.Observer.NOBODY).run();
         return new Scripts.Run(outcome, outcome.checkers().get());
     }

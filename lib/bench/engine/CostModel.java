@@ -8,6 +8,8 @@ import bench.program.ExecDiagnostics;
 import bench.program.NotSimulatableException;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.run.budget.Work;
+import bench.run.budget.WorkLimit;
 import bench.run.result.RunResult;
 
 /**
@@ -75,6 +77,27 @@ public enum CostModel {
     /** The approximate duration of a scenario or a run with {@code --writes}, in seconds of virtual time. */
     private static final int SCENARIO_SECONDS = 5;
 
+    /** A turn without a message costs about this fraction of a message. */
+    private static final double WAKE_UP_FRACTION = 0.25;
+
+    /** Nobody handles a lost message, which saves this fraction of its cost. */
+    private static final double LOST_MESSAGE_REFUND = 0.5;
+
+    /** With its larger runs and its chaos runs, a search costs about this many times the budget for its short runs. */
+    private static final int BUDGETS_PER_SEARCH = 3;
+
+    /**
+     * A run may exceed its estimate by this multiple of the search's budget. For a script, that is 120,000 messages or
+     * 90 MB. It is generous, because a node that is stuck may retry for minutes before its failure is proven.
+     */
+    public static final double USUAL_EXCESS = 1.5;
+
+    /**
+     * The limit of a run is this many times higher once a final read has succeeded. Such a run goes on only if values
+     * are missing, and it is worth more work to find out whether they are lost.
+     */
+    private static final int CATCH_UP_FACTOR = 4;
+
     /** The cost of starting one node. */
     private final double startMillis;
 
@@ -135,7 +158,12 @@ public enum CostModel {
         return searchBudgetMillis;
     }
 
-    /** Returns the budget for shrinking a failure. Meanwhile the user has the verdict, and waits for the trace. */
+    /** Returns about how much a search costs that finds no failure. Shrinking never costs more. */
+    public double wholeSearchMillis() {
+        return BUDGETS_PER_SEARCH * searchBudgetMillis;
+    }
+
+    /** Returns the budget for shrinking a common failure. Meanwhile the user has the verdict, and awaits the trace. */
     public double shrinkBudgetMillis() {
         return shrinkBudgetMillis;
     }
@@ -166,12 +194,41 @@ public enum CostModel {
         return millis(options, expectedOperations(options) * messagesPerOperation);
     }
 
-    /** Returns the cost of a finished run, from the number and the length of its messages. */
+    /** Returns the cost of a finished run up to its last operation, to compare with the estimate from its options. */
     public double millis(RunResult run) {
         Network.Stats traffic = run.stats();
-        boolean fellBackToProcesses = ProcessFallback.reasonFor(run).isPresent();
-        CostModel actual = fellBackToProcesses ? MANAGED : this;
-        return actual.millis(run.test(), traffic.sent()) + extraSizeMillis(traffic.sent(), traffic.characters());
+        return of(run).millis(run.test(), traffic.sent()) + extraSizeMillis(traffic.sent(), traffic.characters());
+    }
+
+    /** Returns the cost of all the work of a finished run, including its timers and its closing phases. */
+    public double workMillis(RunResult run) {
+        return of(run).millis(run.work());
+    }
+
+    /** Returns the costs that apply to this run, which may have been repeated with processes. */
+    private CostModel of(RunResult run) {
+        return ProcessFallback.reasonFor(run).isPresent() ? MANAGED : this;
+    }
+
+    private double millis(Work work) {
+        double turns = work.messages() - LOST_MESSAGE_REFUND * work.lostMessages() + WAKE_UP_FRACTION * work.wakeUps();
+        double sizeMillis = extraSizeMillis(work.messages(), work.characters());
+        return work.starts() * startMillis + turns * messageMillis + sizeMillis;
+    }
+
+    /** Returns how much a run may cost at most: its estimate, and this multiple of the search's budget. */
+    public double maxMillis(TestOptions options, double excess) {
+        return millis(options) + excess * searchBudgetMillis;
+    }
+
+    /** Returns the usual limit for a run that the bench makes of its own accord. */
+    public WorkLimit limitFor(TestOptions options) {
+        return limitOf(maxMillis(options, USUAL_EXCESS));
+    }
+
+    /** Returns a limit that cuts a run short at this cost. */
+    public WorkLimit limitOf(double maxMillis) {
+        return work -> millis(work) > maxMillis * (work.isPastFinalRead() ? CATCH_UP_FACTOR : 1);
     }
 
     /** Returns the cost of a run with this many messages of typical length. */

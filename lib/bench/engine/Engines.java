@@ -20,6 +20,7 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.Testbed;
+import bench.run.budget.EarlyStops;
 import bench.run.monitor.InvariantChecker;
 import bench.run.result.RunResult;
 
@@ -56,7 +57,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
     /** Returns the first request of a test. It tries no host yet. */
     public Request request(BuiltProgram program, TestOptions options) {
         HostChooser hosts = new HostChooser(program, options, sim.jvms(), sim.programs());
-        return new Request(program, hosts, options, Set.of(), Optional.empty());
+        return new Request(program, hosts, options, Set.of(), Optional.empty(), EarlyStops.NONE);
     }
 
     public Context context() {

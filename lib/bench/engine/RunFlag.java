@@ -15,7 +15,5 @@ public enum RunFlag {
     /** Marks the stored run as one that {@code maelstrom watch} may delete later. */
     DISPOSABLE,
     /** Makes the result describe the whole run, for a program that reads it, even if people are shown a shrunk run. */
-    JSON_RESULT,
-    /** Stops a simulated run as soon as it can no longer meet its limit on messages. Other engines ignore this. */
-    STOP_AT_MESSAGE_LIMIT
+    JSON_RESULT
 }

@@ -105,6 +105,8 @@ public record NodeError(Type type, List<Object> values) {
         MESSAGE_RATE,
         /** The node sends faster than the simulated network delivers. */
         CONGESTION,
+        /** The run has had its share of the test's work. The node is not at fault. */
+        WORK_LIMIT,
         /** One message has led to an endless series of further messages. */
         STORM,
         /** Timers fire more and more often. */

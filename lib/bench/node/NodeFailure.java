@@ -98,6 +98,11 @@ public record NodeFailure(
                 || mistake.type() == NodeError.Type.CONGESTION;
     }
 
+    /** Whether the run was only cut short, because it had used up its budget of work. */
+    public boolean isWorkLimit() {
+        return mistake.type() == NodeError.Type.WORK_LIMIT;
+    }
+
     public Finding toFinding() {
         OptionalLong exitNanos = exit.isPresent() ? OptionalLong.of(exit.get().nanos()) : OptionalLong.empty();
         return Finding.of(Finding.nameOf(kind), Finding.Kind.BREAKDOWN, Finding.Severity.ERROR)

@@ -11,6 +11,7 @@ import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
+import bench.run.budget.EarlyStops;
 import bench.run.result.RunResult;
 import bench.run.simulation.BusyLineSampler;
 import bench.run.simulation.SimulatedLauncher;
@@ -69,20 +70,14 @@ public final class Simulator {
      */
     public static RunResult run(TestOptions options, NodeFactory nodes, Function<String, Path> disks,
                                       Journal journal, TestRun.Observer observer, Duration patience) {
-        return run(options, new SimulatedLauncher(options, nodes, disks, journal, patience, List.of()), journal,
-                observer);
+        var launcher = new SimulatedLauncher(options, nodes, disks, journal, patience, List.of(), EarlyStops.NONE);
+        return run(options, launcher, journal, observer);
     }
 
     /** Runs a test with the nodes and the invariants of this launcher. */
     public static RunResult run(TestOptions options, SimulatedLauncher launcher, Journal journal,
                                 TestRun.Observer observer) {
         return run(options, launcher, journal, observer, TestRun::run);
-    }
-
-    /** Runs a test, but stops it as soon as it can no longer meet its limit on messages. */
-    public static RunResult runUntilMessageLimit(TestOptions options, SimulatedLauncher launcher, Journal journal,
-                                                 TestRun.Observer observer) {
-        return run(options, launcher, journal, observer, TestRun::runUntilMessageLimit);
     }
 
     /** Makes a quiet run whose requests this client chooses. */
@@ -93,7 +88,7 @@ public final class Simulator {
 
     private static RunResult run(TestOptions options, SimulatedLauncher launcher, Journal journal,
                                  TestRun.Observer observer, Function<TestRun, RunResult> runner) {
-        Testbed bed = new Testbed(options, launcher.loop, launcher, launcher.wallClocks,
+        Testbed bed = new Testbed(options, launcher.loop, launcher, launcher.wallClocks, launcher.stops,
                 Journal.all(List.of(journal, launcher.budget, launcher.invariants, launcher.handlers.journal())));
         return launcher.complete(watch(launcher, observer, () -> runner.apply(new TestRun(bed, observer)), failure -> {
             launcher.longTurns.noteStop(launcher, failure);

@@ -137,7 +137,8 @@ public record TestService(Engines engines, int cores) {
 
     /** Returns the tools to replay, shrink and explain the single run that the plan's options describe. */
     public Investigation investigate(TestPlan plan, TestListener listener) {
-        return new Investigation(new TestRuns(engines, plan, listener, ParityGate.withoutCheck(engines.sim(), plan)));
+        ParityGate noCheck = ParityGate.withoutCheck(engines.sim(), plan);
+        return new Investigation(new TestRuns(engines, plan, listener, noCheck, cores));
     }
 
     /** Returns the planner for long series of simulated runs of this test, as for {@code --seeds} or a soak. */

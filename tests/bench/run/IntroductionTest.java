@@ -12,6 +12,7 @@ import bench.net.nemesis.WallClocks;
 import bench.node.NodeFailure;
 import bench.run.TestRun;
 import bench.run.Testbed;
+import bench.run.budget.EarlyStops;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -64,6 +65,7 @@ class IntroductionTest {
                         loop,
                         (_, output) -> new SlowStarter(loop, output, seconds, isStarved),
                         new WallClocks(),
+                        EarlyStops.NONE,
                         Journal.NOBODY);
         TestRun run = new TestRun(bed, TestRun.Observer.NOBODY);
         assertEquals(

@@ -5,17 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.UsageException;
-import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.finding.Code;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.Partition;
+import bench.report.RunExplainer;
 import bench.run.TestOptions;
+import bench.run.budget.EarlyStops;
 import bench.run.result.RunResult;
 import bench.scenario.Scenario;
 import bench.search.RecordedRun;
-import bench.search.shrink.CounterexampleSearch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,11 +144,7 @@ class ProbeRoundsTest {
 
     private void assertShrinksToFairScenario(Player buggy, String options, String verdict) throws IOException {
         RecordedRun failing = firstRunWhere(RunResult::hasFailedProbe, options, buggy);
-        TestOptions shrunk =
-                CounterexampleSearch.withWork(failing, buggy, (_, _) -> {}, CostModel.IN_JVM, () -> false)
-                        .shrink()
-                        .orElseThrow()
-                        .after();
+        TestOptions shrunk = Shrinks.by(buggy).shrink(failing).orElseThrow().after();
         String text = new Scenario("", shrunk, List.of(), verdict).write();
         assertTrue(shrunk.plan().calls().size() <= 10, text);
 
@@ -157,6 +153,19 @@ class ProbeRoundsTest {
         RunResult fixed = raft().play(stored, Journal.NOBODY);
         assertEquals("valid", fixed.reason().toString(), text);
         assertEquals("", fixed.warning(), text);
+    }
+
+    @Tag("slow")
+    @Test
+    void aCandidateOfShrinkingWaitsLessForAProbeAndSaysSo() throws IOException {
+        Player buggy = raft(STRICT_VOTER);
+        RunResult whole = firstRunWhere(RunResult::hasFailedProbe, MAJORITY, buggy).result();
+        RunResult brief = buggy.with(EarlyStops.NONE.alsoAtLikelyFailure()).play(whole.test(), Journal.NOBODY);
+
+        assertTrue(whole.failsLike(brief));
+        assertTrue(brief.work().messages() < whole.work().messages() / 2);
+        assertTrue(RunExplainer.explainViolations(whole).errors().getFirst().title().contains(" 120 s"));
+        assertFalse(RunExplainer.explainViolations(brief).errors().getFirst().title().contains(" 120 s"));
     }
 
     @Tag("slow")

@@ -70,7 +70,8 @@ public record ProbeChecker(List<String> nodes, Function<Op, String> nodeOf) impl
         Op lastTry = triesOnProbedNode.getLast();
 
         Op start = history.invocationOf(firstTry);
-        String claim = describeFailure(lastTry, partitionAt(history, start));
+        long waitedNanos = Math.min(LIMIT_NANOS, tries.getLast().time() - start.time()); // shrinking waits less
+        String claim = describeFailure(lastTry, partitionAt(history, start), waitedNanos);
         String repetition =
                 "The bench tried %d times from %s on, and sent no other request."
                         .formatted(tries.size(), Times.seconds(start.time()));
@@ -86,10 +87,10 @@ public record ProbeChecker(List<String> nodes, Function<Op, String> nodeOf) impl
      *
      * @param lastTry the last try on the probed node
      */
-    private String describeFailure(Op lastTry, Partition partition) {
+    private String describeFailure(Op lastTry, Partition partition, long waitedNanos) {
         String probedNode = nodeOf.apply(lastTry);
         String side = describeSide(partition.sideOf(probedNode, nodes));
-        String limit = Times.seconds(LIMIT_NANOS);
+        String limit = Times.seconds(waitedNanos);
 
         boolean mayAnyNodeServe = isWrite(lastTry) || lastTry.error().isUnavailable();
         if (mayAnyNodeServe) {

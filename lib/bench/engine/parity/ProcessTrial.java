@@ -12,6 +12,7 @@ import bench.program.BuildException;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.Testbed;
+import bench.run.budget.EarlyStops;
 import bench.workload.model.QuietRun.Transport;
 
 /**
@@ -92,7 +93,7 @@ final class ProcessTrial implements AutoCloseable {
             Node.Launcher launcher = launcher(loop, launch.get(), disks);
             scheduleTick(loop);
 
-            Testbed testbed = new Testbed(options, loop, launcher, new WallClocks(), recorder);
+            Testbed testbed = new Testbed(options, loop, launcher, new WallClocks(), EarlyStops.NONE, recorder);
             Consumer<Transport> client = transport -> sendRequests(transport, options);
             TestRun run = new TestRun(testbed.withoutTimeouts(), TestRun.Observer.NOBODY).drivenBy(client);
             recorder.runEnded(run.run());

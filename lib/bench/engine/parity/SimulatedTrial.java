@@ -9,6 +9,7 @@ import bench.node.threads.stall.StallPlaces;
 import bench.run.Simulator;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.run.budget.EarlyStops;
 import bench.run.result.RunResult;
 import bench.run.simulation.SimulatedLauncher;
 import bench.workload.model.QuietRun.Transport;
@@ -65,7 +66,8 @@ record SimulatedTrial(long seed, int paceMillis, int serviceMillis, IntPredicate
         TrialRecorder recorder = new TrialRecorder();
         try (NodeDisks disks = NodeDisks.temporary()) {
             SimulatedLauncher launcher =
-                    new SimulatedLauncher(options, nodes, disks::of, recorder, player.patience(), List.of())
+                    new SimulatedLauncher(
+                                    options, nodes, disks::of, recorder, player.patience(), List.of(), EarlyStops.NONE)
                             .sharing(player.longTurns());
             Duration pace = Duration.ofMillis(paceMillis);
             Consumer<Transport> client =

@@ -18,6 +18,7 @@ import bench.node.SimulatedNode;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
+import bench.run.budget.EarlyStops;
 import bench.run.monitor.InvariantChecker;
 import bench.run.simulation.SimulatedLauncher;
 
@@ -57,7 +58,9 @@ public final class StackReplay {
 
         this.id = id;
         this.plan = plan;
-        this.launcher = new SimulatedLauncher(options, factory, disks::of, noJournal, player.patience(), noInvariants);
+        this.launcher =
+                new SimulatedLauncher(
+                        options, factory, disks::of, noJournal, player.patience(), noInvariants, EarlyStops.NONE);
         this.stacks = stacks;
         this.node = new NodeReplay(id, plan, launcher, disks, stacks);
     }

@@ -9,6 +9,8 @@ import bench.node.NodeFactory;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
+import bench.run.budget.EarlyStops;
+import bench.run.budget.WorkLimit;
 import bench.run.monitor.InvariantChecker;
 import bench.run.result.RunResult;
 import bench.run.simulation.LongTurns;
@@ -16,35 +18,39 @@ import bench.run.simulation.SimulatedLauncher;
 
 /** Simulates the nodes of one program many times, as fast as possible: it prints and stores nothing. */
 public record Player(NodeFactory nodes, Duration patience, List<Supplier<InvariantChecker.Condition>> invariants,
-                     Optional<ProcessFallback> fallback, LongTurns longTurns) {
+                     Optional<ProcessFallback> fallback, LongTurns longTurns, EarlyStops stops) {
 
     public Player(NodeFactory nodes, Duration patience) {
         this(nodes, patience, ActivityListener.NONE);
     }
 
     public Player(NodeFactory nodes, Duration patience, ActivityListener listener) {
-        this(nodes, patience, List.of(), Optional.empty(), new LongTurns(listener));
+        this(nodes, patience, List.of(), Optional.empty(), new LongTurns(listener), EarlyStops.NONE);
     }
 
     /** The same, but all nodes draw the same random numbers. This shows what depends on chance alone. */
     public Player withTwins() {
-        return new Player(nodes.madeBy(around -> nodes.create(around.with(Dice.of(0, "twin")))), patience);
+        return new Player(nodes.madeBy(around -> nodes.create(around.with(Dice.of(0, "twin")))), patience).with(stops);
     }
 
     /** The same, but no goroutine stalls. This shows whether a failure is a race. */
     public Player withoutStalls() {
         return new Player(nodes.madeBy(around -> nodes.create(around.withoutStalls())), patience, invariants,
-                fallback, longTurns);
+                fallback, longTurns, stops);
     }
 
-    public Player withoutFallback() {
-        return new Player(nodes, patience, invariants, Optional.empty(), longTurns);
+    public Player with(EarlyStops otherStops) {
+        return new Player(nodes, patience, invariants, fallback, longTurns, otherStops);
+    }
+
+    public Player limitedTo(WorkLimit limit) {
+        return with(stops.withWorkLimit(limit));
     }
 
     /** The player that must make this run again, because its nodes have turned out to need processes. */
     public Optional<Player> replacementAfter(RunResult run) {
         return fallback.flatMap(processes -> processes.after(run))
-                .map(processes -> new Player(processes, patience, invariants, Optional.empty(), longTurns));
+                .map(processes -> new Player(processes, patience, invariants, Optional.empty(), longTurns, stops));
     }
 
     /** Makes and checks a run. With a fallback, the journal gets no event until it is known which attempt counts. */
@@ -70,16 +76,7 @@ public record Player(NodeFactory nodes, Duration patience, List<Supplier<Invaria
 
     public RunResult run(TestOptions options, Function<String, Path> disks, Journal journal,
                          TestRun.Observer observer) {
-        return Simulator.run(options, launcher(options, disks, journal), journal, observer);
-    }
-
-    /** Makes a run that stops as soon as it can no longer meet its limit on messages. */
-    public RunResult runUntilMessageLimit(TestOptions options, Function<String, Path> disks, Journal journal,
-                                          TestRun.Observer observer) {
-        return Simulator.runUntilMessageLimit(options, launcher(options, disks, journal), journal, observer);
-    }
-
-    private SimulatedLauncher launcher(TestOptions options, Function<String, Path> disks, Journal journal) {
-        return new SimulatedLauncher(options, nodes, disks, journal, patience, invariants).sharing(longTurns);
+        var launcher = new SimulatedLauncher(options, nodes, disks, journal, patience, invariants, stops);
+        return Simulator.run(options, launcher.sharing(longTurns), journal, observer);
     }
 }

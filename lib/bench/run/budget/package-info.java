@@ -6,6 +6,9 @@
  * fails a level, except in chaos runs and larger runs, where a correct node can exceed it. Upstream Maelstrom accepts
  * any amount of traffic, so a plain test only warns, and starts again in real time.
  *
+ * <p>A wasteful node must not hold up a test, either. So each run that the bench makes of its own accord has a {@link
+ * WorkLimit}, which is one of its {@link EarlyStops}.
+ *
  * <p>With n nodes, the limits are:
  *
  * <ul>

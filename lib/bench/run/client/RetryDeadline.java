@@ -10,7 +10,7 @@ import bench.run.RunRules;
  */
 public final class RetryDeadline {
 
-    /** The pause between two attempts. Longer pauses would miss the moments in which a struggling cluster serves. */
+    /** The pause between two attempts, in which a cluster can get on with an election or a backlog. */
     public static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A node may go through all its values before it sends the missing ones. Level 3c allows this much per value. */

@@ -7,6 +7,7 @@ import bench.history.Op;
 import bench.net.EventLoop;
 import bench.net.nemesis.Faults;
 import bench.run.Plan;
+import bench.run.budget.EarlyStops;
 import bench.run.client.Interpreter;
 import bench.run.client.RetryDeadline;
 import bench.workload.generator.Invocation;
@@ -28,14 +29,22 @@ public final class Prober {
     private final Faults faults;
     private final Interpreter clients;
     private final History.Recorder history;
+    private final long limitNanos;
     private boolean hasFailed;
 
-    public Prober(EventLoop loop, List<String> nodes, Faults faults, Interpreter clients, History.Recorder history) {
+    public Prober(
+            EventLoop loop,
+            List<String> nodes,
+            Faults faults,
+            Interpreter clients,
+            History.Recorder history,
+            EarlyStops stops) {
         this.loop = loop;
         this.nodes = nodes;
         this.faults = faults;
         this.clients = clients;
         this.history = history;
+        this.limitNanos = stops.waitNanos(ProbeChecker.LIMIT_NANOS);
     }
 
     /** Whether a probe was never served. The run must then end. */
@@ -47,7 +56,7 @@ public final class Prober {
     public void probe(String node, Invocation request) {
         List<String> side = reachableFrom(node);
         Iterator<Invocation> tries = Stream.iterate(request.asProbe(), Invocation::asRetry).iterator();
-        RetryDeadline deadline = RetryDeadline.fixed(loop, ProbeChecker.LIMIT_NANOS);
+        RetryDeadline deadline = RetryDeadline.fixed(loop, limitNanos);
         Op last = deadline.retryUntil(ProbeChecker::isServed, () -> askInTurn(side, tries));
         hasFailed = !ProbeChecker.isServed(last);
     }

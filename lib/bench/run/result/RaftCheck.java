@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.check.Verdict;
+import bench.check.Violation;
 import bench.check.raft.ForgottenVote;
 import bench.check.raft.RaftChecker;
 import bench.finding.Code;
@@ -64,6 +65,11 @@ public final class RaftCheck {
         return checker.isPresent() ? Journal.all(List.of(other, checker.get())) : other;
     }
 
+    /** Returns the rule that the messages have broken so far, if any. */
+    public Optional<Violation> violation() {
+        return checker.flatMap(RaftChecker::violation);
+    }
+
     /**
      * Returns what this check alone says about the run. That is unknown if the nodes served requests without any
      * message that the checker recognizes as a leader's.
@@ -88,7 +94,8 @@ public final class RaftCheck {
 
     /** Returns the result with the outcome of this check: a violation, an unknown verdict, or what was checked. */
     public RunResult complete(RunResult run) {
-        if (checker.isEmpty()) {
+        boolean hasShownNothing = run.wasCutShort() && violation().isEmpty();
+        if (checker.isEmpty() || hasShownNothing) {
             return run;
         }
         if (nodes.size() == 1) {

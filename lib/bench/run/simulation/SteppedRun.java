@@ -17,6 +17,7 @@ import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.Testbed;
+import bench.run.budget.EarlyStops;
 import bench.run.client.RpcClient;
 import bench.run.monitor.InvariantChecker;
 import bench.run.result.RunResult;
@@ -75,10 +76,10 @@ public final class SteppedRun implements AutoCloseable {
             List<Supplier<InvariantChecker.Condition>> invariants,
             Function<NodeFailure, Optional<String>> adviser) {
         this.adviser = adviser;
-        launcher = new SimulatedLauncher(options, nodes, disks::of, events, stuckTimeout, invariants);
+        launcher = new SimulatedLauncher(options, nodes, disks::of, events, stuckTimeout, invariants, EarlyStops.NONE);
         loop = launcher.loop;
         journal = Journal.all(List.of(events, launcher.budget, launcher.invariants));
-        bed = new Testbed(options, loop, launcher, launcher.wallClocks, journal);
+        bed = new Testbed(options, loop, launcher, launcher.wallClocks, launcher.stops, journal);
         idleClients.push(newClient());
     }
 

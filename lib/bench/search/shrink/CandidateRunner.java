@@ -1,31 +1,35 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.engine.sim.Player;
-import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
+import bench.search.shrink.CandidatePool.Trial;
 
 /**
  * Runs the candidates of a shrinking search, and decides whether each shows the same bug as the original run. It caches
- * the results, and charges each run to the search's budget.
+ * the results, and charges each run that the search asks for to the search's budget.
+ *
+ * <p>A candidate ends as soon as its failure is likely, so only {@link #confirm} proves that a scenario fails.
  */
 final class CandidateRunner {
     private final RunResult originalRun;
     private final Predicate<RecordedRun> showsSameBug;
-    private final Player player;
+    private final CandidatePool pool;
     private final ShrinkBudget budget;
     private final IntConsumer beforeRun;
 
     /** The latest result of each scenario that has run. Empty if the scenario did not show the original bug. */
     private final Map<TestOptions, Optional<Failure>> results = new HashMap<>();
 
+    /** Whether a candidate has failed because a request was not served, although the nodes got only a short time. */
+    private boolean hasGivenUpOnRequest;
+
     /** @param beforeRun is called before each run, with the run's number, from 1 */
-    CandidateRunner(RecordedRun original, Player player, ShrinkBudget budget, IntConsumer beforeRun) {
+    CandidateRunner(RecordedRun original, CandidatePool pool, ShrinkBudget budget, IntConsumer beforeRun) {
         this.originalRun = original.result();
         this.showsSameBug = Symptoms.sameBugAs(original);
-        this.player = player;
+        this.pool = pool;
         this.budget = budget;
         this.beforeRun = beforeRun;
     }
@@ -35,40 +39,82 @@ final class CandidateRunner {
         return results.size();
     }
 
-    /** Returns the cached result of a scenario, and runs the scenario only if there is none. */
-    Optional<Failure> runUnlessTried(TestOptions scenario) {
-        return results.containsKey(scenario) ? results.get(scenario) : run(scenario);
+    /** Whether the search must end, because its work or its time is used up. */
+    boolean isBudgetUsedUp() {
+        return budget.isUsedUp(triedCount());
     }
 
-    /** Runs a scenario, even if it has run before. Returns its failure, or empty if it does not show the same bug. */
-    Optional<Failure> run(TestOptions scenario) {
-        return run(scenario, new MessageFaultRecorder(scenario));
+    /**
+     * Returns the lookahead for a search.
+     *
+     * @param toScenario returns the scenario that the search runs for a candidate, or empty if it runs none
+     */
+    Lookahead lookahead(Function<TestOptions, Optional<TestOptions>> toScenario) {
+        return new Lookahead(
+                pool.lookaheadDistance(), candidate -> toScenario.apply(candidate).ifPresent(this::announce));
     }
 
-    /** Runs a scenario like {@link #run(TestOptions)}, and lets the caller's recorder see its messages. */
-    Optional<Failure> run(TestOptions scenario, MessageFaultRecorder messages) {
-        beforeRun.accept(triedCount() + 1);
-        RoleRecorder roles = new RoleRecorder(scenario.settings().nodes());
-        RecordedRun run = RecordedRun.of(scenario, player, Journal.all(List.of(messages, roles)));
-        budget.charge(run.result());
-
-        Optional<Failure> failure = Optional.empty();
-        if (showsSameBug.test(run)) {
-            Evidence evidence = Evidence.of(scenario, run.result(), originalRun.cause(), messages::deliveryTimes);
-            failure =
-                    Optional.of(
-                            new Failure(run.result(), evidence, run.schedule().recordedMessageFaults(), roles.roles()));
+    private void announce(TestOptions scenario) {
+        if (!results.containsKey(scenario) && !isBudgetUsedUp()) {
+            pool.announce(scenario);
         }
-        results.put(scenario, failure);
-        return failure;
+    }
+
+    /** Returns the failure of a scenario, or empty if it does not show the same bug. A scenario runs only once. */
+    Optional<Failure> runUnlessTried(TestOptions scenario) {
+        if (!results.containsKey(scenario)) {
+            run(scenario, pool::run);
+        }
+        return results.get(scenario);
+    }
+
+    /** Runs a scenario, even if it has run before, and returns the recorder that has seen its messages. */
+    MessageFaultRecorder recordMessages(TestOptions scenario) {
+        return run(scenario, pool::run).messages();
+    }
+
+    /** Runs a scenario to its end, while no other runs. Returns its failure, or empty unless it has the same bug. */
+    Optional<Failure> confirm(TestOptions scenario) {
+        run(scenario, pool::runAlone);
+        return results.get(scenario);
     }
 
     /** Runs a test that draws its own steps. Returns the run as a scenario, or empty unless it shows the same bug. */
     Optional<TestOptions> runAndRecord(TestOptions test) {
-        beforeRun.accept(triedCount() + 1);
-        RecordedRun run = RecordedRun.of(test, player);
-        budget.charge(run.result());
+        RecordedRun run = simulateAndCharge(test, pool::run).run();
         results.put(test, Optional.empty()); // only to count the run, because it is no candidate
         return showsSameBug.test(run) ? Optional.of(run.scenario()) : Optional.empty();
+    }
+
+    /** Whether nodes that were only slow may have been taken for stuck. */
+    boolean mayHaveBeenImpatient() {
+        return hasGivenUpOnRequest;
+    }
+
+    /** Forgets all failures, and gives the nodes their whole time from now on. */
+    void startAgainWithPatience() {
+        pool.stopNoMoreAtLikelyFailures();
+        results.values().removeIf(Optional::isPresent);
+    }
+
+    private Trial run(TestOptions scenario, Function<TestOptions, Trial> simulator) {
+        Trial trial = simulateAndCharge(scenario, simulator);
+        results.put(scenario, showsSameBug.test(trial.run()) ? Optional.of(failureOf(trial)) : Optional.empty());
+        return trial;
+    }
+
+    private Trial simulateAndCharge(TestOptions test, Function<TestOptions, Trial> simulator) {
+        beforeRun.accept(triedCount() + 1);
+        Trial trial = simulator.apply(test);
+        RunResult run = trial.run().result();
+        budget.charge(run);
+        hasGivenUpOnRequest |= run.isStuck() || run.hasFailedProbe();
+        return trial;
+    }
+
+    private Failure failureOf(Trial trial) {
+        RecordedRun run = trial.run();
+        Evidence evidence = Evidence.of(run.test(), run.result(), originalRun.cause(), trial.messages()::deliveryTimes);
+        return new Failure(run, evidence, trial.roles().roles());
     }
 }

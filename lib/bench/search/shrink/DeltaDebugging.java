@@ -1,44 +1,63 @@
 package bench.search.shrink;
 
 import module java.base;
+import bench.run.TestOptions;
 
 /**
  * Removes as many elements from a list as possible, by Zeller's delta debugging. It first tries to remove all elements
  * at once, then each half, then each quarter, and so on down to single elements.
+ *
+ * <p>The caller owns the list, and changes it in {@code attempt}.
+ *
+ * @param remaining supplies the elements that are left at the moment
+ * @param without returns the candidate that does without a group of elements
+ * @param attempt tries a candidate, and returns whether it was adopted, so that its group is now gone
+ * @param isOver whether to stop trying
  */
-final class DeltaDebugging {
+record DeltaDebugging<T>(
+        Supplier<List<T>> remaining,
+        Function<List<T>, TestOptions> without,
+        Predicate<TestOptions> attempt,
+        BooleanSupplier isOver) {
 
-    private DeltaDebugging() {}
+    /** A group of neighbours: up to {@code size} elements, from the index {@code start} on. */
+    private record Group(int size, int start) {
 
-    /**
-     * Makes one pass for each size of group. The caller owns the list, and changes it in {@code tryRemove}.
-     *
-     * @param remaining supplies the elements that are left at the moment
-     * @param tryRemove tries to do without a group of elements, and returns whether the group is now gone
-     * @param isOver whether to stop trying
-     */
-    static <T> void reduce(Supplier<List<T>> remaining, Predicate<List<T>> tryRemove, BooleanSupplier isOver) {
-        int groupSize = remaining.get().size();
-        while (groupSize >= 1) {
-            removeGroups(groupSize, remaining, tryRemove, isOver);
-            // The pass over single elements is the last one: a size of 0 ends the loop.
-            groupSize = groupSize == 1 ? 0 : Math.ceilDiv(groupSize, 2);
+        /** Returns the next group of this size, or else the first of half the size. After size 1 comes size 0. */
+        Group next(int elementCount) {
+            if (start + size < elementCount) {
+                return new Group(size, start + size);
+            }
+            return new Group(size == 1 ? 0 : Math.ceilDiv(size, 2), 0);
         }
     }
 
-    /** Goes through the list once, and tries to remove each group of this many neighbouring elements. */
-    private static <T> void removeGroups(
-            int groupSize, Supplier<List<T>> remaining, Predicate<List<T>> tryRemove, BooleanSupplier isOver) {
-        List<T> elements = remaining.get();
-        int start = 0;
-        while (start < elements.size() && !isOver.getAsBoolean()) {
-            List<T> group = elements.subList(start, Math.min(elements.size(), start + groupSize));
-            boolean isRemoved = tryRemove.test(group);
-            if (isRemoved) {
-                elements = remaining.get(); // the next group has moved up to the same index
-            } else {
-                start += groupSize;
-            }
+    private record Removal(Group group, TestOptions candidate) {}
+
+    void reduce(Lookahead lookahead) {
+        Optional<Group> next = Optional.of(new Group(remaining.get().size(), 0));
+        while (next.isPresent()) {
+            next = removeOneGroup(next.get(), lookahead); // the following elements then move up to the same index
         }
+    }
+
+    /** Tries the groups in order, beginning with this one, and returns the first that could be removed. */
+    private Optional<Group> removeOneGroup(Group first, Lookahead lookahead) {
+        List<T> elements = remaining.get();
+        Stream<Removal> removals =
+                Stream.iterate(first, group -> group.size() > 0, group -> group.next(elements.size()))
+                        .filter(group -> group.start() < elements.size())
+                        .map(group -> removalOf(group, elements));
+        return lookahead
+                .over(removals, Removal::candidate)
+                .takeWhile(_ -> !isOver.getAsBoolean())
+                .filter(removal -> attempt.test(removal.candidate()))
+                .map(Removal::group)
+                .findFirst();
+    }
+
+    private Removal removalOf(Group group, List<T> elements) {
+        int end = Math.min(elements.size(), group.start() + group.size());
+        return new Removal(group, without.apply(elements.subList(group.start(), end)));
     }
 }

@@ -28,7 +28,9 @@ final class NodeRemover {
     }
 
     void removeIdleNodes() {
-        DeltaDebugging.reduce(this::idleNodes, this::tryRemove, search::isBudgetUsedUp);
+        // Whether a candidate runs at all, and which runs follow it, is known only when its turn has come.
+        new DeltaDebugging<>(this::idleNodes, this::without, this::attempt, search::isBudgetUsedUp)
+                .reduce(Lookahead.NONE);
     }
 
     /** Returns the nodes without requests. The last node comes first, because the first node is often a leader. */
@@ -38,18 +40,21 @@ final class NodeRemover {
         return idle;
     }
 
-    /** Removes these nodes if the bug survives that, and returns whether it did so. */
-    private boolean tryRemove(List<String> nodes) {
-        // A cluster needs at least one node.
+    /** Returns the smallest scenario without these nodes, or unchanged if no node would be left. */
+    private TestOptions without(List<String> nodes) {
         if (nodes.size() == smallest.settings().nodes().size()) {
-            return false;
+            return smallest;
         }
         TestOptions candidate = smallest;
         for (String node : nodes) {
             candidate = Reductions.withoutNode(candidate, node);
         }
+        return candidate;
+    }
 
-        boolean keepsBug = testForSameBug(candidate);
+    /** Adopts a candidate with fewer nodes if the bug survives that, and returns whether it did so. */
+    private boolean attempt(TestOptions candidate) {
+        boolean keepsBug = !candidate.equals(smallest) && testForSameBug(candidate);
         if (keepsBug) {
             smallest = candidate;
             search.adoptAsSmallest(candidate);
@@ -67,7 +72,8 @@ final class NodeRemover {
         if (failure.isEmpty() || !keepsRoles(candidate.settings().nodes(), failure.get())) {
             return false;
         }
-        boolean needsEveryStep = withoutEachStep(candidate, failure.get()).allMatch(this::runsAndPasses);
+        boolean needsEveryStep =
+                search.lookahead().over(withoutEachStep(candidate, failure.get())).allMatch(this::runsAndPasses);
         if (!needsEveryStep) {
             return false;
         }

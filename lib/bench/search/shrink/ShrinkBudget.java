@@ -4,13 +4,15 @@ import module java.base;
 import bench.engine.CostModel;
 import bench.run.result.RunResult;
 import bench.search.Deadline;
-import bench.search.RecordedRun;
 
 /**
  * Limits how long a failure is shrunk: by an amount of work, by a deadline in real time, or by both. Work is the
- * processor time that a {@link CostModel} estimates, so it is the same on every machine.
+ * processor time that a {@link CostModel} calculates from what the nodes did, so it is the same on every machine.
+ *
+ * <p>One budget pays for all the shrinking of a failure. Each phase works with a <i>part</i> of it, so that something
+ * is left for the next one.
  */
-final class ShrinkBudget {
+public final class ShrinkBudget {
     /** This many candidates are tried however much work they take, so that slow nodes get some shrinking, too. */
     private static final int MIN_CANDIDATES = 3;
 
@@ -23,77 +25,79 @@ final class ShrinkBudget {
      */
     private static final int SIZE_SEARCH_RUNS = 6;
 
-    /** The search for a size gets at most this many times the usual budget, because the user waits for the trace. */
-    private static final int MAX_SIZE_SEARCH_FACTOR = 4;
-
-    /** Most candidates miss a bug that depends on elections, so its search gets this many times the usual budget. */
-    private static final int ELECTIONS_FACTOR = 3;
-
-    /** A failed probe depends on elections, too, and each candidate that fails again runs for two minutes. */
-    private static final int PROBES_FACTOR = 6;
-
-    /** Gives the cost of a run, as a fraction of the budget before it is enlarged. */
-    private final ToDoubleFunction<RunResult> costOfRun;
-
+    private final CostModel costs;
     private final BooleanSupplier isOutOfTime;
 
-    /** The factor by which the budget has been enlarged, or 1. */
-    private int enlargement = 1;
+    /** Infinite if there is only a deadline. */
+    private final double limitMillis;
 
-    private double spentFraction;
+    /** The budget of which this is a part, if it is one. */
+    private final Optional<ShrinkBudget> whole;
 
-    private ShrinkBudget(ToDoubleFunction<RunResult> costOfRun, BooleanSupplier isOutOfTime) {
-        this.costOfRun = costOfRun;
+    private double spentMillis;
+
+    private ShrinkBudget(
+            CostModel costs, BooleanSupplier isOutOfTime, double limitMillis, Optional<ShrinkBudget> whole) {
+        this.costs = costs;
         this.isOutOfTime = isOutOfTime;
+        this.limitMillis = limitMillis;
+        this.whole = whole;
     }
 
     /** Returns a budget that allows any amount of work until a deadline. */
-    static ShrinkBudget until(Deadline deadline) {
-        return new ShrinkBudget(_ -> 0, deadline::hasPassed);
+    public static ShrinkBudget until(Deadline deadline, CostModel costs) {
+        return new ShrinkBudget(costs, deadline::hasPassed, Double.POSITIVE_INFINITY, Optional.empty());
     }
 
-    /** Returns a budget of work for shrinking this run. It also ends when the user's time limit is over. */
-    static ShrinkBudget ofWork(RecordedRun original, CostModel costs, BooleanSupplier isOutOfTime) {
-        double budgetMillis = budgetMillis(original, costs);
-        ToDoubleFunction<RunResult> costOfRun =
-                run -> run.wasStopped() ? 1.0 / MAX_STOPPED_RUNS : costs.millis(run) / budgetMillis;
-        return new ShrinkBudget(costOfRun, isOutOfTime);
+    /** Returns a budget with the work of a passing search. It also ends when the user's time limit is over. */
+    public static ShrinkBudget ofWork(CostModel costs, BooleanSupplier isOutOfTime) {
+        return new ShrinkBudget(costs, isOutOfTime, costs.wholeSearchMillis(), Optional.empty());
     }
 
-    private static double budgetMillis(RecordedRun original, CostModel costs) {
-        double usualMillis = costs.shrinkBudgetMillis();
-        if (!original.test().rules().shrinksSizes()) {
-            return usualMillis;
+    /** Returns a part with this fraction of the work that is left. */
+    public ShrinkBudget fractionOfRest(double fraction) {
+        return part(fraction * (limitMillis - spentMillis));
+    }
+
+    /**
+     * Returns the part for a failure that many candidates will repeat. It is small, because the user waits for the
+     * trace, and more work would rarely give a smaller run.
+     */
+    ShrinkBudget partForCommonFailure(RunResult failure) {
+        if (Double.isInfinite(limitMillis)) {
+            return this; // the user has said how long they want to wait
         }
-        double sizeSearchMillis = SIZE_SEARCH_RUNS * costs.millis(original.result());
-        return Math.clamp(sizeSearchMillis, usualMillis, MAX_SIZE_SEARCH_FACTOR * usualMillis);
+        double sizeSearchMillis = failure.test().rules().shrinksSizes() ? SIZE_SEARCH_RUNS * costs.millis(failure) : 0;
+        return part(Math.max(costs.shrinkBudgetMillis(), sizeSearchMillis));
     }
 
-    /** Allows more work, within the same deadline, if few candidates will repeat this failure. */
-    void enlargeFor(RunResult failure, boolean dependsOnElections) {
-        if (failure.hasFailedProbe()) {
-            enlargement = PROBES_FACTOR;
-        } else if (dependsOnElections) {
-            enlargement = ELECTIONS_FACTOR;
-        }
+    private ShrinkBudget part(double wantedMillis) {
+        double millis = Math.max(0, Math.min(wantedMillis, limitMillis - spentMillis));
+        return new ShrinkBudget(costs, isOutOfTime, millis, Optional.of(this));
     }
 
     void charge(RunResult run) {
-        spentFraction += costOfRun.applyAsDouble(run) / enlargement;
+        boolean hasWaitedForWatchdog = run.wasStopped() && !run.wasCutShort();
+        spend(hasWaitedForWatchdog ? costs.shrinkBudgetMillis() / MAX_STOPPED_RUNS : costs.workMillis(run));
     }
 
-    /** Returns the work done so far, where 1 is the whole budget. Always 0 if there is only a deadline. */
-    double spentFraction() {
-        return spentFraction;
+    private void spend(double millis) {
+        spentMillis += millis;
+        whole.ifPresent(budget -> budget.spend(millis));
+    }
+
+    /** Whether more than this fraction of the work is spent. Never true if there is only a deadline. */
+    boolean hasSpent(double fraction) {
+        return spentMillis > fraction * limitMillis;
     }
 
     /** Whether a search that has tried this many candidates must end. */
     boolean isUsedUp(int triedCandidates) {
-        boolean isOutOfWork = triedCandidates >= MIN_CANDIDATES && spentFraction > 1;
+        boolean isOutOfWork = triedCandidates >= MIN_CANDIDATES && spentMillis > limitMillis;
         return isOutOfTime() || isOutOfWork;
     }
 
-    boolean isOutOfTime() {
+    public boolean isOutOfTime() {
         return isOutOfTime.getAsBoolean();
     }
 }

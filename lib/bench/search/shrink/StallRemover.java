@@ -1,7 +1,6 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.node.threads.stall.ExactStall;
@@ -19,9 +18,6 @@ import bench.search.why.RaceDiagnosis;
  * remembered as a regression test.
  */
 public final class StallRemover {
-    /** This search may take this fraction of the usual budget for shrinking, in addition to that budget. */
-    private static final double BUDGET_FRACTION = 0.8;
-
     /** One stall of 20 ms can replace several that only add up to it. Randomized runs have stalls this long, too. */
     private static final long LONG_STALL_NANOS = 20_000_000;
 
@@ -31,115 +27,94 @@ public final class StallRemover {
     /** How many step numbers are tried for a single stall: about the steps that two other threads make on one line. */
     private static final int STEP_NUMBERS_TO_TRY = 8;
 
-    private final SimEngine engine;
-    private final Request request;
-    private final CostModel costs;
-    private final BooleanSupplier isOutOfTime;
-    private final Predicate<RecordedRun> isSameBug;
+    private final TestOptions test;
+    private final CandidateRunner runner;
 
     /** The fewest stalls with which the run has failed. At first, these are all stalls of the original run. */
     private List<ExactStall> stalls;
 
-    /** The run that has failed with exactly these stalls. Empty until one has. */
-    private Optional<RecordedRun> failingRun = Optional.empty();
-
-    private double spentMillis;
-
     /**
      * Returns a failing run of the test with a {@code --stall-at} for each stall that it needs. Returns empty if the
      * failure needs no stall, or if no short list of stalls reproduces it.
-     *
-     * @param isOutOfTime whether the user's time limit for shrinking is over
      */
-    public static Optional<RecordedRun> withFewStalls(SimEngine engine, Request request, BooleanSupplier isOutOfTime) {
-        if (isOutOfTime.getAsBoolean() || !request.options().stallAt().isEmpty()) {
+    public static Optional<RecordedRun> withFewStalls(
+            SimEngine engine, Request request, CandidatePool pool, ShrinkBudget budget) {
+        if (budget.isOutOfTime() || !request.options().stallAt().isEmpty()) {
             return Optional.empty();
         }
         boolean isRace = RaceDiagnosis.diagnose(engine, request).isPresent(); // runs the test without stalls
-        return isRace ? new StallRemover(engine, request, isOutOfTime).minimize() : Optional.empty();
+        return isRace ? new StallRemover(engine, request, pool, budget).minimize() : Optional.empty();
     }
 
     /** Repeats the failing test, and records all stalls that the simulator injects into it. */
-    private StallRemover(SimEngine engine, Request request, BooleanSupplier isOutOfTime) {
-        this.engine = engine;
-        this.request = request;
-        this.costs = CostModel.of(request.host());
-        this.isOutOfTime = isOutOfTime;
-
+    private StallRemover(SimEngine engine, Request request, CandidatePool pool, ShrinkBudget budget) {
         List<ExactStall> recorded = new ArrayList<>();
-        RecordedRun original = RecordedRun.of(request.options(), engine.playerWatchingStalls(request, recorded::add));
-        this.isSameBug = Symptoms.sameBugAs(original);
+        this.test = request.options();
+        RecordedRun original = RecordedRun.of(test, engine.playerWatchingStalls(request, recorded::add));
+        this.runner = new CandidateRunner(original, pool, budget, _ -> {});
         this.stalls = recorded;
     }
 
     /** Removes stalls until each one is needed, and then tries to replace those with a single long stall. */
     private Optional<RecordedRun> minimize() {
-        boolean failsWithRecordedStalls = tryStalls(stalls);
+        boolean failsWithRecordedStalls = attempt(testWith(stalls));
         if (!failsWithRecordedStalls) {
             return Optional.empty();
         }
 
+        var debugging = new DeltaDebugging<>(() -> stalls, this::testWithout, this::attempt, runner::isBudgetUsedUp);
         int countBefore;
         do {
             countBefore = stalls.size();
-            DeltaDebugging.reduce(() -> stalls, this::tryRemove, this::isOver);
+            debugging.reduce(lookahead());
         } while (stalls.size() < countBefore);
 
-        for (ExactStall stall : stalls.reversed()) {
-            boolean isEnough = trySingleLongStall(stall.step());
-            if (isEnough) {
-                break;
-            }
-        }
-        return stalls.size() <= MAX_STALLS ? failingRun : Optional.empty();
-    }
-
-    private boolean tryRemove(List<ExactStall> group) {
-        Set<ExactStall> removed = Set.copyOf(group);
-        return tryStalls(stalls.stream().filter(stall -> !removed.contains(stall)).toList());
+        Stream<TestOptions> singles =
+                stalls.reversed().stream().flatMap(stall -> testsWithSingleLongStall(stall.step()));
+        boolean needsOnlyOne =
+                lookahead().over(singles).takeWhile(_ -> !runner.isBudgetUsedUp()).anyMatch(this::attempt);
+        boolean isShort = needsOnlyOne || stalls.size() <= MAX_STALLS;
+        return isShort ? runner.confirm(testWith(stalls)).map(Failure::run) : Optional.empty();
     }
 
     /**
-     * Tries to replace all stalls with one long stall on the line of this step, and returns whether that has worked.
+     * Returns the tests in which one long stall on the line of this step replaces all stalls.
      *
      * <p>The steps on a line are numbered across all threads, and lower numbers are tried first. Without the other
      * stalls, the thread may reach the line earlier: it was the fifth to get there, and is now the third. Besides, a
      * stall at the fifth step needs the operations that make the first four.
      */
-    private boolean trySingleLongStall(ExactStall.Step step) {
+    private Stream<TestOptions> testsWithSingleLongStall(ExactStall.Step step) {
         int lowestNumber = Math.max(1, step.number() - STEP_NUMBERS_TO_TRY + 1);
-        for (int number = lowestNumber; number <= step.number() && !isOver(); number++) {
-            ExactStall.Step shifted = new ExactStall.Step(step.line(), step.node(), number);
-            boolean fails = tryStalls(List.of(new ExactStall(shifted, LONG_STALL_NANOS)));
-            if (fails) {
-                return true;
-            }
-        }
-        return false;
+        return IntStream.rangeClosed(lowestNumber, step.number())
+                .mapToObj(number -> new ExactStall.Step(step.line(), step.node(), number))
+                .map(shifted -> testWith(List.of(new ExactStall(shifted, LONG_STALL_NANOS))));
     }
 
-    /** Runs the test with exactly these stalls. If it fails like the original run, adopts them and returns true. */
-    private boolean tryStalls(List<ExactStall> candidateStalls) {
-        if (candidateStalls.isEmpty()) {
-            return false;
-        }
-        TestOptions candidate = testWith(candidateStalls);
-        RecordedRun run = RecordedRun.of(candidate, engine.player(request.withOptions(candidate)));
-        spentMillis += costs.millis(run.result());
-
-        boolean showsSameBug = isSameBug.test(run);
+    /** Runs a test. If it fails like the original run, adopts its stalls and returns true. */
+    private boolean attempt(TestOptions candidate) {
+        boolean showsSameBug = hasStalls(candidate) && runner.runUnlessTried(candidate).isPresent();
         if (showsSameBug) {
-            stalls = candidateStalls;
-            failingRun = Optional.of(run);
+            stalls = candidate.stallAt().stream().map(stall -> ExactStall.parse(stall).orElseThrow()).toList();
         }
         return showsSameBug;
     }
 
-    private TestOptions testWith(List<ExactStall> exactStalls) {
-        return request.options().with(TestOption.STALL_AT, exactStalls.stream().map(ExactStall::toString).toList());
+    private Lookahead lookahead() {
+        return runner.lookahead(Optional::of).only(StallRemover::hasStalls);
     }
 
-    private boolean isOver() {
-        return isOutOfTime.getAsBoolean() || spentMillis > BUDGET_FRACTION * costs.shrinkBudgetMillis();
+    /** Whether a test names any stall. If it names none, its seed draws them again. */
+    private static boolean hasStalls(TestOptions candidate) {
+        return !candidate.stallAt().isEmpty();
+    }
+
+    private TestOptions testWithout(List<ExactStall> group) {
+        Set<ExactStall> removed = Set.copyOf(group);
+        return testWith(stalls.stream().filter(stall -> !removed.contains(stall)).toList());
+    }
+
+    private TestOptions testWith(List<ExactStall> exactStalls) {
+        return test.with(TestOption.STALL_AT, exactStalls.stream().map(ExactStall::toString).toList());
     }
 }

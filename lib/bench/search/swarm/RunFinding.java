@@ -7,7 +7,8 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 
 /**
- * A warning or a note from a valid randomized run. The test does not show such a run, but reports this finding.
+ * A warning or a note from a randomized run that has not failed. The test does not show such a run, but reports this
+ * finding.
  *
  * @param shownBy the options of a run that shows the finding, including its seed
  */

@@ -14,7 +14,7 @@ import bench.workload.larger.Sizes;
  * histories take much memory.
  *
  * @param sizes the sizes that the run has reached, if it is valid
- * @param findings the warnings and notes that the search reports, if the run is valid
+ * @param findings the warnings and notes that the search reports, if the run is valid or was cut short
  * @param failure the run, if it has failed
  * @param withToleratedException the run, if it is valid although a node threw an exception, because the exception's
  *     text suggests a timeout
@@ -33,6 +33,12 @@ record RunOutcome(
 
     static RunOutcome withoutVerdict(Ending ending, Cost cost) {
         return new RunOutcome(ending, cost, Sizes.NONE, List.of(), Optional.empty(), Optional.empty(), false);
+    }
+
+    /** Returns the outcome of a usual run that has used up its budget. Its finding leads the user to the run. */
+    static RunOutcome cutShort(RunResult run, Cost cost) {
+        List<RunFinding> findings = List.of(new RunFinding(Finding.of(Code.RUNS_CUT_SHORT), run.test()));
+        return new RunOutcome(Ending.CUT_SHORT, cost, Sizes.NONE, findings, Optional.empty(), Optional.empty(), false);
     }
 
     static RunOutcome failed(RecordedRun run, Cost cost) {

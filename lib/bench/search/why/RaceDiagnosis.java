@@ -27,19 +27,20 @@ public final class RaceDiagnosis {
 
     private RaceDiagnosis() {}
 
+    /** Whether the simulator stalls any threads in this test. */
+    public static boolean mayBeRace(Request failing) {
+        NodeRuntime runtime = failing.host().runtime();
+        boolean canStall = runtime instanceof NodeRuntime.PatchedGo || runtime instanceof NodeRuntime.ThreadedJvm;
+        return canStall && failing.options().stress();
+    }
+
     /** Repeats a failing test without stalls, and returns the race if it then passes. Otherwise returns empty. */
     public static Optional<Race> diagnose(SimEngine engine, Request failing) {
+        if (!mayBeRace(failing)) {
+            return Optional.empty();
+        }
         TestOptions options = failing.options();
-        if (!options.stress()) {
-            return Optional.empty();
-        }
-        NodeRuntime runtime = failing.host().runtime();
-        boolean isGo = runtime instanceof NodeRuntime.PatchedGo;
-        boolean hasJavaThreads = runtime instanceof NodeRuntime.ThreadedJvm;
-        if (!isGo && !hasJavaThreads) {
-            return Optional.empty();
-        }
-
+        boolean isGo = failing.host().runtime() instanceof NodeRuntime.PatchedGo;
         if (isGo && !ExactStall.plainLines(options.stallAt()).isEmpty()) {
             return Optional.empty(); // goroutines stall at given lines for a data race, which has a report of its own
         }

@@ -55,12 +55,12 @@ final class FailureSearch {
         SwarmResult run(SimulationPool pool, SearchProgress progress) throws InterruptedException;
     }
 
-    FailureSearch(TestRuns runs, RememberedRuns remembered, int cores) {
+    FailureSearch(TestRuns runs, RememberedRuns remembered) {
         this.runs = runs;
         this.remembered = remembered;
         this.engine = runs.engines.sim();
         this.request = runs.plan.request();
-        this.cores = cores;
+        this.cores = runs.cores;
         TestOptions options = request.options();
         this.swarm = new Lazy<>(() -> SwarmSearch.of(options, runs.player(options), runs.costs()));
         this.raceCheck = new Lazy<>(() -> new RaceCheck(runs, cores));
@@ -212,7 +212,7 @@ final class FailureSearch {
     /** Repeats a failing run while no other run is in progress, and returns whether it fails in the same way. */
     private boolean failsAgainAlone(RunResult run) {
         try (var _ = runs.context.activities().begin("repeating the failing run")) {
-            RunResult repeated = runs.player(run.test()).play(run.test(), Journal.NOBODY);
+            RunResult repeated = runs.limitedPlayer(run.test()).play(run.test(), Journal.NOBODY);
             return run.failsLike(repeated);
         }
     }

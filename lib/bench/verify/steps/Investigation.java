@@ -22,7 +22,9 @@ import bench.search.RecordedRun;
 import bench.search.exhaustive.Exhaustive;
 import bench.search.exhaustive.ExhaustiveResult;
 import bench.search.pool.SimulationPool;
+import bench.search.shrink.CandidatePool;
 import bench.search.shrink.CounterexampleSearch;
+import bench.search.shrink.ShrinkBudget;
 import bench.search.shrink.ShrinkResult;
 import bench.search.shrink.StallRemover;
 import bench.search.why.NoReturn;
@@ -43,7 +45,7 @@ import bench.verify.TestSpec;
  *
  * <pre>
  * command              budget               the replay        scenario file
- * a test               a fixed work         is stored
+ * a test               a search's work      is stored
  * --shrink             a time               is deleted        shrunk.scenario, in the folder of the whole run
  * --seeds, a scenario  none                 is deleted        failing.scenario, in the folder of the whole run
  * --exhaustive         none                 is stored         failing.scenario
@@ -54,6 +56,12 @@ public final class Investigation {
 
     /** A counterexample with more operations than this is worth a larger budget. */
     private static final int FEW_OPERATIONS = 5;
+
+    /** If threads may stall, this fraction of the budget is kept for finding the few stalls that a race needs. */
+    private static final double STALLS_BUDGET_FRACTION = 0.3;
+
+    /** A variant of a failing run may cost this many times as much as that run, even beyond the usual limit. */
+    private static final int MAX_VARIANT_COST_FACTOR = 2;
 
     /**
      * A counterexample that has been saved as a scenario, which the user can edit and replay. This is what {@code
@@ -71,7 +79,7 @@ public final class Investigation {
 
     /** Makes the replay of a counterexample, in the store or in a temporary folder. */
     private interface Replayer {
-        RunResult replay(TestOptions options) throws IOException, InterruptedException;
+        RunResult replay(Engine.Request request) throws IOException, InterruptedException;
     }
 
     private final TestRuns runs;
@@ -162,18 +170,18 @@ public final class Investigation {
         RunResult original = failed.result();
         RunResult replay;
         if (shrinking.result().isPresent()) {
-            replay = replayer.replay(shrinking.result().get().after());
+            replay = replayer.replay(requestFor(shrinking.result().get().after(), original));
         } else if (original.store().isPresent()) {
             runs.awaitHtmlReports(); // the original's report is about to be replaced
             replay = original;
         } else {
-            replay = replayer.replay(original.test());
+            replay = replayer.replay(requestFor(original.test(), original));
         }
         if (original.failsLike(replay)) {
             replay = withNoteOnSizes(replay, shrinking);
         }
 
-        Optional<RaceDiagnosis.Race> race = findRace(replay);
+        Optional<RaceDiagnosis.Race> race = findRace(replay, original);
         RunReport report = runs.explainer.explainShrunk(original, replay, race.isPresent()).storeResults();
 
         // A stale read is no race: without stalls, requests reach the store in another order, and it may answer with
@@ -184,8 +192,7 @@ public final class Investigation {
     private Counterexample explainInScratchFolder(RecordedRun failed, Shrinking shrinking)
             throws IOException, InterruptedException {
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
-            Replayer inScratchFolder =
-                    options -> runs.engines.sim().run(runs.requestWith(options), scratch.path(), Engine.Observer.NONE);
+            Replayer inScratchFolder = request -> runs.engines.sim().run(request, scratch.path(), Engine.Observer.NONE);
             Counterexample counterexample = explain(failed, shrinking, inScratchFolder);
             if (counterexample.replay().failsByCost()) {
                 counterexample.replay().profile().get(); // compute the lazy profile while the journal still exists
@@ -200,46 +207,66 @@ public final class Investigation {
      * it shows the same run on every machine.
      */
     private Shrinking shrink(RecordedRun failed) {
-        Optional<Deadline> deadline = spec.timeLimitOfShrinking().map(Deadline::in);
-        BooleanSupplier isOutOfTime = () -> deadline.isPresent() && deadline.get().hasPassed();
-
         runs.listener.on(new TestEvent.ShrinkingBegan(failed.result()));
-        Player player = runs.player(failed.test());
-        CounterexampleSearch search =
-                spec.asksForShrink()
-                        ? CounterexampleSearch.withDeadline(failed, player, progressOf(failed), deadline.orElseThrow())
-                        : CounterexampleSearch.withWork(failed, player, progressOf(failed), runs.costs(), isOutOfTime);
-        Optional<ShrinkResult> shrunk = search.shrink();
-        boolean isBudgetUsedUp = search.isBudgetUsedUp();
-        boolean wasOutOfTime = isOutOfTime.getAsBoolean();
-        if (!wasOutOfTime) {
-            shrunk = shrunk.map(search::withSmallNumbers);
-        }
-        Optional<ShrinkResult> smallest = shrunk.map(result -> withFewStalls(result, isOutOfTime));
-        runs.listener.on(new TestEvent.Idle());
+        ShrinkBudget budget = newBudget();
+        boolean mayNeedStalls = RaceDiagnosis.mayBeRace(runs.requestWith(failed.test()));
+        ShrinkBudget forSteps = mayNeedStalls ? budget.fractionOfRest(1 - STALLS_BUDGET_FRACTION) : budget;
 
-        boolean isSmallEnough = smallest.isPresent() && smallest.get().operationsAfter() <= FEW_OPERATIONS;
-        return new Shrinking(smallest, shrunk.map(ShrinkResult::after), isBudgetUsedUp && !isSmallEnough, wasOutOfTime);
+        Function<TestOptions, Player> players = test -> runs.engines.sim().player(requestFor(test, failed.result()));
+        try (CandidatePool pool = new CandidatePool(failed.test(), players, runs.cores)) {
+            CounterexampleSearch search = new CounterexampleSearch(failed, pool, forSteps, progressOf(failed));
+            Optional<ShrinkResult> shrunk = search.shrink();
+            boolean isBudgetUsedUp = search.isBudgetUsedUp();
+            boolean wasOutOfTime = budget.isOutOfTime();
+            if (!wasOutOfTime) {
+                shrunk = shrunk.map(search::withSmallNumbers);
+            }
+            Optional<ShrinkResult> smallest = shrunk.map(result -> withFewStalls(result, failed, pool, budget));
+            runs.listener.on(new TestEvent.Idle());
+
+            boolean isSmallEnough = smallest.isPresent() && smallest.get().operationsAfter() <= FEW_OPERATIONS;
+            boolean mayBeSmaller = isBudgetUsedUp && !isSmallEnough;
+            return new Shrinking(smallest, shrunk.map(ShrinkResult::after), mayBeSmaller, wasOutOfTime);
+        }
+    }
+
+    private ShrinkBudget newBudget() {
+        Optional<Deadline> deadline = spec.timeLimitOfShrinking().map(Deadline::in);
+        if (spec.asksForShrink()) {
+            return ShrinkBudget.until(deadline.orElseThrow(), runs.costs());
+        }
+        return ShrinkBudget.ofWork(runs.costs(), () -> deadline.isPresent() && deadline.get().hasPassed());
     }
 
     /**
      * Reduces a race to the few stalls that it needs, and then shrinks it once more. While the seed draws the stalls,
      * each operation that is left out changes them, so that unrelated operations seem to be needed.
      */
-    private ShrinkResult withFewStalls(ShrinkResult shrunk, BooleanSupplier isOutOfTime) {
-        Engine.Request request = runs.requestWith(shrunk.after());
-        Optional<RecordedRun> race = StallRemover.withFewStalls(runs.engines.sim(), request, isOutOfTime);
+    private ShrinkResult withFewStalls(
+            ShrinkResult shrunk, RecordedRun failed, CandidatePool pool, ShrinkBudget budget) {
+        Engine.Request request = requestFor(shrunk.after(), failed.result());
+        ShrinkBudget forStalls = budget.fractionOfRest(0.5); // the other half is for the operations
+        Optional<RecordedRun> race = StallRemover.withFewStalls(runs.engines.sim(), request, pool, forStalls);
         if (race.isEmpty()) {
             return shrunk;
         }
 
         TestOptions scenario = race.get().test();
-        CostModel costs = runs.costs();
         CounterexampleSearch.Listener noProgress = (_, _) -> {};
-        CounterexampleSearch search =
-                CounterexampleSearch.withWork(race.get(), runs.player(scenario), noProgress, costs, isOutOfTime);
+        CounterexampleSearch search = new CounterexampleSearch(race.get(), pool, budget, noProgress);
         ShrinkResult unchanged = new ShrinkResult(scenario, scenario, shrunk.retries(), /* runs= */ 0);
         return shrunk.followedBy(search.shrink().map(search::withSmallNumbers).orElse(unchanged));
+    }
+
+    /**
+     * Returns the request for a repetition or a variant of a failing run. Its limit lets the failure repeat, but cuts
+     * the run short if the nodes then go on working without end.
+     */
+    private Engine.Request requestFor(TestOptions test, RunResult original) {
+        CostModel costs = runs.costs();
+        double usualMillis = costs.maxMillis(test, CostModel.USUAL_EXCESS);
+        double maxMillis = Math.max(usualMillis, MAX_VARIANT_COST_FACTOR * costs.workMillis(original));
+        return runs.requestWith(test).limitedTo(costs.limitOf(maxMillis));
     }
 
     /** Returns a listener that passes the progress of shrinking on to the test's listener. */
@@ -272,11 +299,11 @@ public final class Investigation {
     }
 
     /** Returns the race behind a failure, if the run fails only when its threads stall. */
-    private Optional<RaceDiagnosis.Race> findRace(RunResult run) {
+    private Optional<RaceDiagnosis.Race> findRace(RunResult run, RunResult original) {
         if (run.isRunaway()) {
             return Optional.empty();
         }
-        return RaceDiagnosis.diagnose(runs.engines.sim(), runs.requestWith(run.test()));
+        return RaceDiagnosis.diagnose(runs.engines.sim(), requestFor(run.test(), original));
     }
 
     /** Continues a scenario from each moment in many ways, and counts how often it fails like the original run. */

@@ -4,7 +4,6 @@ import module java.base;
 import bench.check.Status;
 import bench.engine.Engine;
 import bench.engine.Engine.Request;
-import bench.engine.RunFlag;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.node.NodeFailure;
@@ -189,7 +188,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
                 return request;
             }
         }
-        return request.with(Set.of(RunFlag.STOP_AT_MESSAGE_LIMIT));
+        return request.with(request.stops().alsoAtMessageLimit());
     }
 
     private static boolean isConclusive(TestResult result) {

@@ -34,15 +34,15 @@ public final class PlanRunner {
      * Prepares the steps of one test.
      *
      * @param parity decides whether a verdict on in-process runs counts
-     * @param cores  how many runs of the search may be in progress at the same time
+     * @param cores  how many runs of the search, or candidates of shrinking, may be in progress at the same time
      */
     public PlanRunner(Engines engines, TestPlan plan, TestListener listener, ParityGate parity, int cores) {
         this.plan = plan;
         this.transitions = new Transitions(plan, engines.live());
-        this.runs = new TestRuns(engines, plan, listener, parity);
+        this.runs = new TestRuns(engines, plan, listener, parity, cores);
         RememberedRuns remembered = new RememberedRuns(runs);
         this.quiet = new QuietCheck(runs);
-        this.search = new FailureSearch(runs, remembered, cores);
+        this.search = new FailureSearch(runs, remembered);
         this.official = new OfficialRun(runs, remembered, search);
         this.explainer = new FailureExplainer(runs, remembered);
     }

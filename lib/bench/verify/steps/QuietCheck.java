@@ -3,6 +3,7 @@ package bench.verify.steps;
 import module java.base;
 import bench.check.Requirement;
 import bench.check.Status;
+import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.report.RunReport;
 import bench.report.explain.Explanation;
@@ -18,7 +19,7 @@ import bench.verify.plan.Step;
 /**
  * The steps that make and judge the quiet run of a test. That run sends one request at a time without faults, and
  * compares each reply with the workload's model, so its failures are the easiest to understand. It is stored and shown
- * only if it fails.
+ * only if it fails. If the nodes do too much work meanwhile, it is cut short, and the test goes on.
  */
 record QuietCheck(TestRuns runs) {
 
@@ -27,7 +28,7 @@ record QuietCheck(TestRuns runs) {
      * or a warning waits until after the other runs, which can fall back to another engine, and may report the same.
      */
     StepResult runBeforeOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
-        RunReport report = runs.makeQuietRun(step.engine(), request());
+        RunReport report = runs.makeQuietRun(step.engine(), request(step));
         RunResult run = report.run();
         if (TestState.matchesModel(report)) {
             runs.listener.on(new TestEvent.ModelMatched(run));
@@ -69,7 +70,7 @@ record QuietCheck(TestRuns runs) {
      */
     StepResult checkAfterOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
         Optional<RunReport> early = state.quietRun();
-        RunReport report = early.isPresent() ? early.get() : runs.makeQuietRun(step.engine(), request());
+        RunReport report = early.isPresent() ? early.get() : runs.makeQuietRun(step.engine(), request(step));
         TestState next = state.withQuietRun(report);
         if (report.run().simulatorGaveUp()) {
             return next.endStep(Outcome.PASSED);
@@ -104,7 +105,7 @@ record QuietCheck(TestRuns runs) {
      * can happen in real time, where a failure counts only if it occurs both times.
      */
     private StepResult repeatAndShow(Step step, TestState state) throws IOException, InterruptedException {
-        Optional<TestResult> admitted = runs.runAndShow(step.engine(), request(), _ -> {});
+        Optional<TestResult> admitted = runs.runAndShow(step.engine(), request(step), _ -> {});
         if (admitted.isEmpty()) {
             return state.endStep(Outcome.DIFFERS);
         }
@@ -114,7 +115,13 @@ record QuietCheck(TestRuns runs) {
         return result.isValid() ? state.endStep(Outcome.PASSED) : state.with(result).endStep(runs.outcomeOf(result));
     }
 
-    private Request request() {
-        return runs.requestWith(runs.plan.spec().options().quietRun());
+    /** Returns the request for the quiet run. On the simulator, it may cost as much as the short runs of a search. */
+    private Request request(Step step) {
+        Request request = runs.requestWith(runs.plan.spec().options().quietRun());
+        if (!step.engine().isRepeatable()) {
+            return request;
+        }
+        CostModel costs = runs.costs();
+        return request.limitedTo(costs.limitOf(costs.searchBudgetMillis()));
     }
 }

@@ -202,7 +202,7 @@ record RememberedRuns(TestRuns runs) {
 
     private RecordedRun simulate(TestOptions options) {
         try (var _ = runs.context.activities().begin("replaying a failure")) {
-            return RecordedRun.of(options, runs.player(options));
+            return RecordedRun.of(options, runs.limitedPlayer(options));
         }
     }
 

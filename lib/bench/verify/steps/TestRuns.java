@@ -51,6 +51,9 @@ public final class TestRuns {
     final ParityGate parity;
     final RunExplainer explainer;
 
+    /** How many runs may be in progress at the same time. */
+    final int cores;
+
     private final long beginNanos = System.nanoTime();
     private final Set<Finding> reportedFallbacks = new LinkedHashSet<>();
 
@@ -60,7 +63,8 @@ public final class TestRuns {
     /** The task that writes an HTML report in the background. It returns a finding if that fails. */
     private Optional<BackgroundTask<Optional<Finding>>> pendingHtmlReport = Optional.empty();
 
-    public TestRuns(Engines engines, TestPlan plan, TestListener listener, ParityGate parity) {
+    public TestRuns(Engines engines, TestPlan plan, TestListener listener, ParityGate parity, int cores) {
+        this.cores = cores;
         this.engines = engines;
         this.context = engines.context();
         this.plan = plan;
@@ -81,6 +85,11 @@ public final class TestRuns {
         return engines.sim().player(requestWith(options));
     }
 
+    /** Returns a player for a run that the user has not asked for, which is cut short if it costs far too much. */
+    Player limitedPlayer(TestOptions options) {
+        return player(options).limitedTo(costs().limitFor(options));
+    }
+
     /** Returns a pool whose threads simulate runs with these options. */
     SimulationPool newPool(int threads, TestOptions options) {
         return new SimulationPool(threads, () -> player(options));
@@ -93,7 +102,11 @@ public final class TestRuns {
 
     /** Simulates and checks a run in a new folder of the store, but does not explain it. */
     RunResult simulate(TestOptions options) throws IOException, InterruptedException {
-        return runInStore(engines.sim(), requestWith(options));
+        return simulate(requestWith(options));
+    }
+
+    RunResult simulate(Request request) throws IOException, InterruptedException {
+        return runInStore(engines.sim(), request);
     }
 
     /** Makes and explains the quiet run in a temporary folder, so that it leaves no files. */

@@ -6,6 +6,7 @@ import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.TestRun;
+import bench.run.budget.EarlyStops;
 import bench.run.monitor.MessageLimitAlert;
 import bench.run.result.RunResult;
 import org.junit.jupiter.api.Test;
@@ -63,7 +64,8 @@ class MessageLimitAlertTest {
     }
 
     private static RunResult runUntilLimit(Player player, double limit, Path disks) {
-        return player.runUntilMessageLimit(withLimit(limit), disks::resolve, Journal.NOBODY, TestRun.Observer.NOBODY);
+        Player stopping = player.with(EarlyStops.NONE.alsoAtMessageLimit());
+        return stopping.run(withLimit(limit), disks::resolve, Journal.NOBODY, TestRun.Observer.NOBODY);
     }
 
     private static TestOptions withLimit(double limit) {

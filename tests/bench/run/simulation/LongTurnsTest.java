@@ -6,6 +6,7 @@ import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.node.NodeFactory;
 import bench.run.TestOptions;
+import bench.run.budget.EarlyStops;
 import bench.run.result.RunResult;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +41,7 @@ class LongTurnsTest {
         Player first = new Player(looping, Duration.ofSeconds(2));
         RunResult run = first.play(ECHO, Journal.NOBODY);
         RunResult again =
-                new Player(looping, NO_LIMIT, List.of(), Optional.empty(), first.longTurns())
+                new Player(looping, NO_LIMIT, List.of(), Optional.empty(), first.longTurns(), EarlyStops.NONE)
                         .play(ECHO, Journal.NOBODY);
 
         assertTrue(run.hasEndlessLoop());

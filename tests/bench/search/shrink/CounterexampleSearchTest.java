@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Status;
-import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.history.OpError;
@@ -12,7 +11,6 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.Scenario;
 import bench.search.RecordedRun;
-import bench.search.shrink.CounterexampleSearch;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -248,10 +246,8 @@ class CounterexampleSearchTest {
 
     /** The scenario as a search would store it. */
     private static Optional<String> shrink(RecordedRun large, Player player) {
-        CounterexampleSearch search =
-                CounterexampleSearch.withWork(large, player, (_, _) -> {}, CostModel.IN_JVM, () -> false);
-        return search.shrink()
-                .map(search::withSmallNumbers)
+        return Shrinks.by(player)
+                .shrinkWithSmallNumbers(large)
                 .map(result -> new Scenario("", result.after(), List.of(), "").write());
     }
 }

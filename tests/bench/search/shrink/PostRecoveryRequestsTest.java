@@ -2,14 +2,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.scenario.Scenario;
 import bench.search.RecordedRun;
-import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.ScenarioRepair;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,15 +88,7 @@ class PostRecoveryRequestsTest {
     }
 
     private static String shrink(RecordedRun large, Player player) {
-        return new Scenario(
-                        "",
-                        CounterexampleSearch.withWork(large, player, (_, _) -> {}, CostModel.IN_JVM, () -> false)
-                                .shrink()
-                                .orElseThrow()
-                                .after(),
-                        List.of(),
-                        "")
-                .write();
+        return new Scenario("", Shrinks.by(player).shrink(large).orElseThrow().after(), List.of(), "").write();
     }
 
     @ParameterizedTest

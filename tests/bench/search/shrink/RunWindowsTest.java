@@ -3,14 +3,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
-import bench.search.Deadline;
 import bench.search.RecordedRun;
-import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.ShrinkResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,10 +47,7 @@ class RunWindowsTest {
     void fewOperationsAreLeftWhichTheCorrectNodePasses() throws IOException {
         Player buggy = player(RaftBug.STALE_CANDIDATE);
         RecordedRun large = failingRun(buggy);
-        ShrinkResult result =
-                CounterexampleSearch.withWork(large, buggy, (_, _) -> {}, CostModel.IN_JVM, () -> false)
-                        .shrink()
-                        .orElseThrow();
+        ShrinkResult result = Shrinks.by(buggy).shrink(large).orElseThrow();
         String stored = new Scenario("", result.after(), List.of(), "").write();
         TestOptions small = Scripts.parse(Scripts.scenario(stored));
 
@@ -83,22 +77,14 @@ class RunWindowsTest {
                                         8 s  heal
                                         """)),
                         buggy);
-        assertEquals(
-                3,
-                CounterexampleSearch.withWork(large, buggy, (_, _) -> {}, CostModel.IN_JVM, () -> false)
-                        .shrink()
-                        .orElseThrow()
-                        .operationsAfter());
+        assertEquals(3, Shrinks.by(buggy).shrink(large).orElseThrow().operationsAfter());
     }
 
     @Test
     void withoutTimeForExcerptsTheRunEndsAfterItsViolation() throws IOException {
         Player buggy = player(RaftBug.STALE_CANDIDATE);
         RecordedRun large = failingRun(buggy);
-        ShrinkResult result =
-                CounterexampleSearch.withDeadline(large, buggy, (_, _) -> {}, Deadline.in(Duration.ZERO))
-                        .shrink()
-                        .orElseThrow();
+        ShrinkResult result = Shrinks.by(buggy).outOfTime().shrink(large).orElseThrow();
 
         assertTrue(result.operationsAfter() < result.operationsBefore());
         assertEquals(

@@ -3,7 +3,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.net.nemesis.Fates.Mishap;
@@ -13,6 +12,7 @@ import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.DeliveryTimes;
 import bench.search.shrink.Evidence;
+import bench.search.shrink.Lookahead;
 import bench.search.shrink.ShrinkResult;
 import bench.search.shrink.Shrinker;
 import org.junit.jupiter.api.Test;
@@ -23,8 +23,7 @@ class ShrinkerTest {
             () -> DeliveryTimes.NONE);
 
     private static ShrinkResult shrink(TestOptions failing, Player player) {
-        return CounterexampleSearch.withWork(RecordedRun.of(failing, player), player, (_, _) -> { }, CostModel.IN_JVM,
-                () -> false).shrink().orElseThrow();
+        return Shrinks.by(player).shrink(RecordedRun.of(failing, player)).orElseThrow();
     }
 
     /** Leaving out any earlier operation gives the lost message another number. */
@@ -49,7 +48,7 @@ class ShrinkerTest {
         Player player = Specimen.compiled().player("broadcast_sent_once");
         RecordedRun large = RecordedRun.of(oneOfTwentyIsLost(), player);
         List<ShrinkResult> found = new ArrayList<>();
-        ShrinkResult result = CounterexampleSearch.withWork(large, player, new CounterexampleSearch.Listener() {
+        ShrinkResult result = Shrinks.by(player).followedBy(new CounterexampleSearch.Listener() {
             @Override
             public void trying(long operations, int run) {
             }
@@ -60,7 +59,7 @@ class ShrinkerTest {
                 assertEquals(soFar.after().plan().calls().size(), run.operations());
                 found.add(soFar);
             }
-        }, CostModel.IN_JVM, () -> false).shrink().orElseThrow();
+        }).shrink(large).orElseThrow();
         assertEquals(result.after(), found.getLast().after());
         assertTrue(found.getFirst().runs() < result.runs());
         for (ShrinkResult each : found) {
@@ -73,11 +72,20 @@ class ShrinkerTest {
     void progressShowsTheSmallestFailureSoFarAndNotTheCandidate() {
         Player player = Specimen.compiled().player("broadcast_sent_once");
         List<Long> shown = new ArrayList<>();
-        ShrinkResult result = CounterexampleSearch.withWork(RecordedRun.of(oneOfTwentyIsLost(), player), player,
-                (operations, _) -> shown.add(operations), CostModel.IN_JVM, () -> false).shrink().orElseThrow();
+        ShrinkResult result = Shrinks.by(player).followedBy((operations, _) -> shown.add(operations))
+                .shrink(RecordedRun.of(oneOfTwentyIsLost(), player)).orElseThrow();
         assertEquals(result.operationsBefore(), shown.getFirst());
         assertEquals(result.operationsAfter(), shown.getLast());
         assertEquals(shown.stream().sorted(Comparator.reverseOrder()).toList(), shown);
+    }
+
+    @Test
+    void theNumberOfCoresChangesNeitherTheResultNorTheCandidatesThatCount() {
+        Player player = Specimen.compiled().player("broadcast_sent_once");
+        RecordedRun large = RecordedRun.of(oneOfTwentyIsLost(), player);
+        ShrinkResult onOneCore = Shrinks.by(player).shrink(large).orElseThrow();
+        assertEquals(Optional.of(onOneCore), Shrinks.by(player).onCores(2).shrink(large));
+        assertEquals(Optional.of(onOneCore), Shrinks.by(player).onCores(5).shrink(large));
     }
 
     /** The last run of a search is the one with numbered messages. Here a correct node stands in for that run. */
@@ -90,8 +98,7 @@ class ShrinkerTest {
         Player flaky = new Player(buggy.nodes().madeBy(context ->
                 (current.get() == usual.runs() ? correct : buggy).nodes().create(context)), buggy.patience());
         RecordedRun large = RecordedRun.of(oneOfTwentyIsLost(), buggy);
-        ShrinkResult earlier = CounterexampleSearch.withWork(large, flaky, (_, run) -> current.set(run),
-                CostModel.IN_JVM, () -> false).shrink().orElseThrow();
+        ShrinkResult earlier = Shrinks.by(flaky).followedBy((_, run) -> current.set(run)).shrink(large).orElseThrow();
         assertNotEquals(usual.after(), earlier.after());
         assertTrue(earlier.operationsAfter() < earlier.operationsBefore());
         assertTrue(large.result().failsLike(buggy.play(earlier.after(), Journal.NOBODY)));
@@ -112,12 +119,10 @@ class ShrinkerTest {
                 30 s  n1 read nil :final?
                 """)), buggy);
         AtomicInteger left = new AtomicInteger();
-        assertTrue(CounterexampleSearch.withWork(large, buggy, (_, _) -> left.incrementAndGet(), CostModel.IN_JVM,
-                () -> false).shrink().isPresent());
+        assertTrue(Shrinks.by(buggy).followedBy((_, _) -> left.incrementAndGet()).shrink(large).isPresent());
         Player flaky = new Player(buggy.nodes().madeBy(context ->
                 (left.get() > 0 ? buggy : correct).nodes().create(context)), buggy.patience());
-        assertTrue(CounterexampleSearch.withWork(large, flaky, (_, _) -> left.decrementAndGet(), CostModel.IN_JVM,
-                () -> false).shrink().isEmpty());
+        assertTrue(Shrinks.by(flaky).followedBy((_, _) -> left.decrementAndGet()).shrink(large).isEmpty());
     }
 
     /** Otherwise the small scenario names a node that its test does not have, and cannot be repeated. */
@@ -128,7 +133,7 @@ class ShrinkerTest {
             candidate.plan().faults().forEach(change -> hit.addAll(change.target().nodes()));
             hit.removeAll(candidate.settings().nodes());
             return Optional.empty();
-        }, _ -> { }, () -> !hit.isEmpty()).shrink(Scripts.parse(Scripts.scenario("""
+        }, Lookahead.NONE, _ -> { }, () -> !hit.isEmpty()).shrink(Scripts.parse(Scripts.scenario("""
                 test -w broadcast --nodes n0,n1,n2
                 ----
                 1 s  n0 broadcast 0
@@ -143,7 +148,7 @@ class ShrinkerTest {
     void ofKillsThatEndTogetherOnlyTheNeededOneStays() {
         TestOptions small = new Shrinker(candidate -> candidate.plan().faults().stream()
                 .filter(change -> change.target().nodes().contains("n1")).findAny().map(_ -> NO_PROOF),
-                _ -> { }, () -> false).shrink(Scripts.parse(Scripts.scenario("""
+                Lookahead.NONE, _ -> { }, () -> false).shrink(Scripts.parse(Scripts.scenario("""
                 test -w broadcast --nodes n0,n1,n2
                 ----
                 1 s  kill n0
@@ -162,7 +167,7 @@ class ShrinkerTest {
         assertEquals(large, new Shrinker(candidate -> {
             tried.add(candidate);
             return Optional.empty();
-        }, _ -> { }, () -> tried.size() >= 5).shrink(large, NO_PROOF));
+        }, Lookahead.NONE, _ -> { }, () -> tried.size() >= 5).shrink(large, NO_PROOF));
         assertEquals(5, tried.size());
     }
 }

@@ -4,9 +4,8 @@ import module java.base;
 import bench.engine.sim.Player;
 import bench.history.format.Edn;
 import bench.run.TestOptions;
-import bench.search.Deadline;
 import bench.search.RecordedRun;
-import bench.search.shrink.CounterexampleSearch;
+import bench.search.shrink.ShrinkResult;
 import bench.workload.generator.Invocation;
 import bench.workload.generator.Renaming;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,9 +63,8 @@ class SmallNumbersTest {
                     """)
     void numbersGetSmallAsFarAsTheFailureRemainsEvenWithoutABudget(String before, String after) {
         RecordedRun run = RecordedRun.of(scenario("txn-rw-register", "txn " + before), blind);
-        CounterexampleSearch search =
-                CounterexampleSearch.withDeadline(run, blind, (_, _) -> {}, Deadline.in(Duration.ZERO));
-        assertEquals(after, Edn.write(first(search.withSmallNumbers(search.shrink().orElseThrow()).after()).value()));
+        ShrinkResult renamed = Shrinks.by(blind).outOfTime().shrinkWithSmallNumbers(run).orElseThrow();
+        assertEquals(after, Edn.write(first(renamed.after()).value()));
     }
 
     @ParameterizedTest
