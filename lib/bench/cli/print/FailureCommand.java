@@ -18,42 +18,62 @@ import bench.verify.TestSpec;
  * Writes the command that repeats the failure of a test with several runs. For example, if the official run of a level
  * has failed on the simulator, that is the level's {@code challenge} command with the {@code --seed} of that run.
  */
-record FailureCommand(Context context, TestSpec spec, ShownRun failure) {
+public record FailureCommand(Context context, TestSpec spec) {
+
+    /** Returns the line with the command that repeats a simulated run. */
+    public Page lineFor(RunResult simulated) throws IOException {
+        return repeatLine(commandArguments(simulated.test(), seedOf(simulated), needsLevel(simulated)));
+    }
 
     /**
      * Returns the line with the command. The command needs no stored file, so it also works when it is copied from the
      * log of a CI pipeline. If the run was stopped at its limit, a second line has the command for the whole run.
      */
-    Page lines() throws IOException {
-        Page.Builder page = Page.builder().verbatim("Repeat", "maelstrom " + ShellWords.join(repeatArguments()));
+    Page linesFor(ShownRun failure) throws IOException {
+        Page.Builder page = Page.builder().add(repeatLine(repeatArguments(failure)));
         if (failure.original().limitStop().isPresent()) {
             page.verbatim("Whole run", spec.commandFor(failure.original().test()));
         }
         return page.build();
     }
 
+    private static Page repeatLine(List<String> arguments) {
+        return Page.builder().verbatim("Repeat", "maelstrom " + ShellWords.join(arguments)).build();
+    }
+
     /** Returns the arguments after {@code maelstrom} that repeat the failure: by its seed, if it was simulated. */
-    private List<String> repeatArguments() throws IOException {
+    private List<String> repeatArguments(ShownRun failure) throws IOException {
+        boolean needsLevel = needsLevel(failure.original());
         if (failure.isFoundBySearchAs(Code.MAP_RACE)) { // only a search runs the race detector
-            return commandArguments(spec.options(), List.of("--search-seed", SeedText.of(spec.options().seed())));
+            List<String> searchSeed = List.of("--search-seed", SeedText.of(spec.options().seed()));
+            return commandArguments(spec.options(), searchSeed, needsLevel);
         }
-        RunResult run = failure.origin() instanceof ShownRun.Elections(RunResult before) ? before : failure.original();
-        if (failure.engine().isRepeatable()) {
-            return commandArguments(run.test(), List.of("--seed", SeedText.of(run.test().seed())));
+        RunResult run = failure.original();
+        if (failure.origin() instanceof ShownRun.Elections(RunResult before)) {
+            run = before;
+            needsLevel = true; // only a level tests the elections alone
         }
-        return commandArguments(run.test(), List.of("--engine", failure.engine().name()));
+        List<String> engine = List.of("--engine", failure.engine().name());
+        return commandArguments(run.test(), failure.engine().isRepeatable() ? seedOf(run) : engine, needsLevel);
+    }
+
+    private static List<String> seedOf(RunResult run) {
+        return List.of("--seed", SeedText.of(run.test().seed()));
+    }
+
+    /** Only a level stops a run at its limit on messages. */
+    private static boolean needsLevel(RunResult run) {
+        return run.limitStop().isPresent();
     }
 
     /**
      * Returns the arguments of a {@code challenge} command if possible, and otherwise those of a {@code test} command.
      *
      * @param runSelection the options that select the failing run among the runs of the test
+     * @param needsLevel whether only the level's command repeats the failure
      */
-    private List<String> commandArguments(TestOptions options, List<String> runSelection) throws IOException {
-        // Only a level tests the elections alone, and only a level stops a run at its limit on messages.
-        boolean hasTestedElections = failure.origin() instanceof ShownRun.Elections;
-        boolean wasStoppedAtLimit = failure.original().limitStop().isPresent();
-        boolean needsLevel = hasTestedElections || wasStoppedAtLimit;
+    private List<String> commandArguments(TestOptions options, List<String> runSelection, boolean needsLevel)
+            throws IOException {
         if (needsLevel || isUnchangedLevel(options)) {
             Catalogue.Challenge level = Catalogue.require(spec.level().orElseThrow());
             return new LevelCommand(context, level).arguments(spec, runSelection);

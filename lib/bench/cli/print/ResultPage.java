@@ -121,7 +121,7 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             Page explanation = explain(result.findings(), Extent.USUAL);
             if (showsOnlyFailure(test)) {
                 ShownRun failure = result.deciding().orElseThrow();
-                Page commands = footer(explanation, new FailureCommand(context, spec, failure).lines());
+                Page commands = footer(explanation, new FailureCommand(context, spec).linesFor(failure));
                 Page summary = summarizeFailure(failure);
                 return new ResultPage(summary, explanation, commands, Page.EMPTY, describeBriefly(failure));
             }

@@ -68,9 +68,19 @@ final class AppendingView implements CourseView {
 
     @Override
     public void onUpdate(TestUpdate update) {
-        if (state.wantsDetails || !(update instanceof TestUpdate.Notice)) {
+        boolean isShown =
+                switch (update) {
+                    case TestUpdate.Notice _ -> state.wantsDetails;
+                    case TestUpdate.FailureFound _ -> !keepsStatementInView();
+                    default -> true;
+                };
+        if (isShown) {
             updates.accept(update);
         }
+    }
+
+    private boolean keepsStatementInView() {
+        return state.trigger == Trigger.LEVEL_ENTERED && out.isTerminal();
     }
 
     /** Prints the result. A level's first test gets only its headline, so that the statement stays in view. */
@@ -80,7 +90,7 @@ final class AppendingView implements CourseView {
         boolean isFirstTest = state.trigger == Trigger.LEVEL_ENTERED;
         if (state.error.isPresent()) {
             List<String> lines = state.error.get().lines().toList();
-            boolean showsOnlyFirstLine = isFirstTest && out.isTerminal() && lines.size() > 1;
+            boolean showsOnlyFirstLine = keepsStatementInView() && lines.size() > 1;
             out.println(out.bad(showsOnlyFirstLine ? lines.getFirst() + DETAILS_ADVICE : state.error.get()));
             return;
         }

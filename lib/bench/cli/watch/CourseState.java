@@ -89,6 +89,7 @@ final class CourseState {
             case TestUpdate.StatusText(String verdictSoFar, String activity) ->
                     status = verdictSoFar + (activity.isEmpty() ? "testing" : activity);
             case TestUpdate.Notice(Page page) -> notices = notices.then(page);
+            case TestUpdate.FailureFound(Page page) -> earlyFailure = Optional.of(page);
             case TestUpdate.EarlyFailure(_, Page page) -> earlyFailure = Optional.of(page);
         }
     }

@@ -11,6 +11,7 @@ import bench.cli.print.Block;
 import bench.cli.print.Block.Extent;
 import bench.cli.print.Block.Tone;
 import bench.cli.print.CounterexampleSection;
+import bench.cli.print.FailureCommand;
 import bench.cli.print.JournalPrinter;
 import bench.cli.print.Page;
 import bench.cli.print.ResultPage;
@@ -23,6 +24,7 @@ import bench.history.Journal;
 import bench.node.NodeFailure;
 import bench.report.RunExplainer;
 import bench.report.RunReport;
+import bench.report.explain.Explanation;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -42,6 +44,9 @@ public final class TestMonitor implements TestListener, AutoCloseable {
 
     /** The most operations in a scenario that is printed after a signal. More would push the failure off a screen. */
     private static final int MAX_SCENARIO_OPERATIONS = 10;
+
+    /** The columns by which the continuation lines of a headline are indented. */
+    private static final int HEADLINE_INDENT = 4;
 
     // The beginnings of the status line. They spare the user a long wait for what the runs have shown.
     private static final String NOTHING_KNOWN = "";
@@ -196,12 +201,36 @@ public final class TestMonitor implements TestListener, AutoCloseable {
         }
     }
 
+    /** Shows the failure at once, because shrinking can take long. {@code --shrink} and {@code why} have shown it. */
     private void onShrinkingBegan(RunResult original) {
         rememberIfFailed(original, original.test());
-        if (plan.request().isLogged()) {
+        if (!plan.spec().asksForShrink()) {
+            updates.accept(new TestUpdate.FailureFound(describeBeforeShrinking(original)));
+        } else if (plan.request().isLogged()) {
             Block verdict = RunSection.verdict(original.cause(), List.of("the lines below are from a smaller run"));
             notice(Page.builder().gap().add(verdict).build());
         }
+    }
+
+    private Page describeBeforeShrinking(RunResult failed) {
+        Page.Builder page = Page.builder().gap();
+        page.add(new Block.Prose(Tone.BAD, "✗ " + headlineOf(failed), HEADLINE_INDENT));
+        try {
+            page.add(new FailureCommand(context, plan.spec()).lineFor(failed));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return page.line(Tone.DIM, "Shrinking this run for its trace …").build();
+    }
+
+    /** Returns the first sentence about a failure, from the run's history alone. */
+    private static String headlineOf(RunResult failed) {
+        if (failed.failure().isPresent()) {
+            NodeFailure broken = failed.failure().get();
+            return Printable.text("Node " + broken.node() + " " + broken.firstClause() + ".");
+        }
+        List<Explanation> errors = RunExplainer.explainViolations(failed).errors();
+        return errors.isEmpty() ? describeFailure(failed) : Printable.text(errors.getFirst().title());
     }
 
     /** Tells the user about a run that the result will not show, and why another one follows. */

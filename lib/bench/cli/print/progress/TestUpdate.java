@@ -21,8 +21,11 @@ public sealed interface TestUpdate extends WorkerMessage.Update {
     /** Lines that do not wait for the end of the test, and stay in the output, such as a fallback. */
     record Notice(Page page) implements TestUpdate {}
 
+    /** The headline of a failure and its command, which are shown while the failure is being shrunk. */
+    record FailureFound(Page page) implements TestUpdate {}
+
     /**
-     * A failure that is known long before the test ends. The result of the test replaces it.
+     * An exceeded limit that is known long before the test ends. The result of the test replaces it.
      *
      * @param line what a console prints, which cannot take anything back; empty if it is to print nothing
      * @param page what a screen shows in place of the result

@@ -29,15 +29,18 @@ public final class UpdatePrinter implements Consumer<TestUpdate>, AutoCloseable 
         switch (update) {
             case TestUpdate.StatusText(_, String activity) when activity.isEmpty() -> clearStatus();
             case TestUpdate.StatusText(String verdictSoFar, String activity) -> showStatus(verdictSoFar + activity);
-            case TestUpdate.Notice(Page page) -> {
-                clearStatus();
-                page.print(context.out());
-            }
+            case TestUpdate.Notice(Page page) -> print(page);
+            case TestUpdate.FailureFound(Page page) -> print(Page.builder().add(page).gap().build());
             case TestUpdate.EarlyFailure(Optional<String> line, _) -> {
                 clearStatus();
                 line.ifPresent(context.err()::println);
             }
         }
+    }
+
+    private void print(Page page) {
+        clearStatus();
+        page.print(context.out());
     }
 
     private void showStatus(String status) {
