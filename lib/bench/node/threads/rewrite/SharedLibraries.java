@@ -23,6 +23,9 @@ public final class SharedLibraries extends StaticStateLoader {
     private final List<Jar> jars;
     private final RewrittenClasses classes;
 
+    /** The answers of {@link #findShared}, by class name. */
+    private final Map<String, Optional<Class<?>>> sharedClasses = new ConcurrentHashMap<>();
+
     /** One action for each static cache in the libraries, which empties that cache. */
     private final Queue<Runnable> cacheClearers = new ConcurrentLinkedQueue<>();
 
@@ -61,6 +64,23 @@ public final class SharedLibraries extends StaticStateLoader {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Returns the class with this name if all nodes share it, as they do the libraries, the JDK and its copies. Every
+     * node asks for the same names, so the answers are cached: each ancestor that lacks a class throws an exception.
+     */
+    public Optional<Class<?>> findShared(String name) {
+        Optional<Class<?>> answer = sharedClasses.get(name);
+        if (answer == null) {
+            try {
+                answer = Optional.of(loadClass(name));
+            } catch (ClassNotFoundException e) {
+                answer = Optional.empty();
+            }
+            sharedClasses.put(name, answer);
+        }
+        return answer;
     }
 
     @Override
