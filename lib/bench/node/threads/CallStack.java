@@ -28,13 +28,6 @@ public record CallStack(ThreadedProgram program) {
         return CLASS_WALKER.walk(frames -> frames.anyMatch(frame -> classes.test(frame.getDeclaringClass())));
     }
 
-    /** Whether the current thread is in a method with this name, and no frame of the program lies in between. */
-    boolean hasMethodAboveProgram(String methodName) {
-        Predicate<StackWalker.StackFrame> isForeign = frame -> !program.isOwnClass(frame.getClassName());
-        Predicate<StackWalker.StackFrame> isMethod = frame -> frame.getMethodName().equals(methodName);
-        return StackWalker.getInstance().walk(frames -> frames.takeWhile(isForeign).anyMatch(isMethod));
-    }
-
     /**
      * Returns how many streams the current thread is evaluating, one inside the other. Frames of
      * {@code java.util.stream} count as the same stream unless a frame from outside the JDK lies between them.

@@ -34,6 +34,9 @@ public final class HiddenExceptions {
     /** The exceptions that are already in the log. One exception may pass through many futures and catch blocks. */
     private final Set<Throwable> logged = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    /** The exceptions that have ended periodic tasks, until the futures of those tasks store them. */
+    private final Set<Throwable> thrownByPeriodicTask = Collections.newSetFromMap(new IdentityHashMap<>());
+
     /** The last exception from the program's code that has ended a thread or a task. */
     private Optional<Throwable> lastFatal = Optional.empty();
 
@@ -41,8 +44,14 @@ public final class HiddenExceptions {
         this.node = node;
     }
 
+    /** Notes that a periodic task has thrown an exception, which the task's future is about to store. */
+    public void onThrownByPeriodicTask(Throwable exception) {
+        thrownByPeriodicTask.add(exception);
+    }
+
     /** Handles an exception that has ended a task, and that an executor or a future now stores. */
     public void onStoredInFuture(Throwable exception) {
+        boolean endsPeriodicTask = thrownByPeriodicTask.remove(exception);
         checkLinkage(exception);
         Throwable cause = rootCauseOf(exception);
         if (cause instanceof InterruptedException || cause instanceof CancellationException) {
@@ -50,7 +59,7 @@ public final class HiddenExceptions {
         }
 
         boolean isOfProgram = recordFatal(cause);
-        if (isOfProgram && isInPeriodicTask()) {
+        if (endsPeriodicTask) {
             log(cause, Fate.PERIODIC); // even a deliberate exception matters here: the task will never run again
         } else if (looksLikeBug(cause)) {
             log(cause, Fate.FUTURE);
@@ -103,14 +112,6 @@ public final class HiddenExceptions {
             return true;
         }
         return false;
-    }
-
-    /**
-     * Whether the current exception ends a periodic task, which the JDK runs with {@code FutureTask.runAndReset}. If a
-     * frame of the program lies in between, the exception ends only some other future that the task has completed.
-     */
-    private boolean isInPeriodicTask() {
-        return node.stack.hasMethodAboveProgram("runAndReset");
     }
 
     /** Whether an exception looks like a bug, and not like the program's way to report a timeout or an error reply. */

@@ -27,6 +27,7 @@ enum Hook {
     CONTINUE_COROUTINE("continueCoroutine", void.class, Object.class),
     SET_OWNER("setOwner", void.class, Object.class, Thread.class),
     CONSTRUCTED("constructed", void.class, Object.class),
+    THROWN_BY_PERIODIC_TASK("thrownByPeriodicTask", void.class, Throwable.class),
     KEPT_IN_FUTURE("keptInFuture", void.class, Throwable.class),
     CAUGHT("caught", void.class, Throwable.class);
 

@@ -191,6 +191,13 @@ public final class Hooks {
         }
     }
 
+    /** Called when an executor catches the exception of a periodic task. */
+    public static void thrownByPeriodicTask(Throwable exception) {
+        if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
+            node.exceptions.onThrownByPeriodicTask(exception);
+        }
+    }
+
     /** Called when a future stores the exception that has ended its task. */
     public static void keptInFuture(Throwable exception) {
         if (ThreadedNode.currentIfSimulating() instanceof ThreadedNode node) {
