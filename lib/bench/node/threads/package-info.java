@@ -9,7 +9,7 @@
  * <li>{@code stall/} chooses where threads stall.
  * </ul>
  *
- * <p><b>Loading.</b> {@link ThreadedProgram} loads the program once for each node. The running JDK's
+ * <p><b>Loading.</b> {@link ThreadedProgram} gives each node its own static fields. The running JDK's
  * {@code java.util.concurrent} is loaded a second time, under another name, so executors, futures and
  * locks are the JDK's own code. Both are rewritten as {@code redirects.txt} says: they call the simulator
  * wherever they would start a thread, wait, take a monitor, or use the process around them.
@@ -48,6 +48,9 @@
  *     printStackTrace() ignores System.setErr, and System.Logger ignores the node's levels. Log4j 2 registers no
  *     MBeans.
  * <li>The property java.class.path is the bench's. A private main method is accepted, and one from an interface is not.
+ * <li>If a later node can use the program's classes again, reflection shows no static variable as final, and a stack
+ *     trace calls a static initializer "$initialize". If Jackson loads such a class by its name, the class is
+ *     initialized only at its first use.
  * <li>Stack traces include frames of the bench's classes.
  * </ul>
  */

@@ -11,6 +11,7 @@ enum Hook {
     MAY_STALL("mayStall", void.class, int.class),
     BEGIN_INITIALIZER("beginInitializer", void.class, boolean.class),
     END_INITIALIZER("endInitializer", void.class, boolean.class),
+    REQUIRE_INITIALIZED("requireInitialized", void.class, boolean.class, Class.class),
     UNSUPPORTED("unsupported", void.class, String.class),
     CHECK_REFLECTIVE_TARGET("checkReflectiveTarget", void.class, Executable.class),
     CHECK_METHOD_INVOKE("checkMethodInvoke", void.class, Method.class, Object.class),

@@ -36,11 +36,28 @@ final class StallSiteInserter {
 
     StallSiteInserter(MethodModel method, ClassOrigin origin, ThreadRewriter rewriter) {
         this.rewriter = rewriter;
-        this.isAllowed = origin.isProgram() && !method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME);
+        this.isAllowed = origin.isProgram() && !isPartOfInitialization(method);
 
         ClassDesc owner = method.parent().orElseThrow().thisClass().asSymbol();
         String methodName = Descriptors.memberName(owner, method.methodName().stringValue());
         this.lastSite = (int) SplitMix.mix((methodName + method.methodType()).hashCode());
+    }
+
+    /**
+     * Whether a method is a static initializer, or creates or lists the constants of an enum. Only the first of the
+     * nodes that use an enum's class may run such a method, so it must not count as a step.
+     */
+    private static boolean isPartOfInitialization(MethodModel method) {
+        String name = method.methodName().stringValue();
+        boolean isInEnum = method.parent().orElseThrow().flags().has(AccessFlag.ENUM);
+        boolean listsConstants = name.equals("values") && method.methodTypeSymbol().parameterCount() == 0;
+        return name.equals(ConstantDescs.CLASS_INIT_NAME)
+                || (isInEnum && (createsEnumConstants(name) || listsConstants));
+    }
+
+    /** Whether a method of an enum is a constructor, or the one in which javac fills the array of constants. */
+    static boolean createsEnumConstants(String methodName) {
+        return methodName.equals(ConstantDescs.INIT_NAME) || methodName.equals("$values");
     }
 
     /** Emits a site. */

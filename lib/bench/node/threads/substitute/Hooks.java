@@ -1,6 +1,7 @@
 package bench.node.threads.substitute;
 
 import module java.base;
+import bench.node.threads.StaticInitializers;
 import bench.node.threads.ThreadedNode;
 import bench.node.threads.classpath.RedirectTable;
 import bench.node.threads.rewrite.SharedLibraries;
@@ -67,6 +68,13 @@ public final class Hooks {
     public static void endInitializer(boolean isShared) {
         if (ThreadedNode.current() instanceof ThreadedNode node) {
             node.endInitializer(isShared);
+        }
+    }
+
+    /** Called wherever the JVM would initialize a resettable class, unless that has been done. */
+    public static void requireInitialized(boolean isInitialized, Class<?> type) {
+        if (!isInitialized) {
+            ((StaticInitializers.Owner) type.getClassLoader()).initializers().initialize(type);
         }
     }
 
