@@ -7,7 +7,7 @@ import java.lang.classfile.Attributes;
 
 /**
  * The classes of a program whose static state the simulator can reset, so that a later node can use them again. They
- * are then already loaded, linked and compiled, which saves about a third of the work of a search.
+ * are then already loaded, linked and compiled, which saves about a quarter of the work of a search.
  *
  * <p>The JVM initializes a class only once, so {@link InitializerRewriter} takes that job away from it. That works only
  * if the simulator sees every use of a class's static fields. Any program for which this is not certain has no
