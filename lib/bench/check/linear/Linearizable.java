@@ -9,7 +9,7 @@ import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.Violation.Clients;
-import bench.check.linear.RegisterSearch.Finding;
+import bench.check.linear.OrderSearch.Result;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
@@ -36,12 +36,12 @@ public record Linearizable(long budget) implements Checker {
     public Verdict check(History history) {
         Map<Object, List<Op>> byKey = history.clientOps().collect(Collectors.groupingBy(
                 op -> RegisterCall.of(history.invocationOf(op)).key(), LinkedHashMap::new, Collectors.toList()));
-        Map<Object, Finding> findings = new LinkedHashMap<>();
+        Map<Object, Result> findings = new LinkedHashMap<>();
         long left = budget;
         for (Object key : byKey.keySet()) {
-            RegisterSearch search = new RegisterSearch(history, byKey.get(key), left);
-            findings.put(key, search.run());
-            left -= search.steps;
+            Result finding = RegisterSearch.run(history, byKey.get(key), left);
+            findings.put(key, finding);
+            left -= finding.steps();
         }
         Map<Object, Object> results = new LinkedHashMap<>();
         findings.forEach((key, finding) -> results.put(key, details(finding)));
@@ -56,11 +56,11 @@ public record Linearizable(long budget) implements Checker {
                 .orElse(Verdict.of(details, List.of()));
     }
 
-    private static List<Object> those(Status ending, Map<Object, Finding> findings) {
+    private static List<Object> those(Status ending, Map<Object, Result> findings) {
         return findings.keySet().stream().filter(key -> findings.get(key).valid() == ending).toList();
     }
 
-    private static Map<Keyword, Object> details(Finding finding) {
+    private static Map<Keyword, Object> details(Result finding) {
         return finding.stuckAt() == null ? Keyword.map("valid?", finding.valid().edn())
                 : Keyword.map("valid?", finding.valid().edn(), "op", finding.stuckAt(),
                         "previous-ok", finding.previous());
@@ -73,7 +73,7 @@ public record Linearizable(long budget) implements Checker {
     }
 
     /** @param keys those that are not linearizable; the operations are on the first of them */
-    private static Violation violation(History history, List<Op> ops, Finding finding, List<Object> keys) {
+    private static Violation violation(History history, List<Op> ops, Result finding, List<Object> keys) {
         Op stuck = finding.stuckAt();
         List<Op> ends = new SmallestPiece(history, ops, stuck).calls.stream().map(history::completionOf).toList();
         Contradiction why = new Contradiction(history, ops, stuck, ends);
@@ -172,7 +172,7 @@ public record Linearizable(long budget) implements Checker {
             List<Op> events = rest.stream().flatMap(other -> Stream.of(other, history.completionOf(other))).distinct()
                     .filter(op -> op.index() <= stuck.index())
                     .sorted(Comparator.comparing(Op::index)).toList();
-            Finding trial = new RegisterSearch(history, events, BUDGET).run();
+            Result trial = RegisterSearch.run(history, events, BUDGET);
             if (trial.valid() == Status.INVALID) {
                 calls = rest;
             }

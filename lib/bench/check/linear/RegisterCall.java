@@ -14,7 +14,7 @@ import bench.history.OpError;
  *     compare-and-set expects. Null for a write, and for a read that has returned no value
  * @param left the value that the operation leaves in the register; null for a read
  */
-public record RegisterCall(String f, Object key, Object found, Object left) {
+public record RegisterCall(String f, Object key, Object found, Object left) implements Effect {
 
     private static final Set<String> KINDS = Set.of("read", "write", "cas");
 
@@ -70,22 +70,24 @@ public record RegisterCall(String f, Object key, Object found, Object left) {
         return List.of(new KeyAccess(call.key, isWrite ? call.left : call.found, isWrite));
     }
 
+    @Override
     public boolean isRead() {
         return f.equals("read");
     }
 
-    /** Whether this operation can take effect when the register holds the given value. */
-    boolean canFollow(Object current) {
+    @Override
+    public boolean canFollow(Object current) {
         return !isObserver() || Objects.equals(found, current);
     }
 
-    /** Returns the register's value after this operation, given the value before it. */
-    Object result(Object current) {
+    @Override
+    public Object result(Object current) {
         return isRead() ? current : left;
     }
 
     /** Whether this operation depends on the register's value, as a read and a compare-and-set do. */
-    boolean isObserver() {
+    @Override
+    public boolean isObserver() {
         return !f.equals("write");
     }
 }
