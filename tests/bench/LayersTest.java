@@ -45,13 +45,14 @@ class LayersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            spec     |
             base     |
             launch   | base
             finding  | base
             history  | base, finding
             net      | finding, history
             check    | base, history
-            workload | base, finding, history, net, check
+            workload | spec, base, finding, history, net, check
             program  | base, launch
             node     | base, finding, history, net, program
             run      | base, finding, history, net, check, workload, node
@@ -64,8 +65,8 @@ class LayersTest {
                        search, report
             course   | base, finding, history, net, check, workload, program, node, run, scenario, engine, \
                        search, report, verify
-            testkit  | base, finding, history, net, check, workload, program, node, run, engine, report, \
-                       verify, course
+            testkit  | base, finding, history, net, check, workload, program, node, run, scenario, engine, \
+                       report, verify, course
             """)
     void aPackageUsesOnlyThese(String layer, String below) {
         assertTrue(CLASSES.stream().anyMatch(resideInAPackage("bench." + layer + "..")), "there is no such package");

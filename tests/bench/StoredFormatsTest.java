@@ -87,6 +87,7 @@ class StoredFormatsTest {
                     simulator-4,         invalid
                     power-loss,          invalid
                     simulator-6,         invalid invalid valid
+                    workload-file,       invalid
                     """)
     void runsAreListedAndServedAndCanBeCleaned(String format, String verdicts) throws IOException {
         runs(format);

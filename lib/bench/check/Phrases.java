@@ -37,7 +37,8 @@ public final class Phrases {
 
     /** The type of an operation's first request. A node never sees Kafka's {@code assign} under that name. */
     public static String requestType(Op op) {
-        return op.f().equals("assign") ? "list_committed_offsets" : op.f();
+        boolean isAssign = op.f().equals("assign") && !FileOperation.matches(op.value());
+        return isAssign ? "list_committed_offsets" : op.f();
     }
 
     /** Why an operation did not succeed, as a clause to append to its name; empty if the reason is unknown. */

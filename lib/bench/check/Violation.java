@@ -29,6 +29,12 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
     public static final String NOTHING_TO_JUDGE = "empty-transaction-graph";
     /** The anomaly of a checker that has reached no verdict. */
     public static final String UNKNOWN = "unknown";
+    /** The anomaly of a history for which the search of a workload file's model has given up. It has no verdict. */
+    public static final String TOO_MANY_ORDERS = "too-many-orders";
+
+    /** The anomaly of a {@code require} in a workload file. Its values are the source lines that led to it. */
+    public static final String FAILED_CHECK = "failed-check";
+
     public static final String BROKEN_INVARIANT = "broken-invariant";
 
     /** When an invariant was broken. Nothing that follows matters. */

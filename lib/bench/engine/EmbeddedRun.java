@@ -25,7 +25,8 @@ record EmbeddedRun(Context context, Engine engine, Request request) {
     }
 
     RunResult run(Path folder, Journal observer, Runner runner) throws IOException {
-        Store store = Store.create(folder, request.options().workload());
+        Store store = Store.create(folder, request.options().workloadLabel());
+        request.options().build().ifPresent(build -> store.copyWorkload(build.sources()));
         if (request.has(RunFlag.DISPOSABLE)) {
             store.markDisposable();
         }

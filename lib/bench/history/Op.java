@@ -25,7 +25,7 @@ public record Op(int index, long time, Type type, int process, String f, Object 
     /** The flag of a request that the bench repeats until it is served. */
     public static final String PROBE = "probe?";
 
-    /** The flag of each repetition of a probe. */
+    /** The flag of each repetition of a probe or of a final request. */
     public static final String RETRY = "retry?";
 
     /** All flags that an operation can have. */
@@ -88,7 +88,7 @@ public record Op(int index, long time, Type type, int process, String f, Object 
         return flags.contains(PROBE);
     }
 
-    /** Whether this is a try of a probe, but not its first. */
+    /** Whether this is a try of a probe or of a final request, but not its first. */
     public boolean isRetry() {
         return flags.contains(RETRY);
     }

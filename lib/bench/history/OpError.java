@@ -50,6 +50,14 @@ public sealed interface OpError {
 
     /** The node replied with an error. */
     record Reply(int code, String text) implements OpError {
+        /** Whether the code says that the operation certainly did not happen. Source: Maelstrom's list of errors. */
+        public boolean isDefinite() {
+            return switch (code) {
+                case 1, 10, 11, 12, 14, 20, 21, 22, 30 -> true;
+                default -> false;
+            };
+        }
+
         /** Returns the body of the reply, as far as a history knows it: its type, code and text. */
         public Map<String, Object> body() {
             Map<String, Object> body = new LinkedHashMap<>();

@@ -25,7 +25,12 @@ public final class CommandReader {
      * @throws UsageException if an argument is no {@link TestOption}, or a value is missing or invalid
      */
     public static TestOptions parse(List<String> arguments) {
-        return read(Passwords.mask(arguments), CommandReader::refuseUnknown).validated();
+        return parseUnchecked(arguments).validated();
+    }
+
+    /** Like {@link #parse}, but leaves it to the caller to validate the options, as after building their workload. */
+    public static TestOptions parseUnchecked(List<String> arguments) {
+        return read(Passwords.mask(arguments), CommandReader::refuseUnknown);
     }
 
     /** Returns the test options in a command, without validating them. Skips other arguments, such as {@code --bin}. */

@@ -2,8 +2,10 @@ package bench.scenario;
 
 import module java.base;
 import bench.base.os.UserShell;
+import bench.check.FileOperation;
 import bench.check.RequestExpectation;
 import bench.history.format.Edn;
+import bench.history.format.Json;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
 import bench.run.TestOptions;
@@ -95,9 +97,16 @@ public record Scenario(String title, List<String> command, Plan plan, String exp
     private static String write(Plan.Call call) {
         Invocation invocation = call.invocation();
         String flags = invocation.flags().stream().map(flag -> " :" + flag).collect(Collectors.joining());
-        return call.node() + (call.worker() == 0 ? "" : "/" + call.worker()) + " "
-                + (invocation.f().equals(RequestExpectation.REQUEST) ? RequestStep.write(invocation.value())
-                        : invocation.f() + " " + Edn.write(invocation.value())) + flags;
+        return call.node() + (call.worker() == 0 ? "" : "/" + call.worker()) + " " + write(invocation) + flags;
+    }
+
+    private static String write(Invocation invocation) {
+        if (invocation.f().equals(RequestExpectation.REQUEST)) {
+            return RequestStep.write(invocation.value());
+        } else if (FileOperation.matches(invocation.value())) {
+            return Json.write(FileOperation.of(invocation.value()).request());
+        }
+        return invocation.f() + " " + Edn.write(invocation.value());
     }
 
     private static String write(Mishap mishap) {

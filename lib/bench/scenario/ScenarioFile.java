@@ -4,10 +4,13 @@ import module java.base;
 import bench.base.io.LenientText;
 import bench.base.shell.Passwords;
 import bench.base.text.Printable;
+import bench.check.FileOperation;
+import bench.check.RequestExpectation;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.probe.ProbeConditions;
+import bench.workload.generator.Invocation;
 
 /**
  * The parsed text of a {@link Scenario}, whose steps have not yet been checked against a test. The options of that test
@@ -58,6 +61,38 @@ public record ScenarioFile(
     }
 
     /**
+     * Returns this file as a test with these options reads it. With a workload file, the requests in JSON are that
+     * workload's operations, and its check applies. That is not so in a quiet run, or if a line expects a reply.
+     */
+    public ScenarioFile forTest(TestOptions test) {
+        boolean expectsReplies = uncheckedPlan().calls().stream().anyMatch(ScenarioFile::expectsReply);
+        if (!test.hasWorkloadFile() || test.isQuietRun() || expectsReplies) {
+            return this;
+        }
+        SequencedMap<Line, Step> converted = new LinkedHashMap<>(steps);
+        converted.replaceAll((_, step) -> asFileOperation(step));
+        return new ScenarioFile(name, title, command, converted, expected);
+    }
+
+    private static boolean expectsReply(Plan.Call call) {
+        return isJsonRequest(call) && !RequestExpectation.of(call.invocation().value()).expected().isEmpty();
+    }
+
+    private static boolean isJsonRequest(Plan.Call call) {
+        return call.invocation().f().equals(RequestExpectation.REQUEST);
+    }
+
+    private static Step asFileOperation(Step step) {
+        if (!(step instanceof Step.Operation(Plan.Call call)) || !isJsonRequest(call)) {
+            return step;
+        }
+        Map<?, ?> body = (Map<?, ?>) RequestExpectation.of(call.invocation().value()).body();
+        FileOperation operation = FileOperation.ofRequest(body);
+        Invocation invocation = new Invocation(operation.type(), operation.value(), call.invocation().flags());
+        return new Step.Operation(new Plan.Call(call.nanos(), call.node(), call.worker(), invocation));
+    }
+
+    /**
      * Returns the scenario for a test with these options.
      *
      * @throws LenientText.Unreadable if a step has a name or a value that the test does not have
@@ -66,7 +101,7 @@ public record ScenarioFile(
         ScenarioValidator validator = new ScenarioValidator(test);
         List<String> nodes = test.settings().nodes();
         SequencedMap<Line, List<Step>> expanded = new LinkedHashMap<>();
-        steps.forEach((line, step) -> expanded.put(line, expand(step, nodes)));
+        forTest(test).steps.forEach((line, step) -> expanded.put(line, expand(step, nodes)));
         Plan plan = toPlan(expanded.values().stream().flatMap(List::stream).toList());
 
         checkEach(expanded, validator::check);

@@ -2,6 +2,7 @@ package bench.scenario;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.check.FileOperation;
 import bench.check.RequestExpectation;
 import bench.history.Op;
 import bench.history.format.Edn;
@@ -14,6 +15,7 @@ import bench.scenario.ScenarioFile.Step;
 import bench.workload.OperationType;
 import bench.workload.Settings;
 import bench.workload.Workload;
+import bench.workload.file.FileWorkload;
 import bench.workload.generator.Invocation;
 
 /**
@@ -39,9 +41,13 @@ public final class ScenarioValidator {
     /** The operations of the workload by name. Empty if the scenario has only requests of its own. */
     private final Map<String, OperationType> operations = new LinkedHashMap<>();
 
+    /** Present if {@code -w} names a file, whose records define the form of its requests. */
+    private final Optional<FileWorkload> workloadFile;
+
     ScenarioValidator(TestOptions options) {
         workload = options.workload();
         settings = options.settings();
+        workloadFile = options.build().map(build -> new FileWorkload(build, settings));
         for (OperationType type : options.namedWorkload().map(Workload::operations).orElse(List.of())) {
             operations.put(type.name(), type);
         }
@@ -60,8 +66,12 @@ public final class ScenarioValidator {
         checkClientExists(call);
 
         Invocation invocation = call.invocation();
-        if (invocation.f().equals(RequestExpectation.REQUEST)) {
+        if (invocation.f().equals(RequestExpectation.REQUEST) && !FileOperation.matches(invocation.value())) {
             return; // a request in JSON may have any fields
+        }
+        if (workloadFile.isPresent()) {
+            workloadFile.get().checkRequest(invocation);
+            return;
         }
         OperationType type = operations.get(invocation.f());
         if (type == null) {

@@ -5,6 +5,7 @@ import bench.history.Partition;
 import bench.net.Service;
 import bench.node.NodeFactory;
 import bench.run.simulation.SteppedRun;
+import bench.workload.Bodies;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -1,18 +1,7 @@
 package bench.testkit;
 
 import module java.base;
-import bench.base.Context;
 import bench.course.Catalogue;
-import bench.engine.EngineKind;
-import bench.engine.Engines;
-import bench.node.jvm.NodeConsole;
-import bench.report.explain.Explanation;
-import bench.report.explain.SourceExcerpt;
-import bench.verify.TestListener;
-import bench.verify.TestResult;
-import bench.verify.TestService;
-import bench.verify.TestSpec;
-import bench.verify.TestSpec.Policy;
 
 /**
  * JUnit assertions that run the same test as {@code maelstrom challenge}, in the simulator. For example,
@@ -32,46 +21,9 @@ public final class Levels {
      * invariants in all of them.
      */
     public static void assertPasses(String level, String program, long seed, Invariant... invariants) {
-        NodeConsole.install();
-        Context context = Context.ofProcess();
-        TestResult result = run(context, Catalogue.require(level), program, seed, List.of(invariants));
-        if (!result.isValid()) {
-            String explanation = explain(result, context);
-            String report = result.report().map(path -> "\nReport: " + context.shown(path)).orElse("");
-            throw new AssertionError("%s does not pass level %s.\n%s%s".formatted(program, level, explanation, report));
-        }
-    }
-
-    /** Returns what went wrong in a failed test, with the trace if there is one. */
-    private static String explain(TestResult result, Context context) {
-        // The trace shows these source lines at their steps, so the text above the trace leaves them out.
-        List<String> excerptsInTrace =
-                result.findings().firstTrace().steps().stream()
-                        .flatMap(step -> step.execution().source().stream())
-                        .map(SourceExcerpt::text)
-                        .toList();
-        List<String> lines =
-                result.explanationLines().stream().filter(line -> !excerptsInTrace.contains(line)).toList();
-        String text = String.join("\n", lines);
-
-        Optional<Explanation> traced = result.findings().firstWithTrace();
-        if (traced.isEmpty()) {
-            return text;
-        }
-        return TraceMessage.of(text, text, traced.get(), result.store().orElseThrow(), context);
-    }
-
-    private static TestResult run(
-            Context context, Catalogue.Challenge level, String program, long seed, List<Invariant> invariants) {
-        try {
-            TestSpec spec = level.benchSpec(context, program, seed).withEngine(EngineKind.SIM).with(Policy.STATELESS);
-            Engines engines = new TestService(context).engines().checking(Invariant.conditions(invariants));
-            return new TestService(engines).run(spec, TestListener.NONE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted");
-        }
+        TestAssertion.SpecFactory factory =
+                builder -> Catalogue.require(level).benchSpec(builder.context(), program, seed);
+        TestAssertion.assertPasses(
+                factory, List.of(invariants), "%s does not pass level %s.".formatted(program, level));
     }
 }

@@ -2,6 +2,7 @@ package bench.testkit;
 
 import module java.base;
 import bench.run.client.RpcClient;
+import bench.workload.Bodies;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -2,6 +2,7 @@ package bench.testkit;
 
 import module java.base;
 import bench.history.Event;
+import bench.workload.Bodies;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -10,6 +10,7 @@ import bench.program.BuildException;
 import bench.program.InstallException;
 import bench.run.storage.Store;
 import bench.search.pool.Worker;
+import bench.workload.file.WorkloadException;
 
 /**
  * What the user is told about an expected exception, such as a wrong option, a compile error or a full disk. Any other
@@ -22,7 +23,8 @@ public record UserFacingError(Status status, String message) {
     /** Returns the status and the message for an exception, or empty if the exception is a bug of the bench. */
     public static Optional<UserFacingError> of(Throwable error, Context context) {
         return switch (error) {
-            case UsageException _, BuildException _, Version.Newer _ -> of(Status.REFUSED, error.getMessage());
+            case UsageException _, BuildException _, WorkloadException _, Version.Newer _ ->
+                    of(Status.REFUSED, error.getMessage());
             case LenientText.Unreadable _ -> of(Status.REFUSED, context.shown(error.getMessage()));
             case InstallException _ -> of(Status.BROKEN, error.getMessage());
             case Worker.JobException e -> of(e.status, e.getMessage());

@@ -48,10 +48,14 @@ public record Checkers(
      *
      * @param inAnyRun   the names that are always exempt
      * @param inScenario finds further names in a scenario's history, which may be too short to give each one a chance
+     * @param inOtherRun finds further names in the history of a run that is no scenario
      */
-    public record Exemptions(Set<String> inAnyRun, Function<History, Set<String>> inScenario) {
+    public record Exemptions(
+            Set<String> inAnyRun,
+            Function<History, Set<String>> inScenario,
+            Function<History, Set<String>> inOtherRun) {
 
-        private static final Exemptions NONE = new Exemptions(Set.of(), _ -> Set.of());
+        private static final Exemptions NONE = new Exemptions(Set.of(), _ -> Set.of(), _ -> Set.of());
     }
 
     /**
@@ -64,13 +68,13 @@ public record Checkers(
     public record AddedChecks(Set<String> anomalies, Set<String> quietRequests) {}
 
     /** Returns these two checkers, with no warnings, no exemptions, and no checks beyond fly.io's. */
-    static Checkers of(Checker official, SafetyChecker safety, Expectation... expects) {
+    public static Checkers of(Checker official, SafetyChecker safety, Expectation... expects) {
         Function<History, Optional<Violation>> noOddReply = _ -> Optional.empty();
         Function<History, Optional<Finding>> noCaveat = _ -> Optional.empty();
         return new Checkers(official, safety, noOddReply, noCaveat, Exemptions.NONE, Set.of(expects), Optional.empty());
     }
 
-    Checkers withOddReply(Function<History, Optional<Violation>> oddReply) {
+    public Checkers withOddReply(Function<History, Optional<Violation>> oddReply) {
         return new Checkers(official, safety, oddReply, upstreamCaveat, mayAlwaysFail, expects, checksBeyondFlyIo);
     }
 
@@ -79,9 +83,12 @@ public record Checkers(
                 official, safety, oddReplyFinder, upstreamCaveat, mayAlwaysFail, expects, checksBeyondFlyIo);
     }
 
-    /** Returns a copy with these {@link Exemptions}. */
+    /** Returns a copy with {@link Exemptions} that depend on the history only in a scenario. */
     Checkers exempting(Set<String> inAnyRun, Function<History, Set<String>> inScenario) {
-        Exemptions exemptions = new Exemptions(inAnyRun, inScenario);
+        return exempting(new Exemptions(inAnyRun, inScenario, _ -> Set.of()));
+    }
+
+    public Checkers exempting(Exemptions exemptions) {
         return new Checkers(official, safety, oddReplyFinder, upstreamCaveat, exemptions, expects, checksBeyondFlyIo);
     }
 

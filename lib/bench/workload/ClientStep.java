@@ -40,7 +40,7 @@ public sealed interface ClientStep {
         }
 
         /** Returns a step that accepts a reply of any form, and gives its whole body to {@code next}. */
-        static Ask acceptingAnyReply(ObjectNode request, Function<ObjectNode, ClientStep> next) {
+        public static Ask acceptingAnyReply(ObjectNode request, Function<ObjectNode, ClientStep> next) {
             return new Ask(request, ANY_FIELDS, reply -> next.apply(reply.body));
         }
 

@@ -91,6 +91,11 @@ public record CustomRequests(Optional<Workload> baseWorkload, boolean isQuiet, E
     }
 
     @Override
+    public boolean hasOpaqueRequests() {
+        return baseWorkload.filter(Workload::hasOpaqueRequests).isPresent();
+    }
+
+    @Override
     public Optional<ObjectNode> setup() {
         return baseWorkload.flatMap(Workload::setup);
     }

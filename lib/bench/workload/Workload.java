@@ -3,7 +3,9 @@ package bench.workload;
 import module java.base;
 import bench.check.KeyAccess;
 import bench.check.liveness.Coordination;
+import bench.history.History;
 import bench.history.Op;
+import bench.history.OpError;
 import bench.workload.generator.Invocation;
 import bench.workload.generator.Requests;
 import bench.workload.model.Model;
@@ -51,6 +53,29 @@ public interface Workload {
     /** Decides which refusals do not count against a node's liveness. */
     default Coordination coordination() {
         return Coordination.NONE;
+    }
+
+    /** Whether an error is an answer to this type of request, such as "no such key", and not a failure to serve. */
+    default boolean isAnswer(String type, OpError error) {
+        return false;
+    }
+
+    /** Whether an operation has ended with an error that is a proper answer. */
+    default boolean isAnswer(Op end) {
+        return end.error() != null && isAnswer(end.f(), end.error());
+    }
+
+    /**
+     * Whether the bench does not know what the requests mean. One may name its own node, or carry a unique value. So
+     * the bench may leave requests out, but must not change, copy or move one, or send them to a smaller cluster.
+     */
+    default boolean hasOpaqueRequests() {
+        return false;
+    }
+
+    /** Says which final requests the bench has to repeat after this history. */
+    default FinalStatus finalStatus(History history) {
+        return FinalStatus.COMPLETE;
     }
 
     /** @throws IllegalArgumentException if {@link #operations} lacks it */

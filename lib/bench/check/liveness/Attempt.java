@@ -1,11 +1,11 @@
 package bench.check.liveness;
 
 import module java.base;
+import bench.check.FileOperation;
 import bench.check.Phrases;
 import bench.check.Stats;
 import bench.check.Violation;
 import bench.check.elle.Mop;
-import bench.check.linear.RegisterCall;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
@@ -17,8 +17,9 @@ import bench.history.OpError;
  * @param node  the node that the request was sent to
  * @param begin the invocation in the history
  * @param end   the completion in the history
+ * @param isServed whether the client got an answer. Some errors are answers, too, such as "no such key"
  */
-record Attempt(String node, Op begin, Op end) {
+record Attempt(String node, Op begin, Op end, boolean isServed) {
 
     /** Includes the code for a timeout, which nodes also send for an abort whose outcome is unknown. */
     private static final Set<Integer> REFUSALS =
@@ -31,14 +32,20 @@ record Attempt(String node, Op begin, Op end) {
     /**
      * Returns the attempts of a history, in the order of their completions. Skips the types of operation that never
      * succeeded, because {@link Stats} reports those. Also skips a Kafka client's seek to the beginning, which sends no
-     * request, and the tries of probes, which only {@link ProbeChecker} judges.
+     * request, and the tries of probes, which only {@link ProbeChecker} judges. The final requests of a workload
+     * file are repeated, too, and that workload's checker judges them.
+     *
+     * @param isAnswer whether an operation has ended with an error that is an answer
      */
-    static List<Attempt> allIn(History history, Function<Op, String> nodeOf) {
+    static List<Attempt> allIn(History history, Function<Op, String> nodeOf, Predicate<Op> isAnswer) {
         Set<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).collect(Collectors.toSet());
         return history.clientOps()
                 .filter(op -> !op.isInvoke() && succeeded.contains(op.f()))
                 .filter(op -> !op.seeksToBeginning() && !op.isProbe())
-                .map(end -> new Attempt(nodeOf.apply(end), history.invocationOf(end), end))
+                .filter(op -> !(op.isFinal() && FileOperation.matches(op.value())))
+                .map(end ->
+                        new Attempt(
+                                nodeOf.apply(end), history.invocationOf(end), end, end.isOk() || isAnswer.test(end)))
                 .toList();
     }
 
@@ -80,12 +87,7 @@ record Attempt(String node, Op begin, Op end) {
     }
 
     boolean isTransaction() {
-        return begin.f().equals("txn");
-    }
-
-    /** Whether the client got an answer. For a register, "no such key" and "precondition failed" are answers too. */
-    boolean isServed() {
-        return end.isOk() || RegisterCall.isNegativeAnswer(end);
+        return begin.f().equals("txn") && !FileOperation.matches(begin.value());
     }
 
     /** Whether the client gave up waiting for a reply. */

@@ -68,15 +68,20 @@ public final class LivenessChecker {
      * Creates a checker for one finished run.
      *
      * @param nodeOf           returns the node that an operation was sent to
+     * @param isAnswer         whether an operation has ended with an error that is an answer
      * @param hasRecoveryPhase whether the run ended by repeating its failed requests after all faults. That phase shows
      *                         reliably what is stuck for ever, so this checker need not guess
      */
     public LivenessChecker(
-            History history, Function<Op, String> nodeOf, Coordination coordination, boolean hasRecoveryPhase) {
+            History history,
+            Function<Op, String> nodeOf,
+            Predicate<Op> isAnswer,
+            Coordination coordination,
+            boolean hasRecoveryPhase) {
         this.hasRecoveryPhase = hasRecoveryPhase;
         this.coordination = coordination;
         this.faults = FaultPeriod.allIn(history);
-        this.attempts = Attempt.allIn(history, nodeOf);
+        this.attempts = Attempt.allIn(history, nodeOf, isAnswer);
         this.unexcused = findUnexcused(history);
     }
 

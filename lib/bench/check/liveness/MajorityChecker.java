@@ -23,15 +23,16 @@ public final class MajorityChecker {
      * checked, because those faults may leave no working majority.
      *
      * @param nodeOf returns the node that an operation was sent to
+     * @param isAnswer whether an operation has ended with an error that is an answer
      */
     public static Optional<Violation> findStalledMajority(
-            History history, List<String> nodes, Function<Op, String> nodeOf) {
+            History history, List<String> nodes, Function<Op, String> nodeOf, Predicate<Op> isAnswer) {
         List<FaultPeriod> faults = FaultPeriod.allIn(history);
         if (faults.stream().anyMatch(period -> period.fault() != FaultType.PARTITION)) {
             return Optional.empty();
         }
 
-        List<Attempt> attempts = Attempt.allIn(history, nodeOf);
+        List<Attempt> attempts = Attempt.allIn(history, nodeOf, isAnswer);
         for (FaultPeriod partition : faults) {
             for (List<String> side : Partition.of(partition.start().value()).sides(nodes)) {
                 boolean isMajority = 2 * side.size() > nodes.size();

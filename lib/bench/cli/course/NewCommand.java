@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom new}: writes a script to start from. */
 @Command(name = "new", description = "Creates a starter script with the messages of a workload, and a TODO for each "
-        + "handler.")
+        + "handler. A name such as BankWorkload.java gets the starter of a workload of your own.")
 public final class NewCommand extends Subcommand {
 
     @Parameters(paramLabel = "FILE",
@@ -45,6 +45,10 @@ public final class NewCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
+        if (workload == null && invariants == null && WorkloadStarter.isFor(file)) {
+            new WorkloadStarter(context(), file).create();
+            return ExitCode.OK;
+        }
         if (invariants != null) {
             UsageException.requireOneOf("--invariants", invariants, List.of(TestOption.RAFT));
             workload = Objects.requireNonNullElse(workload, RaftStarter.WORKLOAD);
@@ -124,7 +128,7 @@ public final class NewCommand extends Subcommand {
                         .formatted(ShellWords.join(List.of(file.toString())), String.join(", ", Workloads.names()))));
         return WorkloadPage.of(name).orElseThrow(() -> new UsageException("There is no workload " + name
                 + "; there are "
-                + String.join(", ", Workloads.names())));
+                + String.join(", ", Workloads.names()) + ". For one of your own: maelstrom new BankWorkload.java"));
     }
 
     /** A script with the messages of a workload, which answers each with TODO. Its name says in which language. */

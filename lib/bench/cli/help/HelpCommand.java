@@ -22,11 +22,11 @@ import picocli.CommandLine;
 
 /** {@code maelstrom help}: commands, workloads, levels, and what else one must know to write a node. */
 @Command(name = "help", description = "Explains a command, a workload, a level, or one of terms, helper, "
-        + "protocol, services, faults, journal, scenario, raft.")
+        + "protocol, services, faults, journal, scenario, workload, raft.")
 public final class HelpCommand extends Subcommand {
 
     private static final List<String> PAGES =
-            List.of("terms", "helper", "protocol", "services", "faults", "journal", "scenario", "raft");
+            List.of("terms", "helper", "protocol", "services", "faults", "journal", "scenario", "workload", "raft");
 
     private static final int PAGE_COLUMNS = 100;
 
@@ -38,7 +38,7 @@ public final class HelpCommand extends Subcommand {
 
     @Parameters(arity = "0..1", paramLabel = "TOPIC", completionCandidates = Topics.class,
             description = "A command (test), a workload (broadcast), a level (3d), terms, helper, protocol, "
-                    + "services, faults, journal, scenario, or raft.")
+                    + "services, faults, journal, scenario, workload, or raft.")
     private String topic;
 
     static final class Topics extends ArrayList<String> {

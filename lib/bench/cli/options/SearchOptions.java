@@ -181,6 +181,10 @@ public final class SearchOptions {
         return Optional.of(shard == null ? all : parsed("--shard", shard, all::shard));
     }
 
+    public Optional<Path> scenarioFile() {
+        return Optional.ofNullable(scenario);
+    }
+
     /** Reads the file of {@code --scenario}, if that option is given. */
     public Optional<ScenarioFile> readScenario() throws IOException {
         if (scenario == null) {

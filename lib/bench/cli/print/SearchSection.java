@@ -93,6 +93,10 @@ record SearchSection(Context context, TestSpec spec, SearchResult search) {
         if (uncheckable > USUAL_UNCHECKABLE_FRACTION * swarm.endedRuns()) {
             addNoVerdict(page, uncheckable, "more run", "the history gave the checker too little to check");
         }
+        String advice = "Give every request a key from client.key(), or use a lower --concurrency or --rate";
+        int undecided = swarm.count(Ending.TOO_MANY_ORDERS);
+        addNoVerdict(page, undecided, "more run", "the model allowed too many orders to try. " + advice);
+
         int stopped = swarm.count(Ending.STOPPED_FOR_COST);
         addNoVerdict(page, stopped, "larger run", "the nodes sent more than the budget allows");
         int abandoned = swarm.count(Ending.ABANDONED);

@@ -7,9 +7,11 @@ import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.shell.Arguments;
 import bench.cli.options.ArgumentChecker;
+import bench.cli.test.WorkloadLocator.Located;
 import bench.course.OwnTest;
 import bench.program.BinParser;
 import bench.program.Program;
+import bench.report.StoredRun;
 import bench.run.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -79,6 +81,28 @@ record OptionLayers(
             scenario = flags.search.readScenario(); // a test line may name one, which then only gives the steps
         }
         return new OptionLayers(input, program, file, scenario, flags, options, nodeArgs(input, file));
+    }
+
+    /** Returns where the workload file is, if a file names it. Empty if the user has typed its name, or for none. */
+    Optional<Located> locateWorkload(Context context) {
+        if (!options.hasWorkloadFile()) {
+            return Optional.empty();
+        }
+        WorkloadLocator locator = new WorkloadLocator(context);
+        if (input.flags().has("--workload")) {
+            Optional<StoredRun> stored = input.purpose() instanceof TestInput.Why why ? why.stored() : Optional.empty();
+            return stored.map(run -> locator.ofRun(options.workload(), run.folder(), "the stored run"));
+        }
+        Optional<Path> typedScenario = input.flags().search.scenarioFile();
+        if (typedScenario.isPresent()) {
+            Path folder = typedScenario.get().toAbsolutePath().getParent();
+            return Optional.of(locator.ofRun(options.workload(), folder, "the scenario"));
+        }
+        return Optional.of(locator.ofTestLine(options.workload(), program.file()));
+    }
+
+    OptionLayers withOptions(TestOptions newOptions) {
+        return new OptionLayers(input, program, file, scenario, flags, newOptions, nodeArgs);
     }
 
     /** Returns these layers with the steps that the scenario's file has now. */

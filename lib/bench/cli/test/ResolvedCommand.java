@@ -98,8 +98,8 @@ record ResolvedCommand(
         TestFlags flags = layers.flags();
 
         // The steps decide which options have an effect, and whether the workload may have any name.
-        TestOptions unchecked =
-                layers.options().withPlan(layers.scenario().map(ScenarioFile::uncheckedPlan).orElse(null));
+        Optional<ScenarioFile> scenario = layers.scenario().map(file -> file.forTest(layers.options()));
+        TestOptions unchecked = layers.options().withPlan(scenario.map(ScenarioFile::uncheckedPlan).orElse(null));
         IneffectiveOptions ineffective = IneffectiveOptions.of(flags, unchecked, layers.input().purpose());
         String notes = notes(layers, ineffective.check(layers), checker);
         TestOptions options = validate(unchecked, layers);

@@ -29,6 +29,7 @@ import bench.cli.watch.RerunSession;
 import bench.cli.watch.WatchRunner;
 import bench.engine.EngineKind;
 import bench.program.BinParser;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.search.exhaustive.ExhaustiveResult;
 import bench.search.seeds.DeterminismCheck;
@@ -42,6 +43,7 @@ import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 import bench.verify.TestState;
 import bench.verify.UserFacingError;
+import bench.verify.WorkloadLoader;
 import bench.verify.plan.TestPlan;
 import bench.verify.steps.Investigation;
 
@@ -84,9 +86,9 @@ final class TestDispatcher {
                 typed.search.streamForNotes(context).println(level.announcement(nodeArgs));
                 name = level.levelToPass().orElse(name);
             }
-            OptionLayers layers = OptionLayers.merge(input, checker);
+            OptionLayers layers = withWorkloadLocated(OptionLayers.merge(input, checker));
             receivers = layers.flags().output.checkedReceivers();
-            ResolvedCommand command = ResolvedCommand.resolve(layers, checker);
+            ResolvedCommand command = resolve(layers);
 
             return switch (command.mode()) {
                 case Mode.Single() -> runSingleTest(command, command.notes());
@@ -102,6 +104,22 @@ final class TestDispatcher {
             receivers.publish(context, resultOfError(name, e));
             throw e;
         }
+    }
+
+    /** If a file names a workload file, finds that workload, and says which code is about to run. */
+    private OptionLayers withWorkloadLocated(OptionLayers layers) {
+        Optional<WorkloadLocator.Located> workload = layers.locateWorkload(context);
+        if (workload.isEmpty()) {
+            return layers;
+        }
+        layers.flags().search.streamForNotes(context).println(workload.get().announcement());
+        return layers.withOptions(layers.options().with(TestOption.WORKLOAD, workload.get().path()));
+    }
+
+    /** Builds the workload file, if there is one, and checks the options. */
+    private ResolvedCommand resolve(OptionLayers layers) throws IOException {
+        TestOptions options = WorkloadLoader.withBuild(layers.options(), cli.engines.builder());
+        return ResolvedCommand.resolve(layers.withOptions(options), checker);
     }
 
     /** Returns the result of a test that was aborted, as by a full disk, or else of one that was refused. */
@@ -160,14 +178,15 @@ final class TestDispatcher {
         long firstSeed = command.spec().options().seed();
         try (WatchRunner runner = new WatchRunner(context, cli.launcher)) {
             RerunSession.Attempt attempt = seed -> runWatched(runner, layers, seed);
-            return new RerunSession(context, layers.program(), firstSeed, attempt).run().status();
+            Supplier<List<Path>> workloadFiles = () -> WorkloadLoader.sourcesOf(layers.options(), context);
+            return new RerunSession(context, layers.program(), workloadFiles, firstSeed, attempt).run().status();
         }
     }
 
-    /** Runs one test of a watch session. Its options are resolved again, because its scenario may have been edited. */
+    /** Runs one test of a watch session. Its scenario and its workload are read again, as they may have changed. */
     private FinishedTest runWatched(WatchRunner runner, OptionLayers layers, long seed)
             throws IOException, InterruptedException {
-        ResolvedCommand command = ResolvedCommand.resolve(layers.withScenarioReadAgain(), checker);
+        ResolvedCommand command = resolve(layers.withScenarioReadAgain());
         FinishedTest test;
         try (UpdatePrinter updates = new UpdatePrinter(context)) {
             test = runner.run(command.spec().withSeed(seed), invocation(command), updates);

@@ -21,6 +21,7 @@ public final class RerunSession implements WatchLoop.Session {
 
     private final Context context;
     private final Program program;
+    private final Supplier<List<Path>> workloadFiles;
     private final Attempt attempt;
     private final WatchLoop loop;
     private final Pager pager;
@@ -41,10 +42,15 @@ public final class RerunSession implements WatchLoop.Session {
         FinishedTest run(long seed) throws IOException, InterruptedException;
     }
 
-    /** @param seed the seed of all runs, until the user asks for the next one */
-    public RerunSession(Context context, Program program, long seed, Attempt attempt) {
+    /**
+     * @param workloadFiles returns the sources of the workload, which are watched like those of the program
+     * @param seed the seed of all runs, until the user asks for the next one
+     */
+    public RerunSession(
+            Context context, Program program, Supplier<List<Path>> workloadFiles, long seed, Attempt attempt) {
         this.context = context;
         this.program = program;
+        this.workloadFiles = workloadFiles;
         this.javaFilesOfScript = javaFilesStartedBy(program, context);
         this.seed = seed;
         this.attempt = attempt;
@@ -132,7 +138,8 @@ public final class RerunSession implements WatchLoop.Session {
     }
 
     private List<Path> watchedFiles() {
-        return Stream.concat(WatchedFiles.of(program, context).stream(), javaFilesOfScript.stream())
+        return Stream.of(WatchedFiles.of(program, context), javaFilesOfScript, workloadFiles.get())
+                .flatMap(List::stream)
                 .distinct()
                 .toList();
     }

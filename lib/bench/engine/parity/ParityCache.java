@@ -92,7 +92,8 @@ final class ParityCache {
 
     private Path fileFor(TestOptions trialOptions) throws IOException {
         Set<String> omittedRequests = new TreeSet<>(trialOptions.without());
-        List<?> parts = List.of(programKey, trialOptions.workload(), trialOptions.settings().nodes(), omittedRequests);
+        Object workload = trialOptions.build().isPresent() ? trialOptions.build().get() : trialOptions.workload();
+        List<?> parts = List.of(programKey, workload, trialOptions.settings().nodes(), omittedRequests);
         return cache.place("parity", Cache.key(parts));
     }
 }

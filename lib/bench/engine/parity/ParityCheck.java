@@ -62,7 +62,9 @@ public final class ParityCheck implements AutoCloseable {
         if (script.isEmpty() || script.get().redirectsLog()) {
             oneNode.add(new Comparison(1, new Launcher(program, command, Optional.empty())));
         }
-        this.twoNodes = new Comparison(2, oneNode.getLast().launcher);
+        Comparison pair = new Comparison(2, oneNode.getLast().launcher);
+        boolean hasFixedCluster = pair.options.equals(oneNode.getLast().options); // see forTrial
+        this.twoNodes = hasFixedCluster ? oneNode.getLast() : pair;
 
         // The first process starts now, unless it uses files. Running beside the test, such a process could lock or
         // overwrite a file of the test's node with the same name.
@@ -189,7 +191,8 @@ public final class ParityCheck implements AutoCloseable {
         Comparison(int nodeCount, Launcher launcher) {
             this.launcher = launcher;
             this.options =
-                    TestOptions.minimal(request.options().workload(), nodeCount)
+                    request.options()
+                            .forTrial(nodeCount)
                             .withSeed(1)
                             .withValueFrom(request.options(), TestOption.WITHOUT)
                             .with(TestOption.QUIET_RUN, true);

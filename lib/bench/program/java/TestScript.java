@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.program.BuildException;
 
-/** Compiles a user's JBang script with JUnit tests against the bench and its libraries. */
+/** Compiles a user's JBang script with JUnit tests or a workload against the bench and its libraries. */
 public final class TestScript {
 
     /** Matches the Maven coordinates of JUnit and Jackson, which come with the bench. */
@@ -22,13 +22,17 @@ public final class TestScript {
     public static List<Path> compile(Context context, Path script, Path classes) throws IOException {
         Sources sources = Sources.of(script.toAbsolutePath().normalize(), context);
         List<Path> libraries = additionalLibraries(context, sources);
+        compile(context, sources, libraries, classes);
+        return Stream.concat(Stream.of(classes), libraries.stream()).toList();
+    }
+
+    static void compile(Context context, Sources sources, List<Path> libraries, Path classes) throws IOException {
         List<Path> classpath = Stream.concat(benchClasspath(), libraries.stream()).toList();
         try {
             new Compiler(context, sources, classpath, Compiler.DEFAULT_OPTIONS).compileToFolder(classes);
         } catch (BuildException e) {
             throw new BuildException(Compiler.firstErrors(e.getMessage()));
         }
-        return Stream.concat(Stream.of(classes), libraries.stream()).toList();
     }
 
     private static Stream<Path> benchClasspath() {
@@ -36,7 +40,7 @@ public final class TestScript {
     }
 
     /** Resolves the script's {@code //DEPS} lines. That needs JBang and a network, unless all libraries are bundled. */
-    private static List<Path> additionalLibraries(Context context, Sources sources) {
+    static List<Path> additionalLibraries(Context context, Sources sources) {
         if (sources.dependencies().stream().allMatch(BUNDLED_LIBRARY.asMatchPredicate())) {
             return List.of();
         }

@@ -1,6 +1,7 @@
 package bench.report.cost;
 
 import module java.base;
+import bench.check.FileOperation;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Op;
@@ -94,7 +95,9 @@ final class ValueFollower {
                 index.messages().stream()
                         .anyMatch(message ->
                                 message.isClientRequest() && VALUE_FIELD_BY_REQUEST.containsKey(message.type()));
-        if (mayHaveValues) {
+        boolean isOfWorkloadFile = // whose add and read may mean anything
+                index.operations().stream().anyMatch(timed -> FileOperation.matches(timed.event().op().value()));
+        if (mayHaveValues && !isOfWorkloadFile) {
             index.replay((Journal) this::noteEvent);
         } else {
             index.nodeChanges().forEach(change -> noteNodeChange(change.moment().nanos(), change.event()));

@@ -7,6 +7,7 @@ import bench.check.Anomaly;
 import bench.check.Phrases;
 import bench.check.Stats;
 import bench.check.Violation;
+import bench.check.linear.RegisterCall;
 import bench.check.liveness.Recovery;
 import bench.finding.Finding;
 import bench.history.Op;
@@ -82,7 +83,7 @@ record ViolationText(Run run, Finding finding, ViolationDetail detail) {
         if (run.history.clientOps().noneMatch(Op::isOk)) {
             return Optional.empty();
         }
-        boolean isRegister = run.history.invocations().allMatch(op -> op.f().matches("read|write|cas"));
+        boolean isRegister = run.history.invocations().allMatch(RegisterCall::isRegisterCall);
         return Optional.of("All other operations are " + (isRegister ? "linearizable." : "correct."));
     }
 

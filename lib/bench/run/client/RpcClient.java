@@ -45,14 +45,6 @@ public final class RpcClient {
             return body.path("code").isIntegralNumber() ? "error " + body.get("code") + ": " + quote.apply(text)
                     : Phrases.plain(body.toString()) + ", an error without a whole number in \"code\"";
         }
-
-        /** Whether the code says that the operation certainly did not happen. Source: Maelstrom's list of errors. */
-        boolean definite() {
-            return switch (code) {
-                case 1, 10, 11, 12, 14, 20, 21, 22, 30 -> true;
-                default -> false;
-            };
-        }
     }
 
     /** No answer in time. A node that was killed, paused or deaf is excused; a total one has sent nothing at all. */

@@ -53,6 +53,7 @@ public final class OwnedRun {
                     "shrunk.scenario",
                     "node-logs/*.log",
                     "disks/**",
+                    Store.WORKLOAD + "/**",
                     "test.jepsen",
                     "net-journal/*.fressian",
                     "messages.svg",
@@ -108,7 +109,10 @@ public final class OwnedRun {
                 return false;
             }
             String parentName = folder.getParent().getFileName().toString();
-            return Workloads.names().contains(parentName) || NON_WORKLOAD_FOLDERS.contains(parentName);
+            boolean isOfWorkloadFile = Files.isDirectory(folder.resolve(Store.WORKLOAD));
+            return isOfWorkloadFile
+                    || Workloads.names().contains(parentName)
+                    || NON_WORKLOAD_FOLDERS.contains(parentName);
         }
     }
 

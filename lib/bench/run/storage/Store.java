@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Lazy;
 import bench.base.Version;
 import bench.base.io.AtomicFile;
+import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.base.os.Platform;
 import bench.history.History;
@@ -30,6 +31,7 @@ public final class Store {
     private static final String HISTORY = "history.edn";
     private static final String RESULTS = "results.edn";
     private static final String SCENARIO = "test.scenario";
+    static final String WORKLOAD = "workload";
     private static final String DISPOSABLE = ".disposable-";
 
     private final Path folder;
@@ -168,6 +170,23 @@ public final class Store {
     public void writeTest(StoredCommand test) {
         write(StoredCommand.FILE, Edn.write(Keyword.map(Version.FIELD, (long) Version.FILES,
                 "engine", test.engine(), "command", test.command())) + "\n");
+    }
+
+    /** Copies a folder with the sources of a workload file, so that the run can be repeated when that file is gone. */
+    public void copyWorkload(Path sources) {
+        try (Stream<Path> files = Files.walk(sources)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, folder.resolve(WORKLOAD).resolve(sources.relativize(file)));
+            }
+        } catch (IOException e) {
+            note(e);
+        }
+    }
+
+    /** Returns the copy of a workload file in the folder of a run, if there is one. */
+    public static Optional<Path> findWorkloadCopy(Path folder, String fileName) {
+        return FileTree.filesBelow(folder.resolve(WORKLOAD), Integer.MAX_VALUE, _ -> true)
+                .filter(file -> file.endsWith(fileName)).findFirst();
     }
 
     /** Writes the scenario that was played, and returns its file. */

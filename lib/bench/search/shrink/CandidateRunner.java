@@ -5,6 +5,7 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.shrink.CandidatePool.Trial;
+import bench.workload.file.WorkloadException;
 
 /**
  * Runs the candidates of a shrinking search, and decides whether each shows the same bug as the original run. It caches
@@ -63,7 +64,7 @@ final class CandidateRunner {
     /** Returns the failure of a scenario, or empty if it does not show the same bug. A scenario runs only once. */
     Optional<Failure> runUnlessTried(TestOptions scenario) {
         if (!results.containsKey(scenario)) {
-            run(scenario, pool::run);
+            runCandidate(scenario, pool::run);
         }
         return results.get(scenario);
     }
@@ -75,7 +76,7 @@ final class CandidateRunner {
 
     /** Runs a scenario to its end, while no other runs. Returns its failure, or empty unless it has the same bug. */
     Optional<Failure> confirm(TestOptions scenario) {
-        run(scenario, pool::runAlone);
+        runCandidate(scenario, pool::runAlone);
         return results.get(scenario);
     }
 
@@ -95,6 +96,15 @@ final class CandidateRunner {
     void startAgainWithPatience() {
         pool.stopNoMoreAtLikelyFailures();
         results.values().removeIf(Optional::isPresent);
+    }
+
+    /** Rejects a candidate on which a user's check throws. It may be shorter than any run that the user has in mind. */
+    private void runCandidate(TestOptions candidate, Function<TestOptions, Trial> simulator) {
+        try {
+            run(candidate, simulator);
+        } catch (WorkloadException _) {
+            results.put(candidate, Optional.empty());
+        }
     }
 
     private Trial run(TestOptions scenario, Function<TestOptions, Trial> simulator) {

@@ -1,6 +1,7 @@
 package bench.search.shrink;
 
 import module java.base;
+import bench.check.FileOperation;
 import bench.check.KeyAccess;
 import bench.check.Violation;
 import bench.check.kafka.OpRecords;
@@ -119,7 +120,8 @@ public record Evidence(
 
     /** Returns the keys that an operation uses, according to its reply if it succeeded, and else to its request. */
     private static Stream<?> keys(History history, KeyAccess.Reader accesses, Op invocation) {
-        if (invocation.f().equals("assign")) { // Kafka's assign neither reads nor writes, but chooses the keys to poll
+        // Kafka's assign neither reads nor writes, but chooses the keys to poll.
+        if (invocation.f().equals("assign") && !FileOperation.matches(invocation.value())) {
             return OpRecords.assignedKeys(invocation.value()).stream();
         }
         Op completion = history.completionOf(invocation);

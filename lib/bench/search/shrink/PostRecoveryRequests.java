@@ -14,7 +14,6 @@ import bench.run.TestOptions;
 import bench.run.result.RequirementChecker;
 import bench.run.result.RunResult;
 import bench.workload.Workload;
-import bench.workload.generator.Invocation;
 
 /**
  * Keeps a failure of liveness meaningful while it is shrunk, by adding requests that a correct cluster must serve.
@@ -126,11 +125,13 @@ final class PostRecoveryRequests {
         long nextNanos = Math.max(recoveredNanos, lastCallNanos + PAUSE_NANOS);
         for (List<Plan.Call> callsOfKind : kindsToServe(candidate, calls)) {
             for (String node : nodesToAsk(candidate, callsOfKind, postRecoveryCalls)) {
-                Optional<Invocation> request = findSimilar(callsOfKind.getLast(), calls);
+                Plan.Call model = callsOfKind.getLast();
+                Optional<Plan.Call> request =
+                        workload.hasOpaqueRequests() ? findUnused(model, node, calls) : findSimilar(model, node, calls);
                 if (request.isEmpty()) {
                     return Optional.empty();
                 }
-                Plan.Call added = new Plan.Call(nextNanos, node, /* worker= */ 0, request.get());
+                Plan.Call added = request.get().at(nextNanos);
                 calls.add(added);
                 postRecoveryCalls.add(added);
                 nextNanos += PAUSE_NANOS;
@@ -255,15 +256,23 @@ final class PostRecoveryRequests {
      * checker accepts it. For example, if the original run appends 7 to a key once, and the scenario has kept that
      * call, then a further append must copy another call.
      */
-    private Optional<Invocation> findSimilar(Plan.Call model, List<Plan.Call> calls) {
+    private Optional<Plan.Call> findSimilar(Plan.Call model, String node, List<Plan.Call> calls) {
         Map<KeyAccess, Integer> writesLeft = new HashMap<>(originalWriteCounts);
         calls.stream().flatMap(this::writes).forEach(write -> writesLeft.merge(write, -1, Integer::sum));
 
         List<Plan.Call> alternatives = originalCalls.getOrDefault(kindOf(model), List.of());
         return Stream.concat(Stream.of(model), alternatives.stream())
                 .filter(call -> writes(call).allMatch(write -> writesLeft.get(write) > 0))
-                .map(Plan.Call::invocation)
+                .map(call -> new Plan.Call(call.nanos(), node, /* worker= */ 0, call.invocation()))
                 .findFirst();
+    }
+
+    /** Returns a call of the model's kind that this node got in the original run, and that these calls lack. */
+    private Optional<Plan.Call> findUnused(Plan.Call model, String node, List<Plan.Call> calls) {
+        List<Plan.Call> unused = new ArrayList<>();
+        originalCalls.getOrDefault(kindOf(model), List.of()).forEach(call -> unused.add(call.at(0)));
+        calls.forEach(call -> unused.remove(call.at(0))); // calls are compared without their times
+        return unused.stream().filter(call -> call.node().equals(node)).findFirst();
     }
 
     /** Groups the calls that are not final. The kinds are in the order of their first calls. */

@@ -21,6 +21,9 @@ final class ShorterValues {
 
     /** Returns the shorter values to try, in order. The list is empty if the request's value has a fixed form. */
     static List<Object> of(TestOptions scenario, Invocation request) {
+        if (scenario.newWorkload().hasOpaqueRequests()) {
+            return List.of();
+        }
         if (scenario.isQuietRun() && RequestExpectation.of(request.value()).body() instanceof Map<?, ?> body) {
             return withShorterField(body);
         }

@@ -3,6 +3,7 @@ package bench.search.shrink;
 import module java.base;
 import bench.check.ErrorSignature;
 import bench.check.Verdict;
+import bench.check.Violation;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Op;
@@ -27,13 +28,15 @@ import bench.search.RecordedRun;
  * @param exceededLimits the names of the limits that the run exceeded; empty if anything else is wrong with the run
  * @param isStuck whether the run fails because a request was never served, although it was repeated in the recovery
  *     phase or as a probe
+ * @param failedCheckLines the source lines that led to the failed {@code require} of a workload file; usually none
  */
 record Symptoms(
         Set<Object> nodeErrors,
         Set<String> protocolViolations,
         Optional<NodeFailure.Kind> earlyEnd,
         Set<String> exceededLimits,
-        boolean isStuck) {
+        boolean isStuck,
+        List<Object> failedCheckLines) {
 
     /**
      * Returns a test of whether a run shows the same bug as this one: the checkers report the same anomaly, and the
@@ -52,7 +55,8 @@ record Symptoms(
         Optional<NodeFailure.Kind> earlyEnd = run.failure().map(NodeFailure::kind);
         Set<String> exceededLimits = run.cause().isOnlyLimits() ? exceededLimitsOf(run) : Set.of();
         boolean isStuck = run.isStuck() || run.hasFailedProbe();
-        return new Symptoms(nodeErrorsOf(recorded), protocolViolations, earlyEnd, exceededLimits, isStuck);
+        return new Symptoms(
+                nodeErrorsOf(recorded), protocolViolations, earlyEnd, exceededLimits, isStuck, failedCheckLinesOf(run));
     }
 
     /** Whether a smaller run, which has the given symptoms, still shows the bug that has these symptoms. */
@@ -60,7 +64,8 @@ record Symptoms(
         boolean endsAlike = earlyEnd.equals(smaller.earlyEnd);
         boolean staysStuck = !isStuck || smaller.isStuck;
         boolean keepsALimit = exceededLimits.isEmpty() || !Collections.disjoint(exceededLimits, smaller.exceededLimits);
-        return endsAlike && staysStuck && keepsALimit && errorsAreKeptBy(smaller);
+        boolean failsSameCheck = failedCheckLines.isEmpty() || failedCheckLines.equals(smaller.failedCheckLines);
+        return endsAlike && staysStuck && failsSameCheck && keepsALimit && errorsAreKeptBy(smaller);
     }
 
     /**
@@ -72,6 +77,14 @@ record Symptoms(
             return smaller.nodeErrors.isEmpty() && protocolViolations.containsAll(smaller.protocolViolations);
         }
         return !smaller.nodeErrors.isEmpty() && nodeErrors.containsAll(smaller.nodeErrors);
+    }
+
+    private static List<Object> failedCheckLinesOf(RunResult run) {
+        return run.verdicts().values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
+                .filter(violation -> violation.anomaly().equals(Violation.FAILED_CHECK))
+                .flatMap(violation -> violation.values().stream())
+                .toList();
     }
 
     private static Set<Object> nodeErrorsOf(RecordedRun recorded) {

@@ -2,6 +2,7 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.check.Status;
+import bench.check.Violation;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.engine.sim.ProcessFallback;
@@ -20,6 +21,9 @@ import bench.workload.larger.Sizes;
  * budget, so several threads may use it at once.
  */
 record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
+
+    /** About what a checker needs until it gives up its search for an order. Other checks cost next to nothing. */
+    private static final double FUTILE_SEARCH_MILLIS = 300;
 
     /** Simulates the run with this index in the plan. */
     RunOutcome execute(int index, Player player) {
@@ -86,6 +90,10 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
             boolean hasFallenBack = ProcessFallback.reasonFor(run.result()).isPresent();
             Ending ending = hasFallenBack ? Ending.VALID_AS_PROCESSES : Ending.VALID;
             return RunOutcome.valid(run.result(), ending, cost, sizes, raft.check());
+        }
+        if (run.result().reason().anomalies().contains(Violation.TOO_MANY_ORDERS)) {
+            Cost withSearch = new Cost(cost.millis() + FUTILE_SEARCH_MILLIS, cost.sizeMillis());
+            return RunOutcome.withoutVerdict(Ending.TOO_MANY_ORDERS, withSearch);
         }
         boolean hasEndedEarly = run.result().failure().isPresent();
         return RunOutcome.withoutVerdict(hasEndedEarly ? Ending.ABANDONED : Ending.UNCHECKABLE, cost);

@@ -120,7 +120,8 @@ public final class PlanRunner {
         boolean isOfficialRunValid =
                 state.official().isPresent() && state.official().get().report().run().ending() == Status.VALID;
         boolean failsOnBench = state.result().ending().isFailure() && !state.result().ranOn(EngineKind.JEPSEN);
-        boolean needsNote = isOfficialRunValid && failsOnBench && !plan.spec().isGraded();
+        boolean runsUpstream = !plan.spec().options().hasWorkloadFile();
+        boolean needsNote = isOfficialRunValid && failsOnBench && runsUpstream && !plan.spec().isGraded();
         return needsNote ? List.of(Finding.of(Code.OFFICIAL_RUN_VALID)) : List.of();
     }
 }

@@ -33,4 +33,12 @@ public record FinalPhase(
         Predicate<Op> beginsWith = _ -> false; // no special operation begins this phase
         return new FinalPhase(official, strict, ofScenario, beginsWith);
     }
+
+    /** Returns a phase in which the first client of each node invokes these operations, which are flagged as final. */
+    public static FinalPhase onEachNode(Settings settings, List<Invocation> operations) {
+        int nodes = settings.nodes().size();
+        List<Invocation> deck = operations.stream().flatMap(each -> Collections.nCopies(nodes, each).stream()).toList();
+        Supplier<Generator> dealt = () -> new DealtOperations(nodes, deck);
+        return new FinalPhase(dealt, dealt, _ -> operations, _ -> false);
+    }
 }

@@ -30,6 +30,11 @@ public record Invocation(String f, Object value, List<String> flags) {
         return new Invocation(f, value, FINAL_FLAGS);
     }
 
+    /** Returns a copy that repeats an operation of the final phase. */
+    public Invocation asFinalRetry() {
+        return new Invocation(f, value, Stream.concat(FINAL_FLAGS.stream(), Stream.of(Op.RETRY)).toList());
+    }
+
     /** Returns a copy that is the first try of a probe, which the bench repeats until it is served. */
     public Invocation asProbe() {
         return new Invocation(f, value, List.of(Op.PROBE));

@@ -153,7 +153,7 @@ final class ExchangeChecker {
 
     /** Compares the reply that has ended a round with the expected one. */
     private Outcome checkRound(Exchange exchange, Expected expected) {
-        if (expected.isMetBy(exchange)) {
+        if (expected.isMetBy(exchange) || model.acceptsError(exchange)) {
             return accept(exchange, expected);
         }
 

@@ -33,6 +33,11 @@ public interface Model {
      */
     Optional<Expected> expect(Request request);
 
+    /** Whether the node has replied with an error that is as good as the expected reply. */
+    default boolean acceptsError(Exchange exchange) {
+        return false;
+    }
+
     /** Updates the state with a request that got the expected reply, or one that deserves only a warning. */
     void apply(Exchange exchange);
 

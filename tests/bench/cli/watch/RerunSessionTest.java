@@ -54,7 +54,7 @@ class RerunSessionTest {
                         screen,
                         1,
                         Context.NodeLimits.DEFAULT);
-        return new RerunSession(context, BinParser.parse("sh", context), 1, attempt).run();
+        return new RerunSession(context, BinParser.parse("sh", context), List::of, 1, attempt).run();
     }
 
     @Test

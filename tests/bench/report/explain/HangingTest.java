@@ -40,7 +40,7 @@ class HangingTest {
         assertTrue(run.outcome().reason().anomalies().contains("no-answers"));
         boolean hasRecoveryPhase = false; // as on upstream Maelstrom
         Violation outage =
-                new LivenessChecker(run.outcome().history(), _ -> "n0", Coordination.NONE, hasRecoveryPhase)
+                new LivenessChecker(run.outcome().history(), _ -> "n0", _ -> false, Coordination.NONE, hasRecoveryPhase)
                         .violation(/* isStressed= */ false)
                         .orElseThrow();
         Explanation story =

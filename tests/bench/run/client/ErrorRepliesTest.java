@@ -38,6 +38,7 @@ class ErrorRepliesTest {
                 new LivenessChecker(
                                 recorder.history(),
                                 op -> test.settings().nodeOf(op.process()),
+                                test.newWorkload()::isAnswer,
                                 test.newWorkload().coordination(),
                                 false)
                         .findWarnings(test.newWorkload()::accesses);

@@ -34,7 +34,8 @@ class StuckKeysTest {
                         .outcome();
         Workload workload = run.test().newWorkload();
         boolean hasRecoveryPhase = false; // as on upstream Maelstrom
-        return new LivenessChecker(run.history(), _ -> "n0", workload.coordination(), hasRecoveryPhase)
+        return new LivenessChecker(
+                        run.history(), _ -> "n0", workload::isAnswer, workload.coordination(), hasRecoveryPhase)
                 .findWarnings(workload::accesses).stream().filter(note -> note.anomaly().equals("stuck-key")).toList();
     }
 

@@ -1,0 +1,23 @@
+package bench.spec;
+
+/**
+ * A workload whose nodes must together behave like one sequential object, the <i>model</i>. The bench searches for an
+ * order of the calls in which each takes effect between its beginning and its end, and gets the model's reply.
+ *
+ * <p>If every request has a component {@code key}, each key is an object of its own, and the state is that of one key.
+ *
+ * <p>The model does not judge errors, because a correct node may refuse any request. So an answer that matters belongs
+ * in the reply, as in {@code AcquireOk(boolean granted)}. A node may also refuse all requests as a follower, with
+ * error 11. If another node serves a final request, {@link #check} then lacks the follower's call.
+ *
+ * @param <S> the state of the model: an immutable value with {@code equals}, such as a record or a {@code List.of}
+ */
+public interface LinearizableSpec<S> extends WorkloadSpec {
+
+    S initial();
+
+    /** Returns the next state and the reply, or null if only an error is right in this state. */
+    Step<S> step(S state, Record request);
+
+    record Step<S>(S state, Record reply) {}
+}

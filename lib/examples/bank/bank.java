@@ -1,0 +1,54 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//JAVA 25+
+//DEPS tools.jackson.core:jackson-databind:3.3.1
+//SOURCES ../../Maelstrom.java
+
+// A bank with a bug. Each node owns one account, and sends a credit again until the receiver confirms it. If only the
+// confirmation is lost, the receiver books the credit twice. bank_fixed.java is the fixed version.
+//
+// test: -w BankWorkload.java --node-count 3 --nemesis partition
+
+record Transfer(String to, long amount) {}
+record TransferOk() {}
+record Balance() {}
+record BalanceOk(long balance) {}
+record Credit(long amount) {}
+record CreditOk() {}
+
+Maelstrom.Node node;
+long balance = 100;
+
+TransferOk transfer(Transfer request) {
+    if (balance < request.amount()) {
+        throw new Maelstrom.RpcError(Maelstrom.Code.PRECONDITION_FAILED, "insufficient funds");
+    }
+    balance -= request.amount();
+    Credit credit = new Credit(request.amount());
+    node.after(0, () -> deliver(request.to(), credit));
+    return new TransferOk();
+}
+
+void deliver(String peer, Credit credit) {
+    while (true) {
+        try {
+            node.rpc(peer, credit, CreditOk.class);
+            return;
+        } catch (Maelstrom.RpcError _) {
+            // The credit or its confirmation is lost, so try again.
+        }
+    }
+}
+
+CreditOk book(Credit credit) {
+    balance += credit.amount();
+    return new CreditOk();
+}
+
+void main() {
+    Maelstrom.serve(node -> {
+        this.node = node;
+        node.on(Transfer.class, this::transfer);
+        node.on(Credit.class, this::book);
+        node.on(Balance.class, _ -> new BalanceOk(balance));
+    });
+}

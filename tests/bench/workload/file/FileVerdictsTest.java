@@ -1,0 +1,147 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import module java.base;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** With a workload file, a correct node passes even if it is slow or refuses requests, and a buggy one does not. */
+@Tag("slow")
+class FileVerdictsTest {
+
+    private static final String READ = "return new ReadOk(sum);";
+    private static final String ADD = "sum += add.amount();";
+
+    private SumSystem system;
+
+    @BeforeEach
+    void writeFiles(@TempDir Path folder) throws IOException {
+        system = SumSystem.in(folder);
+    }
+
+    private static String errorIf(String condition, String code) {
+        return "if (%s) throw new Maelstrom.RpcError(Maelstrom.Code.%s, \"no\");".formatted(condition, code);
+    }
+
+    @Test
+    void aNodeThatLagsGetsTimeToCatchUp() throws IOException {
+        system.editNode("node.after(0,", "node.after(35_000,");
+        SumSystem.assertEnds(0, system.test("--seed 1"));
+    }
+
+    @Test
+    void aNodeThatNeverCatchesUpFailsAtTheLineOfTheCheck() throws IOException {
+        SumSystem.assertEnds(1, system.withBug().test("--seed 1"), "failed-check", "(SumWorkload.java:16)");
+    }
+
+    @Test
+    void aFinalRequestIsRepeatedUntilItIsServed() throws IOException {
+        system.editNode(READ, errorIf("age < 60", "TEMPORARILY_UNAVAILABLE") + READ);
+        SumSystem.assertEnds(0, system.test("--seed 1 --require liveness"));
+    }
+
+    @Test
+    void aFinalRequestThatIsNeverServedFails() throws IOException {
+        system.editNode(READ, errorIf("node.id().equals(\"n1\")", "TEMPORARILY_UNAVAILABLE") + READ);
+        SumSystem.assertEnds(1, system.test("--seed 1"), "n1 never served the final request \"read\"");
+    }
+
+    @Test
+    void withAModelAFollowerMayLeaveTheFinalRequestToItsLeader() throws IOException {
+        String model =
+                """
+                public Long initial() { return 0L; }
+                public Step<Long> step(Long sum, Record request) {
+                    return request instanceof Add(long amount) ? new Step<>(sum + amount, new AddOk())
+                            : new Step<>(sum, new ReadOk(sum));
+                }
+                """;
+        system.editWorkload("implements WorkloadSpec {", "implements bench.spec.LinearizableSpec<Long> {" + model);
+        String asFollower = errorIf("node.id().equals(\"n1\")", "TEMPORARILY_UNAVAILABLE");
+        system.editNode(READ, asFollower + READ).editNode(ADD, asFollower + ADD);
+        SumSystem.assertEnds(0, system.test("--seed 1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PRECONDITION_FAILED, 0", "ABORT, 0", "TEMPORARILY_UNAVAILABLE, 1", "NOT_SUPPORTED, 1"})
+    void onlySomeDefiniteErrorsAreAnswers(String code, int status) throws IOException {
+        system.editNode(ADD, errorIf("node.id().equals(\"n1\")", code) + ADD);
+        SumSystem.assertEnds(status, system.test("--seed 1 --time-limit 30 --require liveness"));
+    }
+
+    @Test
+    void aNodeThatAnswersNothingButErrorsDoesNotPass() throws IOException {
+        system.editNode(ADD, errorIf("true", "PRECONDITION_FAILED") + ADD);
+        SumSystem.assertEnds(1, system.test("--seed 1"), "never-succeeded");
+    }
+
+    @Test
+    void aReplyThatDoesNotFitItsRecordIsTheFaultOfTheNode() throws IOException {
+        system.editNode("ReadOk(long sum)", "ReadOk(long total)");
+        SumSystem.assertEnds(1, system.test("--seed 1"), "the field \"sum\" is missing for ReadOk(long sum)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Txn", "Assign"})
+    void aRequestMayHaveTheNameOfABuiltInOne(String name) throws IOException {
+        system.withBug().editNode("Add", name).editWorkload("Add", name);
+        system.editNode(ADD, errorIf("add.amount() == 3", "TEMPORARILY_UNAVAILABLE") + ADD);
+        Shell.Result result = system.test("--seed 1 --require liveness");
+        SumSystem.assertEnds(1, result, "failed-check", "request \"" + name.toLowerCase(Locale.ROOT) + "\"");
+        assertFalse(result.out().contains("checker failed"), result::toString);
+    }
+
+    @Test
+    void aScenarioGetsTheFinalRequestsThatItLacks() throws IOException {
+        Files.writeString(
+                system.folder().resolve("a.scenario"),
+                "test -w SumWorkload.java --nodes n0,n1\n----\n2 s n0 {\"type\":\"add\",\"amount\":7}");
+        String command = "test --scenario a.scenario --bin sum.java --require liveness";
+        SumSystem.assertEnds(0, system.run(command));
+        SumSystem.assertEnds(1, system.withBug().run(command), "The sum is not 7");
+    }
+
+    // ---- shrinking ----
+
+    @Test
+    void anExceptionInACandidateOnlyRejectsThatCandidate() throws IOException {
+        system.withBug().editWorkload("long sum =", "calls.get(2); long sum =");
+        SumSystem.assertEnds(1, system.test("--search-seed 1"), "operations to 3)");
+    }
+
+    @Test
+    void shrinkingKeepsTheRequireThatHasFailed() throws IOException {
+        system.withBug().editWorkload("long sum =", "require(calls.size() > 2, \"Too few\", finals); long sum =");
+        SumSystem.assertEnds(1, system.test("--search-seed 1"), "operations to 3)", "The sum is not");
+    }
+
+    @Test
+    void shrinkingKeepsAllNodesAndLeavesEachRequestOnItsNode() throws IOException {
+        system.editNode(ADD, ADD + ADD)
+                .editWorkload("client.number()", "client.nodes().indexOf(client.node()) == 2 ? 5 : 0");
+        SumSystem.assertEnds(1, system.test("--node-count 3 --search-seed 1"));
+
+        List<String> lines = Files.readAllLines(system.rememberedScenario());
+        List<String> requests =
+                lines.stream().filter(line -> line.contains("{")).map(line -> line.split(" +")[2]).toList();
+        assertEquals(List.of("n2", "n0", "n1", "n2"), requests, lines::toString);
+    }
+
+    @Test
+    void aCorrectNodePassesTheShrunkScenarioOfOneThatServesTooLittle() throws IOException {
+        system.editWorkload(
+                "long sum =",
+                "require(calls.stream().map(Call::request).distinct().count() == calls.size(), "
+                        + "\"A request was sent twice\", calls); long sum =");
+        Path correct = Files.copy(system.folder().resolve("sum.java"), system.folder().resolve("correct.java"));
+        system.editNode(ADD, errorIf("true", "NOT_SUPPORTED") + ADD);
+        SumSystem.assertEnds(1, system.test("--search-seed 1 --nemesis partition --nemesis-interval 0.2"));
+
+        String scenario = system.rememberedScenario().toString();
+        SumSystem.assertEnds(0, system.run("test --scenario " + scenario + " --bin " + correct));
+    }
+}

@@ -1,0 +1,176 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import module java.base;
+import bench.check.FileOperation;
+import bench.check.Status;
+import bench.check.Verdict;
+import bench.check.Violation;
+import bench.program.Builder;
+import bench.run.TestOptions;
+import bench.verify.WorkloadLoader;
+import bench.workload.file.WorkloadException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Histories of a queue, checked against the model in a workload file. */
+@Tag("slow")
+class ModelCheckerTest {
+
+    private static final String QUEUE =
+            """
+            import module java.base;
+            class QueueWorkload implements bench.spec.LinearizableSpec<List<Long>> {
+                record Push(long key, long item) {}
+                record PushOk() {}
+                record Pop(long key) {}
+                record PopOk(long item) {}
+                public Record request(Client client) {
+                    return client.oneOf(List.of(new Push(client.key(), client.number()), new Pop(client.key())));
+                }
+                public List<Long> initial() { return new ArrayList<>(); }
+                public Step<List<Long>> step(List<Long> items, Record request) {
+                    List<Long> next = new ArrayList<>(items);
+                    if (request instanceof Push(_, long item)) {
+                        next.add(item);
+                        return new Step<>(next, new PushOk());
+                    }
+                    return next.isEmpty() ? null : new Step<>(next, new PopOk(next.removeFirst()));
+                }
+            }
+            """;
+
+    private final HistoryBuilder history = new HistoryBuilder();
+
+    @TempDir private Path folder;
+
+    private Verdict check(String source) throws IOException {
+        Path file = Files.writeString(folder.resolve("QueueWorkload.java"), source);
+        Builder builder = Contexts.builder(folder.resolve("cache"), Shell.home().resolve("lib/bin/jbang"));
+        TestOptions options = WorkloadLoader.withBuild(TestOptions.minimal(file.toString(), 1), builder).validated();
+        return options.newWorkload().checkers().official().check(history.history());
+    }
+
+    private static Map<String, Object> push(long key, long item) {
+        return Map.of("type", "push", "key", key, "item", item);
+    }
+
+    private HistoryBuilder beginPush(int process, long key, long item) {
+        return history.invoke(process, "push", FileOperation.ofRequest(push(key, item)).value());
+    }
+
+    private void endPush(int process, long key, long item) {
+        history.ok(process, new FileOperation(push(key, item), Map.of("type", "push_ok")).value());
+    }
+
+    private void pushAtOnce(long key, long item) {
+        beginPush(0, key, item);
+        endPush(0, key, item);
+    }
+
+    private void pop(long key, long item) {
+        Map<String, Object> request = Map.of("type", "pop", "key", key);
+        history.invoke(0, "pop", FileOperation.ofRequest(request).value());
+        history.ok(0, new FileOperation(request, Map.of("type", "pop_ok", "item", item)).value());
+    }
+
+    @Test
+    void callsThatOverlapMayTakeEffectInEitherOrder() throws IOException {
+        beginPush(1, 0, 1);
+        pushAtOnce(0, 2);
+        endPush(1, 0, 1);
+        pop(0, 2);
+        pop(0, 1);
+        assertEquals(Status.VALID, check(QUEUE).valid());
+    }
+
+    @Test
+    void callsThatDoNotOverlapKeepTheirOrder() throws IOException {
+        pushAtOnce(0, 1);
+        pushAtOnce(0, 2);
+        pop(0, 2);
+        String expected =
+                """
+                Not linearizable: no order explains why Pop[key=0] got PopOk[item=2].
+                  In the state [1, 2], the model replies PopOk[item=1].\
+                """;
+        assertEquals(List.of(expected), check(QUEUE).complaints());
+    }
+
+    @Test
+    void eachKeyIsAnObjectOfItsOwn() throws IOException {
+        pushAtOnce(0, 1);
+        pushAtOnce(1, 2);
+        pop(1, 2);
+        assertEquals(Status.VALID, check(QUEUE).valid());
+
+        String withKeylessRequest = QUEUE.replace("record PushOk", "record Size() {} record SizeOk() {} record PushOk");
+        assertEquals(Status.INVALID, check(withKeylessRequest).valid(), "all keys are then one queue");
+    }
+
+    @Test
+    void aCallWithAnUnknownOutcomeMayTakeEffectLateButOnlyOnce() throws IOException {
+        beginPush(1, 0, 1).info(1);
+        pushAtOnce(0, 2);
+        pop(0, 2);
+        pop(0, 1);
+        assertEquals(Status.VALID, check(QUEUE).valid());
+
+        pop(0, 1);
+        assertEquals(Status.INVALID, check(QUEUE).valid());
+    }
+
+    @Test
+    void aFailedCallMustHaveNoEffect() throws IOException {
+        beginPush(1, 0, 1).fail(1);
+        pop(0, 1);
+        assertEquals(Status.INVALID, check(QUEUE).valid());
+    }
+
+    @Test
+    void aKeyWithTooManyOrdersHasNoVerdictAndHidesNoOtherKey() throws IOException {
+        int overlap = 12;
+        IntStream.range(0, overlap).forEach(process -> beginPush(process, 0, process));
+        IntStream.range(0, overlap).forEach(process -> endPush(process, 0, process));
+        Verdict verdict = check(QUEUE);
+        assertEquals(Status.UNKNOWN, verdict.valid());
+        assertEquals(Violation.TOO_MANY_ORDERS, verdict.violations().getFirst().anomaly());
+
+        pop(1, 7);
+        assertEquals(Status.INVALID, check(QUEUE).valid());
+    }
+
+    @Test
+    void mistakesInTheModelAreTheWorkloads() {
+        pushAtOnce(0, 1);
+        assertMistake(QUEUE.replace("new ArrayList<>(items)", "items"), "step() has changed its state");
+        assertMistake(QUEUE.replace("new PushOk()", "new PopOk(1)"), "must reply to Push[key=0, item=1] with PushOk");
+        assertMistake(QUEUE.replace("next.add(item)", "next.add(5, item)"), "QueueWorkload.java:14");
+        assertMistake(QUEUE.replace("return new ArrayList<>()", "return List.of(System.nanoTime())"), "not equal");
+    }
+
+    private void assertMistake(String source, String reason) {
+        String message = assertThrows(WorkloadException.class, () -> check(source)).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+
+    @Test
+    void aSearchSaysHowManyRunsHadTooManyOrders() throws IOException {
+        SumSystem system = SumSystem.in(folder);
+        String model =
+                """
+                public List<Long> initial() { return List.of(); }
+                public Step<List<Long>> step(List<Long> all, Record request) {
+                    return request instanceof Add(long amount)
+                            ? new Step<>(Stream.concat(all.stream(), Stream.of(amount)).toList(), new AddOk())
+                            : new Step<>(all, new ReadOk(all.stream().mapToLong(Long::longValue).sum()));
+                }
+                """;
+        system.editWorkload(
+                "implements WorkloadSpec {", "implements bench.spec.LinearizableSpec<List<Long>> {" + model);
+        Shell.Result result = system.test("--concurrency 4n --search-seed 1 --other-runs 2");
+        SumSystem.assertEnds(0, result, "also in 0 randomized runs", "2 more runs had no verdict", "client.key()");
+    }
+}
