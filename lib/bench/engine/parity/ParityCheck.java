@@ -241,7 +241,8 @@ public final class ParityCheck implements AutoCloseable {
             }
 
             Optional<ProcessDifference> difference = findDifference(simulated, real);
-            if (difference.isEmpty() && real.progress() < simulated.requiredProgress()) {
+            boolean hasGotFarEnough = real.progress() >= simulated.requiredProgress();
+            if (difference.isEmpty() && (!hasGotFarEnough || simulated.has(Trial.Flag.TOO_SLOW_TO_COMPARE))) {
                 isIncomplete = true;
             }
 

@@ -36,6 +36,8 @@ record Trial(List<Outcome> outcomes, int progress, int requiredProgress, Set<Fla
          * A process would show only the consequences.
          */
         HIDDEN_EXCEPTION,
+        /** The handlers are so slow that a real process need not get as far as to each type of request. */
+        TOO_SLOW_TO_COMPARE,
         /** The log says that the JVM itself could not start. */
         JVM_DID_NOT_START,
         /** The simulator had to stop a node that hung, which takes seconds. */

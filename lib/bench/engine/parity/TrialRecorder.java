@@ -41,6 +41,9 @@ final class TrialRecorder implements Journal {
     /** A real process must answer all the requests that a simulated node answers in its first half second. */
     private static final long EARLY_REPLY_NANOS = 500_000_000;
 
+    /** A process answers in real time. So once the simulated handlers have taken this long, it need answer no more. */
+    private static final long MAX_HANDLER_NANOS = 3_500_000_000L;
+
     private final LogReader logs = new LogReader();
     private final List<Outcome> earlierOutcomes = new ArrayList<>();
     private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
@@ -57,6 +60,9 @@ final class TrialRecorder implements Journal {
     // Trial documents these two. A real process must at least start, which counts as a progress of 1.
     private int progress;
     private int requiredProgress = 1;
+
+    /** The time that the nodes have taken for all their expected replies. */
+    private long handlerNanos;
 
     /** Returns the trial as far as it has got. */
     synchronized Trial trialSoFar() {
@@ -132,12 +138,15 @@ final class TrialRecorder implements Journal {
      *
      * <p>This may raise the progress that is required of a real process. The process must answer the early requests and
      * the first request of each type. It must also answer the request that follows each of these, because that request
-     * may read what the earlier one has written.
+     * may read what the earlier one has written. Slow handlers would make that take minutes, so it has a budget.
      */
     synchronized void replyAccepted(Exchange exchange) {
         progress++;
         boolean isFirstOfType = answeredTypes.add(currentType);
-        if (isFirstOfType || exchange.end().time() <= EARLY_REPLY_NANOS) {
+        handlerNanos += exchange.end().time() - exchange.request().nanos();
+        if (isFirstOfType && handlerNanos > MAX_HANDLER_NANOS) {
+            flags.add(Flag.TOO_SLOW_TO_COMPARE);
+        } else if (isFirstOfType || exchange.end().time() <= EARLY_REPLY_NANOS) {
             requiredProgress = progress + 1;
         }
     }
