@@ -26,8 +26,12 @@ public final class CandidatePool implements AutoCloseable {
 
     private boolean stopsAtLikelyFailure = true;
 
-    /** The run of a candidate, with what was recorded during it. */
-    record Trial(RecordedRun run, MessageFaultRecorder messages, RoleRecorder roles) {}
+    /**
+     * The run of a candidate, with what was recorded during it.
+     *
+     * @param messages empty if the candidate is no scenario, because only a scenario's calls can be named as causes
+     */
+    record Trial(RecordedRun run, Optional<MessageFaultRecorder> messages, RoleRecorder roles) {}
 
     /** @param isObsolete is set when nobody needs the result any more */
     private record Task(CompletableFuture<Trial> trial, AtomicBoolean isObsolete) {}
@@ -92,11 +96,13 @@ public final class CandidatePool implements AutoCloseable {
     }
 
     private static Trial simulate(TestOptions test, Player player) {
-        MessageFaultRecorder messages = new MessageFaultRecorder(test);
         RoleRecorder roles = new RoleRecorder(test.settings().nodes());
-        // Only the calls of a scenario can be the causes of messages.
-        Journal recorders = test.hasPlan() ? Journal.all(List.of(messages, roles)) : Journal.NOBODY;
-        return new Trial(RecordedRun.of(test, player, recorders), messages, roles);
+        if (!test.hasPlan()) {
+            return new Trial(RecordedRun.of(test, player, roles), Optional.empty(), roles);
+        }
+        MessageFaultRecorder messages = new MessageFaultRecorder(test);
+        RecordedRun run = RecordedRun.of(test, player, Journal.all(List.of(messages, roles)));
+        return new Trial(run, Optional.of(messages), roles);
     }
 
     private static Trial await(Future<Trial> trial) {

@@ -71,7 +71,7 @@ final class CandidateRunner {
 
     /** Runs a scenario, even if it has run before, and returns the recorder that has seen its messages. */
     MessageFaultRecorder recordMessages(TestOptions scenario) {
-        return run(scenario, pool::run).messages();
+        return run(scenario, pool::run).messages().orElseThrow();
     }
 
     /** Runs a scenario to its end, while no other runs. Returns its failure, or empty unless it has the same bug. */
@@ -124,7 +124,8 @@ final class CandidateRunner {
 
     private Failure failureOf(Trial trial) {
         RecordedRun run = trial.run();
-        Evidence evidence = Evidence.of(run.test(), run.result(), originalRun.cause(), trial.messages()::deliveryTimes);
+        MessageFaultRecorder messages = trial.messages().orElseThrow();
+        Evidence evidence = Evidence.of(run.test(), run.result(), originalRun.cause(), messages::deliveryTimes);
         return new Failure(run, evidence, trial.roles().roles());
     }
 }
