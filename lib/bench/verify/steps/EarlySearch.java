@@ -44,11 +44,10 @@ final class EarlySearch implements AutoCloseable {
         };
     }
 
-    /** Whether a script on the helper uses neither files nor libraries of its own. */
+    /** Whether a script on the helper uses no libraries of its own, and no files but those on its disk. */
     private static boolean isSelfContained(NodeRuntime.SharedJvm script) {
-        Predicate<String> anyClass = _ -> true;
-        boolean usesFiles = ClassFiles.usesFiles(script.build().jar(), anyClass);
-        return !usesFiles && script.build().libraries().stream().allMatch(ClassFiles::isJackson);
+        boolean mayShareFiles = ClassFiles.makesPaths(script.build().jar());
+        return !mayShareFiles && script.build().libraries().stream().allMatch(ClassFiles::isJackson);
     }
 
     /**
