@@ -37,8 +37,17 @@ class ShrinkingTest {
         assertEquals(1, out.lines().filter(line -> line.contains("per operation")).count(), out);
         assertEquals(Trace.Extent.WHOLE, trace().extent());
         assertEquals(2, StoredRun.allIn(folder.resolve("store")).stream().filter(StoredRun::isComplete).count());
-        List<String> sentences = out.lines().filter(line -> !line.isBlank()).toList();
+        List<String> sentences =
+                out.substring(out.indexOf("✗ Invalid")).lines().filter(line -> !line.isBlank()).toList();
         assertEquals(sentences.stream().distinct().toList(), sentences);
+    }
+
+    @Test
+    void theHeadlineAndTheCommandComeBeforeShrinking() {
+        String out = run(1, "challenge 3c --engine sim --seed 1", NEVER_RETRIES);
+        String beforeShrinking = out.substring(0, out.indexOf("Shrinking this run"));
+        assertTrue(beforeShrinking.matches("(?s).*✗ The value \\d+ is lost.*"), out);
+        assertEquals(out.lines().toList().getLast(), beforeShrinking.lines().toList().getLast());
     }
 
     /** A limit of 0 s is over at once on any machine. Without it, shrinking leaves two operations. */

@@ -40,8 +40,11 @@ class LineWrapperTest {
                     "stty cols 60; ./maelstrom challenge 3c "
                             + Shell.home().resolve("tests/broken/broadcast_sent_once.java")
                             + " --engine sim --seed 1");
+            terminal.await("Analysis invalid!");
+            terminal.awaitShell();
             String screen = terminal.await("Repeat  ");
-            String story = screen.substring(screen.indexOf("✗ The value"), screen.indexOf("Repeat  "));
+            int start = screen.lastIndexOf("✗ The value");
+            String story = screen.substring(start, screen.indexOf("Repeat  ", start));
             assertEquals(0, story.lines().filter(line -> line.length() > 60).count(), story);
             assertTrue(story.contains("by B (n1's client) at\n    11.00 s, misses it."), story);
             assertEquals(-1, terminal.colours().indexOf("\033[2m"), "faint");

@@ -59,7 +59,7 @@ class ResultPageTest {
     private String fail(String command) {
         Shell.Result result = MaelstromCommand.run(folder, Arguments.pasted(command).toArray(String[]::new));
         assertEquals(1, result.status(), result::toString);
-        return result.out();
+        return result.out().replaceFirst("Repeat .*\nShrinking this run", ""); // the result has that command again
     }
 
     /** The rest of the one line that begins with this label. */

@@ -145,7 +145,9 @@ class WatchCommandTest {
             terminal.await("q quit");
             saveExample("flooding");
             String screen = terminal.await("node.send(peer, new News(request.message())));");
-            String brief = screen.substring(screen.indexOf("broadcast.java saved"));
+            int shrinking = screen.lastIndexOf("Shrinking this run");
+            assertTrue(screen.substring(screen.indexOf("broadcast.java saved"), shrinking).contains("Repeat"), screen);
+            String brief = screen.substring(shrinking);
             assertTrue(Stream.of("init ⇒", "Messages", "Repeat").noneMatch(brief::contains), brief);
             assertTrue(brief.contains("Next: A message can be lost"), brief);
             terminal.press("r");

@@ -220,7 +220,7 @@ public final class TestMonitor implements TestListener, AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return page.line(Tone.DIM, "Shrinking this run for its trace …").build();
+        return page.line("Shrinking this run for its trace …").build();
     }
 
     /** Returns the first sentence about a failure, from the run's history alone. */
