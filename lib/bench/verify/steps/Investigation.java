@@ -317,7 +317,8 @@ public final class Investigation {
         // A probe fails only after two simulated minutes, so each continuation of such a failure is a long run.
         boolean areRunsCheap = isHelperScript && !original.hasFailedProbe();
         NoReturn.Effort effort = areRunsCheap ? NoReturn.Effort.IN_JVM : NoReturn.Effort.FOR_PROCESSES;
-        try (SimulationPool pool = runs.newPool(threads, scenario)) {
+        try (SimulationPool pool = runs.newPool(threads, scenario);
+                var _ = runs.context.activities().begin("looking for the decisive step")) {
             return new DecisiveStep(new NoReturn(scenario, steps, pool, original::failsLike, effort).find(), steps);
         }
     }

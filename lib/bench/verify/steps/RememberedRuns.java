@@ -173,6 +173,9 @@ record RememberedRuns(TestRuns runs) {
             return Finding.of(Code.REMEMBERED_BY_OTHER_SIMULATOR).with("files", nameFiles(entry));
         }
         changeMemory(Code.NOT_FORGOTTEN, memory -> memory.forget(entry));
+        if (entry.misfit().isPresent()) { // no later test could replay it, either
+            return Finding.of(Code.REMEMBERED_WORKLOAD_CHANGED).with("reason", entry.misfit().get());
+        }
         return Finding.of(Code.REMEMBERED_FAILURE_FIXED);
     }
 

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Histories of a queue, checked against the model in a workload file. */
-@Tag("slow")
 class ModelCheckerTest {
 
     private static final String QUEUE =
@@ -156,6 +155,7 @@ class ModelCheckerTest {
         assertTrue(message.contains(reason), message);
     }
 
+    @Tag("slow")
     @Test
     void aSearchSaysHowManyRunsHadTooManyOrders() throws IOException {
         SumSystem system = SumSystem.in(folder);

@@ -100,13 +100,13 @@ class WorkloadCommandsTest {
     }
 
     @Test
-    void aRememberedScenarioThatNoLongerFitsIsSkippedWithANote() throws IOException {
+    void aRememberedScenarioThatNoLongerFitsIsNotCalledFixed() throws IOException {
         SumSystem system = SumSystem.in(folder).withBug();
         SumSystem.assertEnds(1, system.test("--search-seed 1"));
 
         Files.writeString(folder.resolve("sum.java"), SumSystem.NODE);
         system.editNode("amount", "delta").editWorkload("amount", "delta");
-        SumSystem.assertEnds(0, system.test("--other-runs 1"), "no longer fits the workload");
+        SumSystem.assertEnds(0, system.test("--other-runs 1"), "Maybe not fixed", "no longer fits the workload");
     }
 
     @Test
