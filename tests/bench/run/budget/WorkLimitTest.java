@@ -8,6 +8,7 @@ import bench.check.Violation;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
+import bench.history.Op;
 import bench.run.TestOptions;
 import bench.run.budget.WorkLimit;
 import bench.run.result.RunResult;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A wasteful node cannot hold up a test, and a run that is cut short claims nothing that it has not shown. */
@@ -90,6 +92,39 @@ class WorkLimitTest {
         assertEquals(Status.UNKNOWN, SwarmSearch.status(cut));
         assertEquals(cut.work(), runWithLimit(player, TEST, MAX_MILLIS).work());
         assertTrue(CostModel.IN_JVM.workMillis(cut) < 1.5 * MAX_MILLIS, cut.work()::toString);
+    }
+
+    @Test
+    void aWrongReplyBeforeTheCutCounts() throws IOException {
+        RunResult cut =
+                runWithLimit(player("messages.add(-7L);" + MANY_BYTES.replace("1000", "3000")), TEST, MAX_MILLIS);
+
+        assertTrue(cut.history().invocations().noneMatch(Op::isFinal), "the run is cut short");
+        assertEquals("invalid: left-over", cut.reason().toString());
+    }
+
+    /** Wherever a run is cut, what was in flight must not look like a bug. */
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({
+        "broadcast.java, broadcast",
+        "counter.java, g-counter",
+        "kafka.java, kafka",
+        "txn.java, txn-rw-register --consistency-models read-committed",
+        "lib/examples/plain_raft.java, lin-kv --invariants raft"
+    })
+    void aCorrectNodeFailsNoRunThatIsCutShort(String script, String workload) throws IOException {
+        Path file = Shell.home().resolve(script);
+        Player player =
+                Scripts.compile(List.of(file), folder).player(file.getFileName().toString().replace(".java", ""));
+        String options = " --node-count 3 --concurrency 4n --rate 100 --time-limit 4 --latency 20 --nemesis partition";
+        for (int seed = 1; seed <= 30; seed++) {
+            TestOptions test =
+                    Scripts.parse(List.of(("-w " + workload + options + " --nemesis-interval 1").split(" ")), seed);
+            int maxMessages = 15 * seed;
+            RunResult cut = player.limitedTo(work -> work.messages() > maxMessages).play(test, Journal.NOBODY);
+            assertTrue(cut.wasCutShort(), "seed " + seed + ": " + cut.reason());
+        }
     }
 
     @Tag("slow")
