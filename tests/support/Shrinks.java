@@ -37,7 +37,7 @@ record Shrinks(Player player, ShrinkBudget budget, int cores, CounterexampleSear
     }
 
     private <T> T search(RecordedRun failing, Function<CounterexampleSearch, T> steps) {
-        try (CandidatePool pool = new CandidatePool(failing.test(), _ -> player, cores)) {
+        try (CandidatePool pool = new CandidatePool(failing.result(), _ -> player, cores)) {
             return steps.apply(new CounterexampleSearch(failing, pool, budget, listener));
         }
     }

@@ -6,6 +6,7 @@ import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.budget.EarlyStops;
 import bench.run.budget.WorkLimit;
+import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.pool.SimulationPool;
 
@@ -17,6 +18,9 @@ public final class CandidatePool implements AutoCloseable {
 
     private final Function<TestOptions, Player> players;
     private final SimulationPool threads;
+
+    /** Whether a node has broken the original run, as by a crash. */
+    private final boolean isOriginalBroken;
 
     /** The candidates that were announced and not yet taken, in the order of their announcement. */
     private final SequencedMap<TestOptions, Task> announced = new LinkedHashMap<>();
@@ -39,12 +43,13 @@ public final class CandidatePool implements AutoCloseable {
     /**
      * Starts the threads.
      *
-     * @param original the failing test
+     * @param original the failing run
      * @param players returns a player for a test. Any thread may call it
      */
-    public CandidatePool(TestOptions original, Function<TestOptions, Player> players, int cores) {
+    public CandidatePool(RunResult original, Function<TestOptions, Player> players, int cores) {
         this.players = players;
-        this.threads = new SimulationPool(cores, () -> players.apply(original));
+        this.threads = new SimulationPool(cores, () -> players.apply(original.test()));
+        this.isOriginalBroken = original.failure().isPresent();
     }
 
     /** Returns how many candidates to announce in advance. Runs differ in length, so each further core gets two. */
@@ -66,7 +71,18 @@ public final class CandidatePool implements AutoCloseable {
         while (!announced.firstEntry().getKey().equals(candidate)) {
             giveUpFirst();
         }
-        return await(announced.pollFirstEntry().getValue().trial());
+        Trial trial = await(announced.pollFirstEntry().getValue().trial());
+        if (mayHaveBeenDisturbed(trial.run().result())) {
+            giveUpAll();
+            return await(submit(candidate).trial());
+        }
+        return trial;
+    }
+
+    /** Whether another run may have broken this one. A node crashes if it cannot get its fixed file or port. */
+    private boolean mayHaveBeenDisturbed(RunResult run) {
+        boolean hasCrashed = run.failure().isPresent() && !run.wasStopped();
+        return hasCrashed && !isOriginalBroken && threads.size() > 1;
     }
 
     /** Returns the whole run of a scenario. No other run disturbs it, as it might if the nodes use a fixed file. */

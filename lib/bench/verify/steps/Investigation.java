@@ -213,7 +213,7 @@ public final class Investigation {
         ShrinkBudget forSteps = mayNeedStalls ? budget.fractionOfRest(1 - STALLS_BUDGET_FRACTION) : budget;
 
         Function<TestOptions, Player> players = test -> runs.engines.sim().player(requestFor(test, failed.result()));
-        try (CandidatePool pool = new CandidatePool(failed.test(), players, runs.cores)) {
+        try (CandidatePool pool = new CandidatePool(failed.result(), players, runs.cores)) {
             CounterexampleSearch search = new CounterexampleSearch(failed, pool, forSteps, progressOf(failed));
             Optional<ShrinkResult> shrunk = search.shrink();
             boolean isBudgetUsedUp = search.isBudgetUsedUp();
