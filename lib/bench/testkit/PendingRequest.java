@@ -41,7 +41,7 @@ public final class PendingRequest {
     public JsonNode await() {
         ObjectNode reply =
                 switch (cluster.useSimulation().await(answer)) {
-                    case RpcClient.Reply(ObjectNode body) -> body;
+                    case RpcClient.Reply(ObjectNode body) -> body.deepCopy(); // the test may change it
                     case RpcClient.Failure error -> throw errorException(error);
                     case RpcClient.Silence _ -> throw timeoutException();
                 };

@@ -70,8 +70,8 @@ public record CustomRequests(Optional<Workload> baseWorkload, boolean isQuiet, E
     }
 
     private static ClientStep finishWith(ObjectNode reply) {
-        reply.remove(List.of("msg_id", "in_reply_to"));
-        return new ClientStep.Done(Json.read(reply));
+        ObjectNode withoutIds = reply.deepCopy().remove(List.of("msg_id", "in_reply_to"));
+        return new ClientStep.Done(Json.read(withoutIds));
     }
 
     @Override

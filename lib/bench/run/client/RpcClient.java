@@ -35,6 +35,7 @@ public final class RpcClient {
     public sealed interface Answer {
     }
 
+    /** @param body is shared with all other readers of the message, so it must not be changed */
     public record Reply(ObjectNode body) implements Answer {
     }
 
