@@ -87,10 +87,10 @@ public enum CostModel {
     private static final int BUDGETS_PER_SEARCH = 3;
 
     /**
-     * A run may exceed its estimate by this multiple of the search's budget. For a script, that is 120,000 messages or
-     * 90 MB. It is generous, because a node that is stuck may retry for minutes before its failure is proven.
+     * A run may exceed its estimate by this multiple of the search's budget, and so cost as much as a whole search. For
+     * a script, that is 240,000 messages or 180 MB. A first attempt that resends every value needs over half of that.
      */
-    public static final double USUAL_EXCESS = 1.5;
+    public static final double USUAL_EXCESS = BUDGETS_PER_SEARCH;
 
     /**
      * The limit of a run is this many times higher once a final read has succeeded. Such a run goes on only if values

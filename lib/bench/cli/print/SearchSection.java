@@ -15,6 +15,7 @@ import bench.run.result.RunResult;
 import bench.scenario.SeedText;
 import bench.search.races.DataRace;
 import bench.search.races.RaceResult;
+import bench.search.swarm.RunFinding;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmResult.Ending;
 import bench.verify.SearchResult;
@@ -76,6 +77,11 @@ record SearchSection(Context context, TestSpec spec, SearchResult search) {
             page.line(Tone.GOOD, "✓ Valid, also in " + Nouns.count(swarm.validRuns(), "randomized run"));
         }
         addRunsWithoutVerdict(page, swarm);
+        for (RunFinding found : swarm.runFindings()) {
+            if (found.finding().is(Code.RUNS_CUT_SHORT)) { // endless traffic may be a bug, which the whole run shows
+                page.verbatim("Cut short", spec.commandFor(found.shownBy()));
+            }
+        }
     }
 
     /**

@@ -166,6 +166,7 @@ class WorkLimitTest {
 
         assertEquals(0, result.status(), result::toString);
         assertTrue(result.codes().contains("runs-cut-short"), result::toString);
+        assertTrue(result.output().out().contains("Cut short   maelstrom test "), result::toString);
         assertFalse(result.output().out().contains("also in 2 randomized runs"), result::toString);
     }
 
