@@ -28,14 +28,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class StdoutParser {
 
+    /** Like Maelstrom, this reads only the first value of a line, and accepts a tab in a string. */
     private static final ObjectReader JSON =
             JsonMapper.builder(InputLimits.jsonFactory())
-                    .disable(
-                            DeserializationFeature
-                                    .FAIL_ON_TRAILING_TOKENS) // Maelstrom reads the first value of a line,
-                    .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS) // and takes a tab in a string
+                    .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
                     .build()
                     .readerFor(JsonNode.class);
+
     private static final Set<String> FIELDS = Set.of("id", "src", "dest", "body");
 
     /** Matches a name that is written in JSON as it is, such as {@code n1} or {@code lin-kv}. */

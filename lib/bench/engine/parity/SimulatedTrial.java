@@ -65,10 +65,10 @@ record SimulatedTrial(long seed, int paceMillis, int serviceMillis, IntPredicate
 
         TrialRecorder recorder = new TrialRecorder();
         try (NodeDisks disks = NodeDisks.temporary()) {
+            Duration patience = player.patience();
             SimulatedLauncher launcher =
-                    new SimulatedLauncher(
-                                    options, nodes, disks::of, recorder, player.patience(), List.of(), EarlyStops.NONE)
-                            .sharing(player.longTurns());
+                    new SimulatedLauncher(options, nodes, disks::of, recorder, patience, List.of(), EarlyStops.NONE);
+            launcher.sharing(player.longTurns());
             Duration pace = Duration.ofMillis(paceMillis);
             Consumer<Transport> client =
                     transport -> new TrialClient(recorder, transport, pace).run(options, TIMER_WAIT);

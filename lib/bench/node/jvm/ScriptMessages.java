@@ -56,9 +56,11 @@ final class ScriptMessages {
     String format(JsonNode message) {
         String src = message.get("src").stringValue(null); // null before init
         String dest = message.get("dest").stringValue();
-        if (src == null || !(bodyOf(message.get("body")).orElse(null) instanceof Body body)) {
+        Optional<Body> parseable = bodyOf(message.get("body"));
+        if (src == null || parseable.isEmpty()) {
             return null;
         }
+        Body body = parseable.get();
 
         StringBuilder line = new StringBuilder(body.length() + Message.ENVELOPE_LENGTH);
         Json.quote(src, line.append("{\"src\":"));
