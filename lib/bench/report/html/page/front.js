@@ -3,18 +3,10 @@
 // The top of the page: the verdict, the figures, what went wrong, and what to do next. It is there before the journal
 // is unpacked.
 
-const BADGES = {valid: "✓ valid", invalid: "✗ invalid", unknown: "? unknown", broken: "✗ aborted"};
-
 const HEAD = JSON.parse(byId("head").textContent);
 
 function showFront(head) {
-  document.title = `${BADGES[head.ending]} ${head.title}`;
-  byId("title").textContent = head.title;
-  const badge = byId("verdict-badge");
-  badge.textContent = BADGES[head.ending];
-  badge.className = `badge ${head.ending}`;
-  byId("facts").append(...head.facts.flatMap(([name, value]) =>
-      [element("div", {}, element("dt", {}, name), element("dd", {}, value))]));
+  showHeading(head);
   if (head.leftOut.length > 0) {
     byId("left-out").hidden = false;
     byId("left-out").textContent = "This run is too large for one page, so the page leaves out "
