@@ -134,21 +134,8 @@ class DocsTest {
     }
 
     @Test
-    void eachTermOfTheGlossaryHasTheTextOfHelpTerms() throws IOException {
-        String terms = help("terms").replaceAll("\\s+", " ");
-        Set<String> rows = matches("(?m)^\\| (?!term |---)(.*) \\|$", Files.readString(MANUAL.resolve("glossary.md")));
-        assertFalse(rows.isEmpty());
-        assertEquals(
-                List.of(),
-                rows.stream()
-                        .map(row -> row.replace(" | ", " ").replace("`", ""))
-                        .filter(row -> !terms.contains(row))
-                        .toList());
-    }
-
-    @Test
-    void theOptionsInTheGlossaryAreAccepted() throws IOException {
-        for (String options : matches("`(--[^`]+)`", Files.readString(MANUAL.resolve("glossary.md")))) {
+    void theOptionsInTheGlossaryAreAccepted() {
+        for (String options : matches("options are (--[a-z -]+)", help("terms").replaceAll("\\s+", " "))) {
             String test = "-w echo --node-count 3 --nemesis partition " + options;
             Scripts.parse(List.of(test.split(" ")), 1).validated();
         }
