@@ -7,25 +7,23 @@ import bench.check.Status;
 import bench.course.Catalogue;
 import bench.course.ReferenceRun;
 import bench.course.Solution;
-import bench.engine.jepsen.RealMaelstrom;
 import bench.node.go.GoParser;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
 import bench.node.go.RaceBuild;
 import bench.program.BuildException;
 import bench.program.Builder;
-import bench.program.InstallException;
 import bench.verify.TestResult;
 
 /**
  * Implements {@code maelstrom prefetch}: downloads and builds everything that a command may need later, so that all
- * commands work offline.
+ * commands work offline. It leaves out upstream Maelstrom, because installing that changes the default engine.
  */
-public record Prefetch(Builder builder, RealMaelstrom upstream) {
+public record Prefetch(Builder builder) {
 
     /**
-     * Prepares the project's scripts, Go's standard library, the project's tests and upstream Maelstrom, as far as this
-     * system supports them. Prints each step.
+     * Prepares the project's scripts, Go's standard library and the project's tests, as far as this system supports
+     * them. Prints each step.
      *
      * @return the scripts that did not build. They do not stop the other steps, because somebody may be editing them
      */
@@ -40,9 +38,6 @@ public record Prefetch(Builder builder, RealMaelstrom upstream) {
         if (Capability.PROJECT_TESTS.isAvailable()) {
             print("building the tests");
             builder.prepare(home.resolve("tests/AllTests.java"));
-        }
-        if (Capability.UPSTREAM_MAELSTROM.isAvailable()) {
-            fetchMaelstrom();
         }
 
         if (!notBuilt.isEmpty()) {
@@ -109,15 +104,6 @@ public record Prefetch(Builder builder, RealMaelstrom upstream) {
             new RaceBuild(context(), builder.cache()).precompileLibrary(folder);
         } catch (GoPatchException e) {
             print("Races will not be checked: " + e.getMessage());
-        }
-    }
-
-    private void fetchMaelstrom() {
-        print("fetching Maelstrom");
-        try {
-            upstream.install();
-        } catch (InstallException e) {
-            print(e.getMessage() + " (the engines sim and live do not need it)");
         }
     }
 

@@ -3,10 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.base.Context;
-import bench.cli.release.Prefetch;
 import bench.engine.jepsen.RealMaelstrom;
-import bench.program.Builder;
 import bench.program.Cache;
 import bench.program.InstallException;
 import com.sun.net.httpserver.HttpServer;
@@ -113,27 +110,6 @@ class InstallTest {
         try (Stream<Path> left = Files.list(cache.folder())) {
             assertEquals(List.of(), left.toList());
         }
-    }
-
-    /** It goes on after a script that does not build, and without the real Maelstrom. */
-    @Test
-    void afterPrefetchScriptsStartWithoutJBangAndWithoutMaelstrom() throws Exception {
-        Path home = Files.createDirectories(folder.resolve("home/tests")).getParent();
-        Path broken = Files.writeString(home.resolve("a_broken.java"), "//SOURCES nowhere.java\nvoid main() {}");
-        Path script = Files.writeString(home.resolve("hello.java"), "void main() { IO.println(\"hello\"); }");
-        Files.copy(script, home.resolve("tests/AllTests.java"));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Context withoutGo = Contexts.withHome(home).with("PATH", Shell.program(folder.resolve("bin/go"), "exit 1")
-                .getParent() + ":" + Shell.path()); // compiling Go's library twice takes half a minute
-        Builder online = new Builder(Contexts.printingTo(out, withoutGo), cache, Shell.home().resolve("lib/bin/jbang"));
-        assertEquals(List.of(broken), new Prefetch(online, maelstrom("/nothing")).run());
-        assertTrue(out.toString().matches("(?s).*nowhere.java.* 404 .*not need.*: a_broken.java [^\n]*ready.\\R"),
-                out.toString());
-
-        assertTrue(out.toString().matches("(?s).*cannot .*patched runtime.*Races .*"));
-
-        Builder offline = new Builder(Contexts.in(home), cache, Path.of("/nowhere/jbang"));
-        assertEquals("hello\n", Shell.in(folder).run("", offline.launcher(offline.build(script))).out());
     }
 
     @Test
