@@ -21,6 +21,7 @@
 //FILES bench/cli/course/starters/=cli/course/starters/*
 //FILES bench/cli/help/=cli/help/*.txt
 //FILES bench/course/=course/*.txt
+//FILES bench/course/starters/=course/starters/*
 //FILES bench/finding/=finding/*.txt
 //FILES bench/node/go/=node/go/*.go
 //FILES bench/node/go/=node/go/*.txt

@@ -27,6 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record ClassroomTable(List<String> levels, List<Person> people) {
 
+    /** What every form of a scorecard has in place of a verdict, if a level has only an untouched starter. */
+    public static final String NOT_STARTED = "not started";
+
     /** The file in {@code store/} that the web page reads. */
     private static final String FILE = "class.json";
 
@@ -44,12 +47,13 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     /**
      * What one person has reached.
      *
-     * @param verdictsByLevel  the verdict by level, only for levels that the person has a program for
+     * @param verdictsByLevel  the verdict by level, only for levels that were tested
      * @param metricsByLevel   the metrics of the official run, by level
      * @param firstFailedLevel the first level that fails; empty if none does, or if no program could be run
      * @param explanation      a sentence on what went wrong there, or else a warning; empty if there is neither
      * @param failingRunFolder the folder of the failing run, if there is one
      * @param pendingLevels    the levels that the person has a program for, but which are not judged yet
+     * @param notStartedLevels the levels for which the person has only an untouched starter
      * @param copiedSolutions  the files that do not count, because they are this project's own solutions
      */
     public record Person(
@@ -60,11 +64,14 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
             String explanation,
             Optional<Path> failingRunFolder,
             Set<String> pendingLevels,
+            List<String> notStartedLevels,
             List<String> copiedSolutions) {
 
-        /** Returns what went wrong, and which files do not count. */
-        public String explanationWithCopies() {
-            return copiedSolutions.isEmpty() ? explanation : (explanation + " " + noteOnCopies()).strip();
+        /** Returns what went wrong, which levels are not started, and which files do not count. */
+        public String explanationWithNotes() {
+            return Stream.of(explanation, noteOnStarters(), noteOnCopies())
+                    .filter(sentence -> !sentence.isEmpty())
+                    .collect(Collectors.joining(" "));
         }
 
         /** Returns the number of passed levels. */
@@ -72,8 +79,28 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
             return verdictsByLevel.values().stream().filter(Status.VALID::equals).count();
         }
 
-        /** Returns a sentence that names the files that do not count. */
+        /** Returns the verdicts by level, followed by the levels that are not started. */
+        private Map<String, String> outcomesByLevel() {
+            Map<String, String> outcomes = new LinkedHashMap<>();
+            verdictsByLevel.forEach((level, verdict) -> outcomes.put(level, verdict.toString()));
+            notStartedLevels.forEach(level -> outcomes.put(level, NOT_STARTED));
+            return outcomes;
+        }
+
+        /** Returns a sentence that names the levels that are not started, or "" if there is none. */
+        private String noteOnStarters() {
+            if (notStartedLevels.isEmpty()) {
+                return "";
+            }
+            String noun = notStartedLevels.size() == 1 ? "Level" : "Levels";
+            return "%s %s %s.".formatted(noun, String.join(", ", notStartedLevels), NOT_STARTED);
+        }
+
+        /** Returns a sentence that names the files that do not count, or "" if there is none. */
         private String noteOnCopies() {
+            if (copiedSolutions.isEmpty()) {
+                return "";
+            }
             return "Not counted, because shipped with the project: "
                     + Printable.text(String.join(", ", copiedSolutions));
         }
@@ -87,10 +114,10 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     }
 
     /**
-     * Returns the table for a terminal: a line for each person, another for any copied files, and then the costs.
+     * Returns the table for a terminal: a line for each person, with any further notes below it, and then the costs.
      *
      * @param dim  styles headings and notes
-     * @param good styles the line of a person who has no failure or warning
+     * @param good styles the line of a person who has no failure, warning or untouched starter
      */
     public String forTerminal(UnaryOperator<String> dim, UnaryOperator<String> good) {
         List<Column> columns = Stream.of("name", "passed", "fails", "why").map(Column::text).toList();
@@ -99,9 +126,12 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         List<String> lines = new ArrayList<>(progress.headingLines().stream().map(dim).toList());
         for (Person person : people) {
             String line = Printable.fitted(progress.line(terminalCells(person)), TERMINAL_WIDTH);
-            lines.add(person.explanation().isEmpty() ? good.apply(line) : line);
-            if (!person.copiedSolutions().isEmpty()) {
-                lines.add(dim.apply(Printable.fitted("  " + person.noteOnCopies(), TERMINAL_WIDTH)));
+            String why = whyOnTerminal(person);
+            lines.add(why.isEmpty() ? good.apply(line) : line);
+            for (String note : List.of(person.noteOnStarters(), person.noteOnCopies())) {
+                if (!note.isEmpty() && !note.equals(why)) {
+                    lines.add(dim.apply(Printable.fitted("  " + note, TERMINAL_WIDTH)));
+                }
             }
         }
 
@@ -116,7 +146,12 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     }
 
     private List<String> terminalCells(Person person) {
-        return List.of(shortName(person), score(person), person.firstFailedLevel(), person.explanation());
+        return List.of(shortName(person), score(person), person.firstFailedLevel(), whyOnTerminal(person));
+    }
+
+    /** Returns the one sentence that fits into a person's line. */
+    private static String whyOnTerminal(Person person) {
+        return person.explanation().isEmpty() ? person.noteOnStarters() : person.explanation();
     }
 
     private static String shortName(Person person) {
@@ -139,7 +174,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
                 score(person),
                 String.join(" ", passed),
                 person.firstFailedLevel(),
-                person.explanationWithCopies());
+                person.explanationWithNotes());
     }
 
     /** Returns a text such as {@code 3 of 14}. */
@@ -181,8 +216,8 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
 
     private List<Object> csvCells(Person person) {
         List<Object> cells = new ArrayList<>(List.of(person.name, person.passedLevelCount()));
-        levels.forEach(level -> cells.add(Objects.toString(person.verdictsByLevel.get(level), "")));
-        cells.addAll(List.of(person.firstFailedLevel, person.explanationWithCopies()));
+        levels.forEach(level -> cells.add(person.outcomesByLevel().getOrDefault(level, "")));
+        cells.addAll(List.of(person.firstFailedLevel, person.explanationWithNotes()));
         CostColumn.FOR_SCRIPTS.forEach(column -> cells.add(column.valueFor(person)));
         return cells;
     }
@@ -196,9 +231,9 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         return Keyword.map(
                 "name", person.name(),
                 "passed", person.passedLevelCount(),
-                "levels", person.verdictsByLevel(),
+                "levels", person.outcomesByLevel(),
                 "fails", nullIfEmpty(person.firstFailedLevel()),
-                "why", nullIfEmpty(person.explanationWithCopies()),
+                "why", nullIfEmpty(person.explanationWithNotes()),
                 "store", person.failingRunFolder().map(Path::toString).orElse(null),
                 "costs", costsByLevel(person));
     }
@@ -232,9 +267,9 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
     private static Map<Keyword, Object> fieldsForPage(Person person, Path store) {
         return Keyword.map(
                 "name", person.name(),
-                "endings", person.verdictsByLevel(),
+                "endings", person.outcomesByLevel(),
                 "failed", person.firstFailedLevel(),
-                "story", person.explanationWithCopies(),
+                "story", person.explanationWithNotes(),
                 "run", person.failingRunFolder().map(folder -> Platform.relative(store, folder)).orElse(null),
                 "waiting", person.pendingLevels());
     }

@@ -26,12 +26,20 @@ class ClassroomTableTest {
 
     private static Person person(String name, String story) {
         return new Person(
-                name, Map.of("1", Status.INVALID), Map.of(), "1", story, Optional.empty(), Set.of(), List.of());
+                name,
+                Map.of("1", Status.INVALID),
+                Map.of(),
+                "1",
+                story,
+                Optional.empty(),
+                Set.of(),
+                List.of(),
+                List.of());
     }
 
     /** Somebody whose runs have metrics, however they have ended. */
     private static Person measured(String name, Map<String, Status> endings) {
-        return new Person(name, endings, METRICS, "", "", Optional.empty(), Set.of(), List.of());
+        return new Person(name, endings, METRICS, "", "", Optional.empty(), Set.of(), List.of(), List.of());
     }
 
     private static ClassroomTable designs() {
@@ -56,6 +64,7 @@ class ClassroomTableTest {
                         "",
                         Optional.empty(),
                         Set.of(),
+                        List.of(),
                         List.of());
         List<String> rows = table(far, person("eve", "lost"), person("bob", "lost")).markdown().lines().toList();
         assertEquals(
@@ -64,6 +73,46 @@ class ClassroomTableTest {
                         "| eve | 0 of 2 |  | 1 | lost |",
                         "| ada | 2 of 2 | 1 2 |  |  |"),
                 rows.subList(2, rows.size()));
+    }
+
+    @Test
+    void everyFormSaysWhichLevelsAreNotStarted() {
+        List<String> second = List.of("2");
+        Person passing =
+                new Person(
+                        "ada",
+                        Map.of("1", Status.VALID),
+                        Map.of(),
+                        "",
+                        "",
+                        Optional.empty(),
+                        Set.of(),
+                        second,
+                        List.of());
+        Person failing =
+                new Person(
+                        "bob",
+                        Map.of("1", Status.INVALID),
+                        Map.of(),
+                        "1",
+                        "Lost.",
+                        Optional.empty(),
+                        Set.of(),
+                        second,
+                        List.of());
+        ClassroomTable table = table(passing, failing);
+
+        assertEquals(
+                """
+                name  passed  fails  why
+                bob   0 of 2  1      Lost.
+                  Level 2 not started.
+                ada   1 of 2         Level 2 not started.\
+                """,
+                table.forTerminal(dim -> dim, good -> "GREEN " + good));
+        assertTrue(table.markdown().contains("| bob | 0 of 2 |  | 1 | Lost. Level 2 not started. |"), table::markdown);
+        assertTrue(table.csv().contains("\nada,1,valid,not started,,"), table::csv);
+        assertEquals("not started", JsonMapper.shared().readTree(table.json()).at("/1/levels/2").asString());
     }
 
     @Test

@@ -1,8 +1,8 @@
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.cli.course.NewCommand.Starter;
 import bench.course.Catalogue;
+import bench.course.Starter;
 import bench.course.WorkloadPage;
 import bench.history.Op;
 import bench.history.format.Edn;

@@ -4,20 +4,19 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.io.AtomicFile;
-import bench.base.io.Resource;
 import bench.base.os.Capability;
-import bench.base.os.Platform;
 import bench.cli.Subcommand;
 import bench.cli.options.Completions;
 import bench.course.Catalogue;
 import bench.course.OwnTest;
+import bench.course.RaftStarter;
+import bench.course.Starter;
 import bench.course.WorkloadPage;
 import bench.program.BinParser;
 import bench.program.ShellWords;
 import bench.run.TestOption;
 import bench.run.storage.Store;
 import bench.workload.Workloads;
-import javax.lang.model.SourceVersion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -129,110 +128,5 @@ public final class NewCommand extends Subcommand {
         return WorkloadPage.of(name).orElseThrow(() -> new UsageException("There is no workload " + name
                 + "; there are "
                 + String.join(", ", Workloads.names()) + ". For one of your own: maelstrom new BankWorkload.java"));
-    }
-
-    /** A script with the messages of a workload, which answers each with TODO. Its name says in which language. */
-    public record Starter(Path file, WorkloadPage page, Path helper, boolean isRaft) {
-
-        private static final String FOLDER = "bench/cli/course/starters/";
-
-        /** What stands once in a template, and in a script for each request. */
-        private static final Pattern HANDLER = Pattern.compile("(?s)\\{handler}\n(.*)\\{end}\n");
-
-        public Starter(Path file, WorkloadPage page, Path helper) {
-            this(file, page, helper, false);
-        }
-
-        /** Writes the script, unless there is a file, or its name will not do: then says which one would. */
-        public void write() throws IOException {
-            write("");
-        }
-
-        void write(String header) throws IOException {
-            String text = switch (name().substring(name().lastIndexOf('.') + 1)) {
-                case "java" -> java();
-                case "py" -> filled("node.py", "# ", "");
-                case "js" -> filled("node.js", "// ", "");
-                case "go" -> filled("node.go", "// ", "body");
-                default -> throw new IllegalArgumentException(file.getFileName() + ": there are starters in .java, "
-                        + ".py, .js and .go only. For another language, see: maelstrom help protocol");
-            };
-            AtomicFile.create(file, header + text);
-            file.toFile().setExecutable(true, false); // some file systems have no such bit, and Java needs none
-        }
-
-        private String name() {
-            return file.getFileName().toString();
-        }
-
-        private String java() throws IOException {
-            String script = Resource.text(FOLDER + "node.java.qute");
-            Map<String, String> parts = isRaft ? RaftStarter.javaParts(javaParts(page)) : javaParts(page);
-            for (Map.Entry<String, String> part : parts.entrySet()) {
-                script = script.replace("{" + part.getKey() + "}", part.getValue());
-            }
-            String className = name().replaceFirst("\\.java$", "");
-            checkClassName(className, script.replaceAll("//.*|/\\*.*\\*/", "")); // a comment may say Raft
-            Path folder = file.toAbsolutePath().getParent().toRealPath();
-            return script.replace("{baseName}", className).replace("{helper}", Platform.relative(folder, helper));
-        }
-
-        /** What fills the template for Java. It is JBang's, too, which has these parts in its catalogue. */
-        public static Map<String, String> javaParts(WorkloadPage page) {
-            return Map.of("title", page.title(), "workload", page.workload(), "advice", page.advice(),
-                    "test", page.hint().map(level -> "// A hint:       maelstrom hint " + level + "\n").orElse("")
-                            + "//\n" + each(page.test(), "\n", line -> "// test: " + line),
-                    "records", each(page.exchanges(), "\n", exchange ->
-                            "record %s {}\nrecord %s {}".formatted(exchange.asked(), exchange.answered())),
-                    "handlers", each(page.exchanges(), "\n\n", Starter::javaHandler),
-                    "routes", each(page.exchanges(), "\n", exchange ->
-                            "        node.on(%s.class, this::%s);".formatted(exchange.className(), exchange.method())));
-        }
-
-        private static String javaHandler(WorkloadPage.Exchange exchange) {
-            return """
-                    /** %s */
-                    %sOk %s(%2$s request) {
-                        %s;
-                    }""".formatted((exchange.isToDo() ? "TODO: " : "") + exchange.task(), exchange.className(),
-                            exchange.method(), exchange.isToDo() ? "throw todo()"
-                                    : "return new " + exchange.className() + "Ok()");
-        }
-
-        private static <T> String each(List<T> items, String separator, Function<T, String> text) {
-            return items.stream().map(text).collect(Collectors.joining(separator));
-        }
-
-        /** A Java script is a class that is named like its file. */
-        private static void checkClassName(String name, String template) {
-            boolean isName = SourceVersion.isName(name) && !name.contains(".");
-            boolean isTaken = isName && Character.isUpperCase(name.charAt(0))
-                    && Pattern.compile("\\b" + Pattern.quote(name) + "\\b").matcher(template).find();
-            if (!isName || isTaken) {
-                String legal = isTaken ? "my_" + name.toLowerCase()
-                        : name.replaceAll("[^\\p{L}\\p{N}]+", "_").replaceFirst("^(?=\\d)|^_+$", "node_");
-                throw new IllegalArgumentException(name + ".java: a script is a class with the name of its file, "
-                        + "and " + (isTaken ? "the starter already uses a class " + name
-                                : name + " cannot be the name of a class")
-                        + "; try " + (SourceVersion.isName(legal) ? legal : "my_" + legal) + ".java");
-            }
-        }
-
-        /** @param type what stands in front of an object in this language */
-        private String filled(String template, String comment, String type) {
-            List<String> header = isRaft ? RaftStarter.HEADER : page.test().stream().map("test: "::concat).toList();
-            return HANDLER.matcher(Resource.text(FOLDER + template)).replaceAll(handler -> Matcher.quoteReplacement(
-                            each(page.exchanges(), "\n", exchange -> filled(handler.group(1), exchange, type))))
-                    .replace("{title}", page.workload() + ": " + page.about())
-                    .replace("{file}", ShellWords.join(List.of(name())))
-                    .replace("{workload}", page.workload())
-                    .replace("{test}", each(header, "\n", comment::concat));
-        }
-
-        private static String filled(String handler, WorkloadPage.Exchange exchange, String type) {
-            return handler.replace("{type}", exchange.type()).replace("{request}", exchange.request())
-                    .replace("{reply}", exchange.reply()).replace("{answer}",
-                            exchange.isToDo() ? "TODO" : "%s{\"type\": \"%s_ok\"}".formatted(type, exchange.type()));
-        }
     }
 }

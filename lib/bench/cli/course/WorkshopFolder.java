@@ -7,6 +7,7 @@ import bench.base.io.FileTree;
 import bench.base.io.Resource;
 import bench.course.Catalogue;
 import bench.course.Lesson;
+import bench.course.Starter;
 import bench.course.WorkloadPage;
 import bench.history.format.Json;
 import bench.testkit.ReportOnFailure;
@@ -28,9 +29,6 @@ public final class WorkshopFolder {
 
     /** The library that the Java starters use. It has this path both in this project and in a workshop folder. */
     private static final String HELPER = "lib/Maelstrom.java";
-
-    /** Without this line, an editor takes the six Go programs for one package that declares everything six times. */
-    private static final String GO_HEADER = "//go:build ignore\n\n";
 
     private final Context context;
     private final Path folder;
@@ -75,14 +73,14 @@ public final class WorkshopFolder {
     /** Adds one starter for each script. Several challenges share a script, as all those on broadcast do. */
     private void addStarters() throws IOException {
         Path helper = folder.toRealPath().resolve(HELPER);
-        String header = extension.equals("go") ? GO_HEADER : "";
+        String header = extension.equals("go") ? Starter.GO_BUILD_TAG + "\n\n" : "";
         Set<String> scripts = new HashSet<>();
         for (Catalogue.Challenge challenge : Catalogue.challenges()) {
             boolean isNewScript = scripts.add(challenge.script());
             if (isNewScript) {
                 WorkloadPage page = WorkloadPage.of(challenge.workload()).orElseThrow();
                 String name = challenge.script().replace(".java", "." + extension);
-                addIfMissing(name, file -> new NewCommand.Starter(file, page, helper).write(header));
+                addIfMissing(name, file -> new Starter(file, page, helper).write(header));
             }
         }
     }

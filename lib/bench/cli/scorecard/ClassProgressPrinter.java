@@ -30,7 +30,7 @@ final class ClassProgressPrinter extends NotePrinter {
     @Override
     public void graded(Grade grade) throws IOException {
         super.graded(grade);
-        if (!grade.result().isValid()) {
+        if (grade.isStarted() && !grade.result().isValid()) {
             failedTests++;
         }
 

@@ -10,6 +10,7 @@ import bench.cli.options.SearchOptions;
 import bench.cli.print.file.JUnitFile;
 import bench.course.discover.ClassroomLayout;
 import bench.course.grade.Classroom;
+import bench.course.grade.Grade;
 import bench.course.grade.GradeListener;
 import bench.course.grade.Grader;
 import bench.course.grade.Scorecard;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom scorecard}: runs all challenges, and prints what the scripts reach. */
-@Command(name = "scorecard",
+@Command(name = "scorecard", sortOptions = false,
         description = "Tests each program on its levels and prints a table of the results (Markdown in a pipe).")
 public final class ScorecardCommand extends Subcommand {
 
@@ -92,7 +93,7 @@ public final class ScorecardCommand extends Subcommand {
         GradeListener listener = json ? new NotePrinter(context()) : printer;
         Scorecard card = folders.isEmpty() ? grader.gradeSolutions(listener) : grader.gradeRepository(top, listener);
         if (json) {
-            context().out().println(Json.print(card.results().stream().map(TestResult::toMap).toList()));
+            context().out().println(Json.print(card.grades().stream().map(Grade::toMap).toList()));
         } else {
             printer.printSummary(card);
         }

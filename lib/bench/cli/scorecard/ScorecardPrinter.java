@@ -14,6 +14,7 @@ import bench.course.discover.Submission;
 import bench.course.grade.Grade;
 import bench.course.grade.Scorecard;
 import bench.program.ShellWords;
+import bench.report.ClassroomTable;
 import bench.run.result.Figures;
 import bench.verify.TestResult;
 
@@ -101,7 +102,7 @@ final class ScorecardPrinter extends NotePrinter {
     @Override
     public void graded(Grade grade) throws IOException {
         super.graded(grade);
-        if (!grade.result().hasBegun()) {
+        if (grade.isStarted() && !grade.result().hasBegun()) {
             Refusal refusal = new Refusal(mark(grade), grade.result().explanationLines());
             refusedPrograms.computeIfAbsent(refusal, _ -> new LinkedHashSet<>()).add(grade.submission().shown());
         } else {
@@ -117,11 +118,14 @@ final class ScorecardPrinter extends NotePrinter {
                                 mark(grade) + " " + grade.level().level(),
                                 grade.level().name(),
                                 shortenProgram(grade.result().program()),
-                                formatMetric(metrics.msgsPerOp()),
+                                grade.isStarted() ? formatMetric(metrics.msgsPerOp()) : verdict(grade),
                                 formatMillis(metrics.medianMillis()),
                                 formatMillis(metrics.maxMillis()),
                                 formatMetric(metrics.okFraction()),
                                 grade.result().engine()));
+        if (!grade.isStarted()) {
+            return out.dim(line);
+        }
         String row = grade.mark() == Grade.Mark.PASSED ? out.good(line) : out.bad(line);
         if (!hasExplanation(grade)) {
             return row;
@@ -169,6 +173,7 @@ final class ScorecardPrinter extends NotePrinter {
             case PASSED_WITH_WARNING -> "!";
             case FAILED -> "✗";
             case NOT_RUN -> "?";
+            case NOT_STARTED -> "-";
         };
     }
 
@@ -179,13 +184,13 @@ final class ScorecardPrinter extends NotePrinter {
 
     /** Whether a test has anything to explain: a failure, or a warning after a pass. */
     private static boolean hasExplanation(Grade grade) {
-        return !grade.result().explanationLines().isEmpty();
+        return grade.isStarted() && !grade.result().explanationLines().isEmpty();
     }
 
     /** Returns the verdict, with the first sentence of a failure's explanation, or with the warning of a pass. */
     private static String verdict(Grade grade) {
         if (!hasExplanation(grade)) {
-            return "valid";
+            return grade.isStarted() ? "valid" : ClassroomTable.NOT_STARTED;
         }
         TestResult result = grade.result();
         String verdict = result.isValid() ? "valid, with a warning" : result.ending().toString();

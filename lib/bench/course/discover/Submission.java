@@ -14,9 +14,26 @@ import bench.program.discover.ProgramFinder;
  * @param file    the program's file, or the folder of a Go package
  * @param command   the command that starts the program, with absolute paths
  * @param refusal why the program cannot be run, if that is known before any test
+ * @param isUntouchedStarter whether the program is a starter that nobody has worked on. It gets no test
  */
 public record Submission(
-        String shown, Path file, List<String> command, List<Challenge> levels, Optional<String> refusal) {
+        String shown,
+        Path file,
+        List<String> command,
+        List<Challenge> levels,
+        Optional<String> refusal,
+        boolean isUntouchedStarter) {
+
+    /** Creates the submission of a program that has work in it. */
+    public Submission(String shown, Path file, List<String> command, List<Challenge> levels, Optional<String> refusal) {
+        this(shown, file, command, levels, refusal, /* isUntouchedStarter= */ false);
+    }
+
+    static Submission ofUntouchedStarter(Path top, FoundProgram starter, List<Challenge> levels) {
+        String shown = starter.labelWithPath(top.relativize(starter.file()));
+        return new Submission(
+                shown, starter.file(), starter.commandLine(), levels, Optional.empty(), /* isUntouchedStarter= */ true);
+    }
 
     /** Returns the value of {@code --bin} that starts this program from any working directory. */
     public String bin() {

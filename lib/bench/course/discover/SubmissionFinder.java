@@ -17,7 +17,7 @@ import bench.program.discover.ProgramFinder;
  * <p>The search has four steps:
  *
  * <ol>
- *   <li>Build the repository's projects, and list its programs.
+ *   <li>Build the repository's projects, and list its programs. Set aside copies and untouched starters.
  *   <li>Find each program's workload, which makes it a candidate for some levels. Names such as {@code 3b/main.py} are
  *       used first. If they say too little, the program is probed: it is started and sent requests.
  *   <li>Give each level to its best candidates.
@@ -35,6 +35,7 @@ public final class SubmissionFinder {
     private final ProjectBuilds builds;
     private final StartChecker startChecker;
     private final CandidateFinder candidateFinder;
+    private final UntouchedStarters starters;
 
     private final List<String> copies = new ArrayList<>();
     private boolean hasUntestedNode;
@@ -52,6 +53,7 @@ public final class SubmissionFinder {
         this.builds = new ProjectBuilds(context, top, notes);
         this.startChecker = new StartChecker(builder, top, builds);
         this.candidateFinder = new CandidateFinder(context, top, startChecker, notes);
+        this.starters = new UntouchedStarters(new CandidateFactory(context.home(), top));
     }
 
     /** Returns what the user should know about programs that were not built, are not tested, or are out of date. */
@@ -91,11 +93,18 @@ public final class SubmissionFinder {
     }
 
     private List<Submission> find(Predicate<Path> isCopy, Demos useOfDemos) throws IOException, InterruptedException {
-        List<Submission> found = findAmong(excludeCopies(builds.buildPrograms(), isCopy));
+        List<Submission> tested = findTested(isCopy, useOfDemos);
+        return Stream.concat(tested.stream(), starters.submissionsBeside(tested, top).stream()).toList();
+    }
+
+    /** Returns the programs that are neither copies nor untouched starters. */
+    private List<Submission> findTested(Predicate<Path> isCopy, Demos useOfDemos)
+            throws IOException, InterruptedException {
+        List<Submission> found = findAmong(starters.setAside(excludeCopies(builds.buildPrograms(), isCopy)));
 
         Optional<Path> demos = ProgramFinder.upstreamDemos(top);
         if (found.isEmpty() && mayFallBackOnExamples(demos, useOfDemos)) {
-            return findAmong(excludeCopies(builds.buildExamples(), isCopy));
+            return findAmong(starters.setAside(excludeCopies(builds.buildExamples(), isCopy)));
         }
 
         if (demos.isPresent()) {

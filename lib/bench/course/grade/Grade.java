@@ -4,6 +4,8 @@ import module java.base;
 import bench.check.Status;
 import bench.course.Catalogue.Challenge;
 import bench.course.discover.Submission;
+import bench.history.format.Keyword;
+import bench.report.ClassroomTable;
 import bench.verify.TestResult;
 
 /**
@@ -20,13 +22,31 @@ public record Grade(Challenge level, Submission submission, Challenge testedLeve
         PASSED_WITH_WARNING,
         FAILED,
         /** The program could not be built or started, so it has not failed its level. */
-        NOT_RUN
+        NOT_RUN,
+        /** The program is an untouched starter, and was not tested. */
+        NOT_STARTED
     }
 
     public Mark mark() {
         if (result.isValid()) {
             return result.findings().warning().isEmpty() ? Mark.PASSED : Mark.PASSED_WITH_WARNING;
         }
-        return result.ending() == Status.REFUSED ? Mark.NOT_RUN : Mark.FAILED;
+        if (result.ending() == Status.REFUSED) {
+            return Mark.NOT_RUN;
+        }
+        return submission.isUntouchedStarter() ? Mark.NOT_STARTED : Mark.FAILED;
+    }
+
+    public boolean isStarted() {
+        return mark() != Mark.NOT_STARTED;
+    }
+
+    /** Returns the fields of this grade for scripts to read. */
+    public Map<Keyword, Object> toMap() {
+        Map<Keyword, Object> fields = new LinkedHashMap<>(result.toMap());
+        if (!isStarted()) {
+            fields.put(Keyword.of("verdict"), ClassroomTable.NOT_STARTED);
+        }
+        return fields;
     }
 }

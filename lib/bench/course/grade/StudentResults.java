@@ -50,17 +50,17 @@ final class StudentResults {
     /** Reduces the grades to the best result at each level, and one sentence about the first failure. */
     ClassroomTable.Person summarize() {
         Scorecard scorecard = new Scorecard(grades);
-        List<TestResult> bestResults =
-                Catalogue.challenges().stream()
-                        .flatMap(level -> scorecard.bestGrade(level).stream())
-                        .map(Grade::result)
-                        .toList();
+        List<Grade> bestGrades =
+                Catalogue.challenges().stream().flatMap(level -> scorecard.bestGrade(level).stream()).toList();
+        List<TestResult> bestResults = bestGrades.stream().filter(Grade::isStarted).map(Grade::result).toList();
+        List<String> notStarted =
+                bestGrades.stream().filter(grade -> !grade.isStarted()).map(grade -> grade.level().level()).toList();
 
         Map<String, Status> statusByLevel = new LinkedHashMap<>();
         bestResults.forEach(result -> statusByLevel.put(result.test(), result.ending()));
         Map<String, ClassroomTable.Metrics> metricsByLevel =
                 bestResults.stream().collect(Collectors.toMap(TestResult::test, StudentResults::metricsOf));
-        Set<String> waiting = levelsAwaitingGrade(statusByLevel.keySet());
+        Set<String> waiting = levelsAwaitingGrade();
 
         Optional<TestResult> failure =
                 Stream.concat(bestResults.stream(), problems.stream()).filter(result -> !result.isValid()).findFirst();
@@ -71,7 +71,7 @@ final class StudentResults {
         Optional<Path> failingRun = failure.flatMap(TestResult::store);
 
         return new ClassroomTable.Person(
-                name, statusByLevel, metricsByLevel, failedLevel, explanation, failingRun, waiting, copies);
+                name, statusByLevel, metricsByLevel, failedLevel, explanation, failingRun, waiting, notStarted, copies);
     }
 
     private static ClassroomTable.Metrics metricsOf(TestResult result) {
@@ -79,13 +79,13 @@ final class StudentResults {
     }
 
     /** Returns the levels that have a program but no grade yet. After a problem, no further grades are expected. */
-    private Set<String> levelsAwaitingGrade(Set<String> gradedLevels) {
+    private Set<String> levelsAwaitingGrade() {
         Set<String> waiting = new TreeSet<>();
         if (problems.isEmpty()) {
             for (Submission program : programs) {
                 program.levels().forEach(level -> waiting.add(level.level()));
             }
-            waiting.removeAll(gradedLevels);
+            grades.forEach(grade -> waiting.remove(grade.level().level()));
         }
         return waiting;
     }

@@ -20,6 +20,7 @@ import bench.program.Program;
 import bench.program.discover.NodeRecognizer;
 import bench.program.go.GoSideEffects;
 import bench.program.java.JavaCommand;
+import bench.report.ClassroomTable;
 import bench.run.TestOptions;
 import bench.search.pool.Worker;
 import bench.verify.BatchTest;
@@ -31,8 +32,8 @@ import bench.verify.TestSpec.Policy;
 /**
  * Schedules and runs the tests of one program, one for each of its levels.
  *
- * <p>It skips a test whose result is already known: when an earlier level has the same test, or when the program has
- * been refused, which means that it cannot be built or started.
+ * <p>It skips a test whose result is already known: when an earlier level has the same test, when the program is an
+ * untouched starter, or when it has been refused, which means that it cannot be built or started.
  */
 final class SubmissionRunner {
 
@@ -58,10 +59,10 @@ final class SubmissionRunner {
     private Boolean isSideEffectFree;
 
     /**
-     * The result that says why the program is refused. Unlike a timeout or a crash, a refusal holds at all levels. One
-     * test sets it, and later tests read it on other threads.
+     * The result that says why the program gets no test: it is refused, or an untouched starter. Unlike a timeout or a
+     * crash, that holds at all levels. One test may set it, and later tests read it on other threads.
      */
-    private volatile Optional<TestResult> refusal;
+    private volatile Optional<TestResult> resultOfAllLevels;
 
     /** Equal for two levels whose tests of this program are the same, as those of 5b and 5c usually are. */
     private record TestKey(TestOptions options, LevelHeader header) {}
@@ -92,12 +93,20 @@ final class SubmissionRunner {
 
         String prefix = author instanceof Author.Student student ? student.name() + "/" : "";
         this.programName = prefix + submission.shown();
-        this.refusal = submission.refusal().map(this::refusedResult);
+        this.resultOfAllLevels = resultWithoutTest();
     }
 
-    private TestResult refusedResult(String reason) {
+    /** Returns the program's result if the search for programs has settled it. A starter would fail every test. */
+    private Optional<TestResult> resultWithoutTest() {
+        if (submission.isUntouchedStarter()) {
+            return Optional.of(unfinished(Status.INVALID, ClassroomTable.NOT_STARTED + ": the starter is unchanged"));
+        }
+        return submission.refusal().map(reason -> unfinished(Status.REFUSED, reason));
+    }
+
+    private TestResult unfinished(Status ending, String reason) {
         String noLevelYet = "";
-        return TestResult.unfinished(noLevelYet, programName, Status.REFUSED, reason, Duration.ZERO);
+        return TestResult.unfinished(noLevelYet, programName, ending, reason, Duration.ZERO);
     }
 
     boolean hasLevel(Challenge level) {
@@ -146,18 +155,18 @@ final class SubmissionRunner {
 
         @Override
         public boolean isIsolated() throws IOException {
-            return refusal.isEmpty() && isKnownSideEffectFree(spec.bin());
+            return resultOfAllLevels.isEmpty() && isKnownSideEffectFree(spec.bin());
         }
 
         @Override
         public TestResult run(Runnable becomeAlone) throws IOException, InterruptedException {
-            if (refusal.isPresent()) {
-                return refusal.get().reusedFor(spec.name());
+            if (resultOfAllLevels.isPresent()) {
+                return resultOfAllLevels.get().reusedFor(spec.name());
             }
 
             TestResult result = execute(new BatchTest(spec), becomeAlone).renamed(spec.name(), programName);
             if (result.ending() == Status.REFUSED && !result.hasBegun()) {
-                refusal = Optional.of(result);
+                resultOfAllLevels = Optional.of(result);
             }
             return result;
         }

@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.io.FileTree;
-import bench.cli.course.NewCommand.Starter;
+import bench.course.Starter;
 import bench.course.WorkloadPage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.check.Status;
-import bench.cli.course.NewCommand.Starter;
+import bench.course.Starter;
 import bench.course.WorkloadPage;
 import bench.history.Op;
 import bench.history.OpError;

@@ -105,7 +105,7 @@ class ClassroomTest {
         ClassroomTable.Person ada = grade(1);
         assertEquals("1", ada.firstFailedLevel());
         assertTrue(
-                ada.explanationWithCopies().matches("(?s).* Not counted[^:]*: echo.java"), ada.explanationWithCopies());
+                ada.explanationWithNotes().matches("(?s).* Not counted[^:]*: echo.java"), ada.explanationWithNotes());
         assertEquals(ada, grade(0));
     }
 

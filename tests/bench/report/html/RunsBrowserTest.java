@@ -152,7 +152,7 @@ class RunsBrowserTest {
     void aClassSeesHowFarEverybodyHasCome() throws IOException {
         List<String> levels = List.of("1", "2");
         new ClassroomTable(levels, List.of(new ClassroomTable.Person("ada", Map.of("1", Status.VALID), Map.of(), "", "",
-                Optional.empty(), Set.of("2"), List.of()))).write(folder);
+                Optional.empty(), Set.of("2"), List.of(), List.of()))).write(folder);
         waitFor("#people", "ada");
         assertTrue(text("#people").contains("ada 1 ✓ …"), text("#people"));
         assertTrue(text("#signs").contains("not tested yet"), text("#signs"));
@@ -168,7 +168,7 @@ class RunsBrowserTest {
         new ClassroomTable(levels, List.of(new ClassroomTable.Person(HOSTILE, Map.of("1", Status.VALID, "2",
                 Status.INVALID), Map.of(),
                 "2", HOSTILE, Optional.of(folder.resolve("store/unique-ids/20260101T100000.000")), Set.of(),
-                List.of()))).write(folder);
+                List.of(), List.of()))).write(folder);
         waitFor("#people", HOSTILE);
         assertEquals("name passed 1 2 first failure\n" + HOSTILE + " 1 ✓ ✗ 2: " + HOSTILE, text("#people"));
         assertEquals(List.of(), browser.findElements(By.tagName("img")), "names stay text");
@@ -178,7 +178,7 @@ class RunsBrowserTest {
     void aClassComparesCostsUnlessAnEarlierReleaseHasGradedIt() throws IOException {
         new ClassroomTable(List.of("3d"), List.of(new ClassroomTable.Person(HOSTILE, Map.of("3d", Status.VALID),
                 Map.of("3d", new ClassroomTable.Metrics(new Figures(1.6789, 310.0, 440.0, 1.0), 961)), "", "",
-                Optional.empty(), Set.of(), List.of()))).write(folder);
+                Optional.empty(), Set.of(), List.of(), List.of()))).write(folder);
         waitFor("#costs", "3d median ms");
         assertEquals(HOSTILE + " 1.68 961 310 440 - - - - - -", text("#costs tbody"));
         assertEquals(List.of(), browser.findElements(By.tagName("img")), "names stay text");

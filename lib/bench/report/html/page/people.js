@@ -3,9 +3,10 @@
 // The tables of a class: how far each person has come, what went wrong at the first level that fails, and what the
 // passed levels cost.
 
-const MARKS = {valid: "✓", invalid: "✗", unknown: "?", broken: "✗", refused: "✗", waiting: "…"};
+const MARKS = {valid: "✓", invalid: "✗", unknown: "?", broken: "✗", refused: "✗", waiting: "…",
+  "not started": "-"};
 const SIGNS = [["valid", "✓", "passed"], ["invalid", "✗", "fails"], ["unknown", "?", "no verdict"],
-  ["waiting", "…", "not tested yet"], ["", "·", "no program"]];
+  ["waiting", "…", "not tested yet"], ["", "-", "not started"], ["", "·", "no program"]];
 
 /** @param table null if nobody has judged a class here */
 function showPeople(table) {

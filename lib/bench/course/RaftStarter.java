@@ -1,4 +1,4 @@
-package bench.cli.course;
+package bench.course;
 
 import module java.base;
 import bench.base.io.Resource;
@@ -7,12 +7,12 @@ import bench.base.io.Resource;
  * Turns the starter for the workload lin-kv into a starter for Raft, for {@code maelstrom new --invariants raft}. A
  * starter is the skeleton of a node, which the user fills in.
  */
-final class RaftStarter {
+public final class RaftStarter {
 
-    static final String WORKLOAD = "lin-kv";
+    public static final String WORKLOAD = "lin-kv";
 
     /** The level with which the user begins to test a Raft node. */
-    static final String FIRST_LEVEL = "7c";
+    public static final String FIRST_LEVEL = "7c";
 
     /**
      * The comment lines at the top of the starter, in place of its usual {@code // test:} line. The last one has {@code
@@ -30,7 +30,7 @@ final class RaftStarter {
      * Raft's parts of the Java template. After an introductory line, each part begins with a line {@code == name}. In a
      * part, {@code {usual}} stands for what the starter for lin-kv has there.
      */
-    private static final String PARTS_FILE = "bench/cli/course/starters/raft.java.txt";
+    private static final String PARTS_FILE = "bench/course/starters/raft.java.txt";
 
     private RaftStarter() {}
 
