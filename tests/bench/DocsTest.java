@@ -171,7 +171,7 @@ class DocsTest {
         for (Path page : pages()) {
             for (MatchResult found : COMMAND.matcher(Files.readString(page).replace("\\\n", "")).results().toList()) {
                 String command = CHALLENGE.matcher(found.group(1)).replaceFirst("test "); // a test gets its options
-                String text = help.computeIfAbsent(command.replaceFirst("\\W.*", ""), DocsTest::help);
+                String text = help.computeIfAbsent(command.replaceFirst("\\W.*", ""), DocsTest::helpOnOptions);
                 OPTION.matcher(command.replaceFirst(" -- .*", ""))
                         .results()
                         .map(MatchResult::group)
@@ -182,6 +182,12 @@ class DocsTest {
         }
         assertEquals(List.of(), unknown);
         assertTrue(commands > pages().size());
+    }
+
+    /** Returns the help of a command, and the pages to which it refers for further options. */
+    private static String helpOnOptions(String command) {
+        boolean takesOptionsOfTest = List.of("test", "challenge", "why").contains(command);
+        return takesOptionsOfTest ? help("test") + help("repeat") : help(command);
     }
 
     /** What {@code maelstrom help} says of a command. */

@@ -24,6 +24,7 @@ public final class CompletionCommand extends Subcommand {
     @Override
     public Integer call() {
         CommandLine root = spec.root().commandLine();
+        OptionListing.removeUnlisted(root);
         context().out().println(switch (shell) {
             case "bash", "zsh" -> AutoComplete.bash(root.getCommandName(), root); // it finds out which of them runs it
             case "fish" -> fish(root);

@@ -21,12 +21,12 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine;
 
 /** {@code maelstrom help}: commands, workloads, levels, and what else one must know to write a node. */
-@Command(name = "help", description = "Explains a command, a workload, a level, or one of terms, helper, "
-        + "protocol, services, faults, journal, scenario, workload, raft.")
+@Command(name = "help", description = "Explains a command, a workload, a level, or another topic.")
 public final class HelpCommand extends Subcommand {
 
     private static final List<String> PAGES =
-            List.of("terms", "helper", "protocol", "services", "faults", "journal", "scenario", "workload", "raft");
+            List.of("terms", "helper", "protocol", "services", "faults", "search", "repeat", "journal", "scenario",
+                    "workload", "raft");
 
     private static final int PAGE_COLUMNS = 100;
 
@@ -38,7 +38,7 @@ public final class HelpCommand extends Subcommand {
 
     @Parameters(arity = "0..1", paramLabel = "TOPIC", completionCandidates = Topics.class,
             description = "A command (test), a workload (broadcast), a level (3d), terms, helper, protocol, "
-                    + "services, faults, journal, scenario, workload, or raft.")
+                    + "services, faults, search, repeat, journal, scenario, workload, or raft.")
     private String topic;
 
     static final class Topics extends ArrayList<String> {
@@ -64,6 +64,9 @@ public final class HelpCommand extends Subcommand {
             Capability.refusalOfCommand(topic).ifPresent(out::println);
         } else if (Set.of("faults", "nemesis").contains(topic) || FaultType.NAMES.contains(topic)) {
             out.print(faultsPage());
+        } else if (topic.equals("repeat")) {
+            out.print(Resource.text("bench/cli/help/repeat.txt"));
+            out.print(OptionListing.renderRepeatOptions(commands.get("test").getHelp()));
         } else if (PAGES.contains(topic)) {
             out.print(Resource.text("bench/cli/help/" + topic + ".txt"));
         } else if (workload.isPresent()) {

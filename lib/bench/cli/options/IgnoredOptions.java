@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * The options that upstream Maelstrom inherits from Jepsen, and that the bench accepts but ignores. A command line
- * written for upstream Maelstrom therefore works unchanged.
+ * written for upstream Maelstrom therefore works unchanged. The help mentions them in one sentence.
  *
  * <p>The bench does not pass these options on to upstream Maelstrom either: upstream never uses SSH, its nodes must end
  * with the test, and the bench reads its log as text.
@@ -17,25 +17,25 @@ import picocli.CommandLine.Spec;
  */
 public final class IgnoredOptions {
 
-    @Option(names = "--no-ssh", description = "Nodes always run on this machine, without SSH.")
+    @Option(names = "--no-ssh", hidden = true)
     private Boolean noSsh;
 
-    @Option(names = "--username", paramLabel = "USER", description = "For SSH.")
+    @Option(names = "--username", hidden = true)
     private String username;
 
-    @Option(names = "--password", paramLabel = "PASS", description = "For SSH. It is never printed or stored.")
+    @Option(names = "--password", hidden = true)
     private String password;
 
-    @Option(names = "--ssh-private-key", paramLabel = "FILE", description = "For SSH. The file is not read.")
+    @Option(names = "--ssh-private-key", hidden = true)
     private String sshPrivateKey;
 
-    @Option(names = "--strict-host-key-checking", description = "For SSH.")
+    @Option(names = "--strict-host-key-checking", hidden = true)
     private Boolean strictHostKeyChecking;
 
-    @Option(names = "--leave-db-running", description = "Nodes always end with the test.")
+    @Option(names = "--leave-db-running", hidden = true)
     private Boolean leaveDbRunning;
 
-    @Option(names = "--logging-json", description = "Logs are always text. For the result as JSON, use --json.")
+    @Option(names = "--logging-json", hidden = true)
     private Boolean loggingJson;
 
     @Spec private CommandSpec spec;

@@ -49,8 +49,8 @@ public final class SearchOptions {
             + "events (sim).%nIt also prints the verdict, but the exit status says only whether the runs agree.")
     private boolean checkDeterminism;
 
-    @Option(names = "--seeds", paramLabel = "FROM..TO", description = OURS + "Runs these seeds on all cores, and stops "
-            + "at the first failure (sim). Only a failing run is stored. With --scenario, each seed drops or delays a "
+    @Option(names = "--seeds", paramLabel = "FROM..TO", description = OURS + "Runs these seeds until one fails (sim).%n"
+            + "It uses all cores, and stores only a failing run. With --scenario, each seed drops or delays a "
             + "different message between nodes.")
     private String seeds;
 
@@ -62,7 +62,7 @@ public final class SearchOptions {
             + "such as 3/16, and prints one line of JSON. 'maelstrom seeds' merges these lines.")
     private String shard;
 
-    @Option(names = "--scenario", paramLabel = "FILE", description = OURS + "Replays the scenario in FILE (sim). "
+    @Option(names = "--scenario", paramLabel = "FILE", description = OURS + "Replays the scenario in FILE (sim).%n"
             + "Options given here override those in the file.")
     private Path scenario;
 
@@ -70,9 +70,9 @@ public final class SearchOptions {
             + "the same reason (sim).")
     private boolean shrink;
 
-    @Option(names = "--shrink-time", paramLabel = "SECONDS", description = OURS + "The time limit for shrinking, also "
-            + "if a test shrinks a failure by itself.%nDefault: " + TestSpec.DEFAULT_SHRINK_SECONDS + " for --shrink "
-            + "and why, and otherwise a fixed amount of work.")
+    @Option(names = "--shrink-time", paramLabel = "SECONDS", description = OURS + "The time limit for shrinking.%n"
+            + "Default: " + TestSpec.DEFAULT_SHRINK_SECONDS + " for --shrink and why, and a fixed amount of work if a "
+            + "test shrinks a failure by itself.")
     private Integer shrinkSeconds;
 
     @Option(names = "--exhaustive", description = OURS + "With --scenario, tries every way to drop or delay messages "

@@ -46,7 +46,7 @@ final class TestFlags {
             names = "--test-count",
             paramLabel = "NUMBER",
             defaultValue = "1",
-            description = "How many times to run the test. Default: ${DEFAULT-VALUE}.")
+            description = "How many times to run the test, each time with the next seed. Default: ${DEFAULT-VALUE}.")
     int testCount;
 
     @Mixin OutputOptions output;

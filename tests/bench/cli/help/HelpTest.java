@@ -46,6 +46,8 @@ class HelpTest {
             protocol   | lin-kv after 10 times the --latency
             lin-kv     | a client gives up after 10 times the --latency
             terms      | quiet run
+            search     | --other-runs 500
+            repeat     | --allow-starvation
             journal    | "event":"lost"
             scenario   | delay n0 -> n1 #3 until 1.5 s
             3d         | Level 3d,

@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -6,6 +7,7 @@ import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.term.Tty;
 import bench.cli.test.TestCommand;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The help of test and challenge begins with what a learner needs, loses no option, and fits the window. */
-class OptionGroupTest {
+/** The help of test, challenge and why begins with what a learner needs, loses no option, and fits the window. */
+class OptionListingTest {
 
     private static final Pattern OPTION = Pattern.compile("(?m)^(?: {6}|  -\\w, )(--[\\w-]+)");
 
@@ -56,18 +58,33 @@ class OptionGroupTest {
         assertTrue(brief.replaceAll("\\s+", " ").contains("maelstrom " + command + " --help"), brief);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"test", "challenge", "why"})
-    void eachOptionIsInOneGroup(String command) {
+    @Test
+    void eachOptionIsEitherInTheHelpOfTestOrOnThePageOfRepeatCommands() {
         List<OptionSpec> all =
                 new CommandLine(new TestCommand()).getCommandSpec().mixinStandardHelpOptions(true).options();
         assertEquals(
                 all.stream().filter(option -> !option.hidden()).map(OptionSpec::longestName).sorted().toList(),
-                options(help(command, 80)));
+                options(help("test", 80) + help("help", "repeat", 80)));
     }
 
     @ParameterizedTest
-    @CsvSource({"test,60", "test,80", "challenge,60", "challenge,80"})
+    @CsvSource({"test,--stress", "challenge,--node-count", "challenge,--aim", "why,--other-runs", "why,--watch"})
+    void aCommandLeavesOutWhatDoesNotServeIt(String command, String option) {
+        assertFalse(options(help(command, 80)).contains(option));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"test", "challenge", "why", "soak"})
+    void completionOffersWhatTheHelpLists(String command) {
+        Pattern completed = Pattern.compile("_from " + command + "'(?: -s \\w)? -l (\\S+)");
+        String script = help("completion", "fish", 80);
+        assertEquals(
+                options(help(command, 80)),
+                completed.matcher(script).results().map(option -> "--" + option.group(1)).sorted().toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"test,60", "test,80", "challenge,60", "challenge,80", "why,60"})
     void itFitsTheWindow(String command, int columns) {
         assertEquals(List.of(), help(command, columns).lines().filter(line -> line.length() > columns).toList());
     }
