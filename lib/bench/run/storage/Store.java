@@ -77,7 +77,7 @@ public final class Store {
 
     /** Makes a folder whose content Git ignores. */
     public static Path ignoredFolder(Path folder) throws IOException {
-        Path root = Files.createDirectories(folder);
+        Path root = createIfMissing(folder);
         String[] content = root.toFile().list();
         if (content != null && content.length == 0) { // somebody who deletes the file wants to keep runs in Git
             AtomicFile.write(root.resolve(".gitignore"), "*\n");
@@ -85,9 +85,24 @@ public final class Store {
         return root;
     }
 
+    /**
+     * Makes a folder, but never its parent. That may be a temporary folder which Ctrl-C has just deleted, while the
+     * thread of the run goes on until the JVM has ended.
+     */
+    private static Path createIfMissing(Path folder) throws IOException {
+        try {
+            return Files.createDirectory(folder);
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(folder)) {
+                throw e;
+            }
+            return folder;
+        }
+    }
+
     /** Makes a folder with a new name; two tests may begin in the same millisecond. */
     private static Path newFolder(Path parent, String workload) throws IOException {
-        Path runs = Files.createDirectories(root(parent).resolve(workload));
+        Path runs = createIfMissing(root(parent).resolve(workload));
         while (true) {
             try {
                 return Files.createDirectory(runs.resolve(LocalDateTime.now().format(NAME)));

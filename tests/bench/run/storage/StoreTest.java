@@ -48,6 +48,14 @@ class StoreTest {
         assertTrue(store.trouble().isPresent());
     }
 
+    /** After Ctrl-C, a run may begin in a temporary folder that the shutdown hook has deleted. */
+    @Test
+    void aDeletedFolderIsNotCreatedAgain() {
+        Path deleted = folder.resolve("deleted");
+        assertTrue(Store.create(deleted, "echo").trouble().isPresent());
+        assertTrue(Files.notExists(deleted));
+    }
+
     /** A store that was copied has folders where links were. */
     @Test
     void aLinkThatCannotBeReplacedLeavesNothingBehind() throws IOException {
