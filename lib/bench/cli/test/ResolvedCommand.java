@@ -196,7 +196,6 @@ record ResolvedCommand(
         TestInput input = layers.input();
         TestFlags flags = layers.flags();
         Policy policy = choosePolicy(layers, context);
-        OptionalLong searchSeed = policy.searches() ? flags.search.seed(context) : OptionalLong.empty();
         OptionalInt randomizedRuns = policy.searches() ? flags.search.randomizedRuns(context) : OptionalInt.empty();
 
         // An attempt is graded as strictly as its level, even if its options keep it from passing that level.
@@ -206,7 +205,7 @@ record ResolvedCommand(
 
         return new TestSpec(
                 input.bin(),
-                searchSeed.isPresent() ? options.withSeed(searchSeed.getAsLong()) : options,
+                options.withSeed(chooseSeed(layers, context)),
                 layers.nodeArgs(),
                 level.orElse(input.name()),
                 level,
@@ -221,6 +220,13 @@ record ResolvedCommand(
                 /* avoidsUpstream= */ layers.has("--seed") || layers.has("--watch"),
                 /* mayStopEarly= */ level.isPresent(),
                 /* difference= */ Optional.empty());
+    }
+
+    /** Returns the seed of the search or of the run, as the options give it, or else a random one. */
+    static long chooseSeed(OptionLayers layers, Context context) {
+        boolean searches = choosePolicy(layers, context).searches();
+        OptionalLong searchSeed = searches ? layers.flags().search.seed(context) : OptionalLong.empty();
+        return searchSeed.orElseGet(layers.options()::givenOrRandomSeed);
     }
 
     /** Somebody who names a run, as with {@code --seed} or a scenario, wants only that run, and no search. */

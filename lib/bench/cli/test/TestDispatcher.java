@@ -29,6 +29,7 @@ import bench.cli.watch.RerunSession;
 import bench.cli.watch.WatchRunner;
 import bench.engine.EngineKind;
 import bench.program.BinParser;
+import bench.program.BuildException;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.search.exhaustive.ExhaustiveResult;
@@ -46,6 +47,7 @@ import bench.verify.UserFacingError;
 import bench.verify.WorkloadLoader;
 import bench.verify.plan.TestPlan;
 import bench.verify.steps.Investigation;
+import bench.workload.file.WorkloadException;
 
 /**
  * Carries out a {@code test}, {@code challenge} or {@code why} command. It resolves the options, hands the test to the
@@ -88,11 +90,22 @@ final class TestDispatcher {
             }
             OptionLayers layers = withWorkloadLocated(OptionLayers.merge(input, checker));
             receivers = layers.flags().output.checkedReceivers();
-            ResolvedCommand command = resolve(layers);
+            ResolvedCommand command;
+            try {
+                command = resolve(layers);
+            } catch (BuildException | WorkloadException e) {
+                if (!layers.has("--watch")) {
+                    throw e;
+                }
+                return watch(layers); // its first test shows the mistake in the workload
+            }
 
             return switch (command.mode()) {
                 case Mode.Single() -> runSingleTest(command, command.notes());
-                case Mode.Watch() -> watch(command, layers);
+                case Mode.Watch() -> {
+                    context.out().print(command.notes());
+                    yield watch(layers);
+                }
                 case Mode.Debug() -> debug(command);
                 case Mode.Sweep(Seeds seeds) ->
                         sweep(command, prepareSeries(command), seeds).runAndInvestigate().status();
@@ -173,9 +186,8 @@ final class TestDispatcher {
     }
 
     /** Runs the test again on every save, until the user quits. Returns the exit status of the last test. */
-    private int watch(ResolvedCommand command, OptionLayers layers) throws InterruptedException {
-        context.out().print(command.notes());
-        long firstSeed = command.spec().options().seed();
+    private int watch(OptionLayers layers) throws InterruptedException {
+        long firstSeed = ResolvedCommand.chooseSeed(layers, context);
         try (WatchRunner runner = new WatchRunner(context, cli.launcher)) {
             RerunSession.Attempt attempt = seed -> runWatched(runner, layers, seed);
             Supplier<List<Path>> workloadFiles = () -> WorkloadLoader.sourcesOf(layers.options(), context);

@@ -135,6 +135,19 @@ class WorkloadCommandsTest {
     }
 
     @Test
+    void watchWaitsForAWorkloadThatDoesNotCompile() throws IOException {
+        SumSystem system = SumSystem.in(folder).editWorkload("== sum", "== misspelled");
+        MaelstromCommand.install(folder.resolve("maelstrom"));
+        try (Terminal terminal = Terminal.open(folder)) {
+            terminal.type("./maelstrom test --watch -w SumWorkload.java --bin sum.java --time-limit 2 --seed 1");
+            terminal.await("cannot find symbol");
+            terminal.await("q quit");
+            system.editWorkload("== misspelled", "== sum");
+            terminal.await("Everything looks good!");
+        }
+    }
+
+    @Test
     void itRunsInRealTime() throws IOException {
         SumSystem system = SumSystem.in(folder).editWorkload("return List.of(new Read());", "return List.of();");
         system.editWorkload(
