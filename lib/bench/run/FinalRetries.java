@@ -14,9 +14,6 @@ import bench.workload.model.QuietClient;
  */
 final class FinalRetries {
 
-    /** How long a simulated node gets to serve a final request: twice a lease or a backoff of one minute. */
-    private static final long VIRTUAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
-
     /** Nodes whose replies still change after this time, perhaps because they have a clock in them, get no more. */
     private static final long MAX_CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(120);
 
@@ -62,7 +59,7 @@ final class FinalRetries {
 
     /** Repeats the requests that are not served, until all are, or the time is up. */
     private FinalStatus awaitServed(FinalStatus first) {
-        long usualNanos = loop.isVirtual() ? VIRTUAL_TIMEOUT_NANOS : QuietClient.MAX_WAIT_NANOS;
+        long usualNanos = loop.isVirtual() ? RetryDeadline.RECOVERY_NANOS : QuietClient.MAX_WAIT_NANOS;
         RetryDeadline deadline = RetryDeadline.growing(loop, usualNanos, /* operations= */ 0, bed.options.rules());
         FinalStatus status = first;
         while (!status.unserved().isEmpty() && !deadline.hasExpired()) {

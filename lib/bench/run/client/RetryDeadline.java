@@ -13,6 +13,9 @@ public final class RetryDeadline {
     /** The pause between two attempts, in which a cluster can get on with an election or a backlog. */
     public static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** How long a simulated node gets to serve a request after all faults: twice a lease or a backoff of one minute. */
+    public static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(120);
+
     /** A node may go through all its values before it sends the missing ones. Level 3c allows this much per value. */
     private static final long NANOS_PER_OPERATION = TimeUnit.MILLISECONDS.toNanos(100);
 
