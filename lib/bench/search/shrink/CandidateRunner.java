@@ -103,6 +103,7 @@ final class CandidateRunner {
         try {
             run(candidate, simulator);
         } catch (WorkloadException _) {
+            budget.chargeEstimate(candidate);
             results.put(candidate, Optional.empty());
         }
     }

@@ -2,6 +2,7 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.engine.CostModel;
+import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.Deadline;
 
@@ -79,6 +80,11 @@ public final class ShrinkBudget {
     void charge(RunResult run) {
         boolean hasWaitedForWatchdog = run.wasStopped() && !run.wasCutShort();
         spend(hasWaitedForWatchdog ? costs.shrinkBudgetMillis() / MAX_STOPPED_RUNS : costs.workMillis(run));
+    }
+
+    /** Charges for a run that has left no result. */
+    void chargeEstimate(TestOptions options) {
+        spend(costs.millis(options));
     }
 
     private void spend(double millis) {
