@@ -11,7 +11,7 @@ import java.lang.classfile.Attributes;
  *
  * <p>The JVM initializes a class only once, so {@link InitializerRewriter} takes that job away from it. That works only
  * if the simulator sees every use of a class's static fields. Any program for which this is not certain has no
- * resettable classes, and each of its nodes loads it anew.
+ * resettable classes, and each of its nodes loads it again.
  */
 public final class ResettableClasses {
     private static final String ENUM = "java/lang/Enum";
