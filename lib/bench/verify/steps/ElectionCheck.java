@@ -10,6 +10,8 @@ import bench.check.raft.checklist.ElectionGrader.Fails;
 import bench.check.raft.checklist.ElectionGrader.Grade;
 import bench.check.raft.checklist.ElectionGrader.Holds;
 import bench.check.raft.checklist.ElectionGrader.Isolation;
+import bench.engine.CostModel;
+import bench.engine.sim.Player;
 import bench.finding.Code;
 import bench.history.FaultType;
 import bench.history.Journal;
@@ -21,6 +23,7 @@ import bench.report.explain.Explanations;
 import bench.run.Plan;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.run.budget.WorkLimit;
 import bench.run.result.RunResult;
 import bench.verify.ShownRun;
 import bench.verify.TestResult;
@@ -42,7 +45,7 @@ import bench.verify.steps.ElectionChecklist.Item;
  *
  * <p>It shows the first run that fails, or else says what to write next. The test has failed already, and keeps its
  * status: this step only chooses what the user is shown. Its runs are the same in every test, so none of them is saved
- * as a failure.
+ * as a failure. A run that uses up its budget of work ends the checklist, whose remaining items stay untested.
  */
 final class ElectionCheck {
 
@@ -119,7 +122,7 @@ final class ElectionCheck {
      * without a violation, and the repetition does not confirm that as the node's fault.
      */
     private Optional<RunReport> repeatAndExplain(Failure failure) throws IOException, InterruptedException {
-        RunResult repeated = runs.simulate(failure.options());
+        RunResult repeated = runs.simulate(runs.requestWith(failure.options()).limitedTo(limitFor(failure.options())));
         boolean isAbortedByNode = repeated.failure().isPresent() && !repeated.simulatorGaveUp();
         if (failure.violation().isEmpty() && !isAbortedByNode) {
             return Optional.empty();
@@ -174,7 +177,7 @@ final class ElectionCheck {
         Trial trial = simulate(faultless, WHOLE_RUN);
         ElectionGrader grader = trial.grader();
         Optional<Failure> failure = checkRules(trial);
-        if (failure.isPresent()) {
+        if (failure.isPresent() || trial.run.wasCutShort()) {
             return failure;
         }
         // If the checker cannot read the votes, a missing winner does not show that the election has failed.
@@ -211,8 +214,11 @@ final class ElectionCheck {
 
         // Only the time of the partition counts, because the old leader may depose the new one when it returns.
         Trial trial = simulate(faultless.withPlan(scenario), healNanos);
-        return checkRules(trial)
-                .or(() -> applyGrade(Item.REPLACEMENT, trial.grader().gradeReplacement(isolation), trial));
+        Optional<Failure> failure = checkRules(trial);
+        if (failure.isPresent() || trial.run.wasCutShort()) {
+            return failure;
+        }
+        return applyGrade(Item.REPLACEMENT, trial.grader().gradeReplacement(isolation), trial);
     }
 
     /**
@@ -233,7 +239,7 @@ final class ElectionCheck {
             Latency latency = new Latency(Latency.Distribution.EXPONENTIAL, meanLatencyMillis);
             Trial trial = simulate(partitioned.withSeed(SEED + run).withLatency(latency), WHOLE_RUN);
             Optional<Failure> failure = checkRules(trial);
-            if (failure.isPresent()) {
+            if (failure.isPresent() || trial.run.wasCutShort()) {
                 return failure;
             }
         }
@@ -250,8 +256,18 @@ final class ElectionCheck {
                         checker.record(nanos, event);
                     }
                 };
-        RunResult run = runs.player(options).play(options.reset(TestOption.INVARIANTS), checkedPart);
+        Player player = runs.player(options).limitedTo(limitFor(options));
+        RunResult run = player.play(options.reset(TestOption.INVARIANTS), checkedPart);
+        if (run.wasCutShort()) {
+            checklist.noteCutShort();
+        }
         return new Trial(run, checker);
+    }
+
+    /** Each run may cost as much as the short runs of a search. That is about 80,000 messages of a script. */
+    private WorkLimit limitFor(TestOptions options) {
+        CostModel costs = runs.costs();
+        return costs.limitOf(costs.maxMillis(options, /* excess= */ 1));
     }
 
     /** Returns a failure if a rule of Raft was broken, or if the run was aborted, as by a crash or a message storm. */
@@ -260,7 +276,8 @@ final class ElectionCheck {
         if (violation.isPresent()) {
             checklist.fail(Item.RULES);
         }
-        boolean fails = violation.isPresent() || trial.run.failure().isPresent();
+        boolean isAborted = trial.run.failure().isPresent() && !trial.run.wasCutShort();
+        boolean fails = violation.isPresent() || isAborted;
         return fails ? Optional.of(failureOf(trial, violation)) : Optional.empty();
     }
 

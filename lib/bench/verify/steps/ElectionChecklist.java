@@ -33,6 +33,8 @@ final class ElectionChecklist {
     /** Names the message fields that are needed to count votes, but could not be read. Empty if there are none. */
     private String unreadFields = "";
 
+    private boolean wasCutShort;
+
     /** Marks an item as passed, with the fact that shows it, such as "n1 in term 1, at 0.8 s". */
     void pass(Item item, String fact) {
         results.put(item, "✓ " + item.title + ": " + fact);
@@ -55,12 +57,20 @@ final class ElectionChecklist {
         unreadFields = String.join("; ", fields);
     }
 
+    /** Notes that a run has used up its budget of work. */
+    void noteCutShort() {
+        wasCutShort = true;
+    }
+
     /** Returns a heading, and one line for each item. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("While clients get error 10, the elections of three nodes are tested alone:");
         for (Item item : Item.values()) {
             lines.add(results.getOrDefault(item, "- " + item.title + ": not tested"));
+        }
+        if (wasCutShort) {
+            lines.add("A run was cut short, because the nodes had used up its budget of work. Let them send less.");
         }
         return lines;
     }

@@ -37,6 +37,7 @@ class ElectionCheckTest {
                 arguments("✓✓✓✗-", "sends no heartbeat", "count > node.nodes().size() / 2", "count == 3"),
                 arguments("✓✓✓✓✗", "one vote per term", "|| !isFree", ""),
                 arguments("✓✓✓✓✗", "majority of votes", " && currentTerm == request.term()", ""),
+                arguments("-----", "used up its budget", "HEARTBEAT_MILLIS = 100", "HEARTBEAT_MILLIS = 1"),
                 arguments("✓✓✓✓-", "exited with status 3", "currentTerm++;", "if (++currentTerm > 3) System.exit(3);"));
     }
 
