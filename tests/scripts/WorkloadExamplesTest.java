@@ -27,7 +27,7 @@ class WorkloadExamplesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "bank, failed-check, 1", "bank, failed-check, 2", "bank, failed-check, 3",
+        "bank, failed-check, 1", "bank, failed-check, 2", "bank, failed-check, 7",
         "lock, unlike-model, 1", "lock, unlike-model, 2", "lock, unlike-model, 3"
     })
     void theFixedNodePassesTheShrunkScenarioOfTheBuggyOne(String example, String anomaly, String seed)

@@ -26,8 +26,6 @@ final class MessageFaultRecorder implements Journal {
     /** When the last node starts. A scenario cannot delay messages that are sent earlier. */
     private final long startNanos;
 
-    private final boolean hasFixedLatency;
-
     /** The messages between nodes and services, by their ids, in the order of sending. */
     private final SequencedMap<Long, RecordedMessage> messages = new LinkedHashMap<>();
 
@@ -43,10 +41,7 @@ final class MessageFaultRecorder implements Journal {
     /** For each link, the highest id of a message that a partition has dropped, or whose receiver was dead. */
     private final Map<Link, Long> highestDroppedIds = new HashMap<>();
 
-    /**
-     * For each link that a partition blocks at the moment, when that began. It stays empty if the latency is fixed:
-     * only arrival times that come from a random latency are adjusted for partitions.
-     */
+    /** For each link that a partition blocks at the moment, when that began. */
     private final Map<Link, Long> blockedSinceNanos = new HashMap<>();
 
     private record Link(String src, String dest) {}
@@ -54,7 +49,6 @@ final class MessageFaultRecorder implements Journal {
     MessageFaultRecorder(TestOptions scenario) {
         this.fingerprinter = new Fingerprinter(scenario);
         this.startNanos = StartTimes.lastNanos(scenario);
-        this.hasFixedLatency = scenario.hasFixedLatency();
     }
 
     /** Returns a fault for each message that was lost, duplicated or held back. */
@@ -87,9 +81,7 @@ final class MessageFaultRecorder implements Journal {
             case Event.Lost lost -> highestDroppedIds.merge(new Link(lost.src(), lost.dest()), lost.id(), Math::max);
             default -> {}
         }
-        if (!hasFixedLatency) {
-            recordPartitions(nanos, event);
-        }
+        recordPartitions(nanos, event);
     }
 
     private void recordArrival(long nanos, Event.Recv recv) {
@@ -131,7 +123,7 @@ final class MessageFaultRecorder implements Journal {
     private void recordDrop(long nanos, Event.Lost lost) {
         RecordedMessage message = messages.get(lost.id());
         if (message != null) {
-            message.recordPartitionDrop(nanos);
+            message.recordPartitionDrop(nanos, blockedSinceNanos.get(new Link(lost.src(), lost.dest())));
         }
     }
 

@@ -1,6 +1,7 @@
 package bench.search.shrink;
 
 import module java.base;
+import bench.net.DeliveryCost;
 import bench.net.nemesis.Fingerprint;
 import bench.net.nemesis.MessageFault;
 import bench.net.nemesis.MessageFault.Kind;
@@ -68,11 +69,17 @@ final class RecordedMessage {
      *
      * <p>For example, the message is sent at 10 ms, a partition begins at 12 ms, and drops it at 15 ms. A quicker
      * message would get through, so a replay must also wait until 15 ms. As the message never arrives, no other message
-     * waits behind it. A message that is dropped as soon as it is sent needs no planned time.
+     * waits behind it. A message that is dropped as soon as it is sent needs no planned time, unless the partition has
+     * only just begun. It may then answer a message that has {@linkplain #recordPartitionEscape escaped}, so a replay
+     * sends it before the partition.
      */
-    void recordPartitionDrop(long nanos) {
+    void recordPartitionDrop(long nanos, long partitionStartNanos) {
+        boolean mayBeSentBeforePartition = sentNanos <= partitionStartNanos + DeliveryCost.NORMAL_NANOS;
         if (nanos > sentNanos) {
             plannedNanos = nanos;
+            letsOthersPass = true;
+        } else if (mayBeSentBeforePartition) {
+            plannedNanos = sentNanos + DeliveryCost.NORMAL_NANOS; // the earliest time at which it could arrive
             letsOthersPass = true;
         }
     }
