@@ -152,7 +152,7 @@ class StoredFormatsTest {
     void aFailureKeepsItsTraceAndItsProfile(String format, int steps, String textOfTrace) throws IOException {
         StoredRun run = runs(format).getFirst();
         assertEquals(steps, run.findings().firstTrace().steps().size());
-        assertTrue(ProfileFile.readJson(run.folder()).orElseThrow().required("operations").asInt() > 0);
+        assertTrue(ProfileFile.read(run.folder()).orElseThrow().operations() > 0);
         assertTrue(reportOf(run).contains(textOfTrace), "the trace is in the page");
     }
 

@@ -258,19 +258,14 @@ public record CostSection(Profile profile) {
             }
         }
         percentage(row.lost(), row.count()).ifPresent(percent -> facts.add(percent + " were lost"));
-
-        String repeats = " repeat an earlier one" + (hasLosses(row.type()) ? ", which may have been lost" : "");
-        percentage(row.repeated(), row.count()).ifPresent(percent -> facts.add(percent + repeats));
+        percentage(row.repeated(), row.count())
+                .ifPresent(percent -> facts.add(percent + " repeat the body of an earlier one"));
+        percentage(row.afterLoss(), row.count()).ifPresent(percent -> facts.add(percent + " follow a lost copy"));
         percentageOfSample(row.useless()).ifPresent(percent -> facts.add(percent + " changed nothing"));
         describeLateReplies(row).ifPresent(facts::add);
 
         row.perRequest().forEach((request, count) -> facts.add(Figures.digits(count) + " per " + request));
         return String.join("\n", facts);
-    }
-
-    /** Whether any message of this type was lost, wherever it was sent. Sending it again may then be necessary. */
-    private boolean hasLosses(String type) {
-        return profile.messages().stream().anyMatch(row -> row.type().equals(type) && row.lost() > 0);
     }
 
     /**

@@ -36,8 +36,10 @@ public record Profile(
      * @param service    the service that has got or sent them; empty between nodes
      * @param sentAt     the lines that have sent such messages in the {@link Sample}; usually one, and none without it
      * @param lost       how many were lost to a fault
-     * @param repeated   how many repeat an earlier message between the same sender and receiver, apart from its
-     *                   {@code msg_id}. Replies do not count
+     * @param repeated   how many have the body of an earlier message between the same sender and receiver, apart from
+     *                   its {@code msg_id}. That may be a retry, or the same request of another client. Replies do not
+     *                   count
+     * @param afterLoss  how many of those follow a copy that was lost; 0 in the files of earlier releases
      * @param refused    how many got an error reply, by error code
      * @param afterRetry how many of these replies arrived after a timer had sent their request again
      * @param perRequest if one type of client request set off all of them, without a timer between: that type, and the
@@ -56,6 +58,7 @@ public record Profile(
             double bytesPerOperation,
             long lost,
             long repeated,
+            long afterLoss,
             Map<String, Long> refused,
             long afterRetry,
             Map<String, Double> perRequest,

@@ -42,6 +42,9 @@ public final class Profiler {
     /** The positions of the messages that repeat an earlier one from the same sender to the same receiver. */
     private final BitSet repetitions = new BitSet();
 
+    /** The positions of the repetitions whose previous copy was lost. */
+    private final BitSet repetitionsAfterLoss = new BitSet();
+
     /** The positions of the replies that arrived only after a timer had sent their request again. */
     private final BitSet repliesAfterRetry = new BitSet();
 
@@ -74,6 +77,10 @@ public final class Profiler {
         return request.reply().filter(reply -> counts(reply.sent()));
     }
 
+    private boolean isLost(LinkedMessage message) {
+        return message.loss().filter(this::counts).isPresent();
+    }
+
     private static int positionOf(LinkedMessage message) {
         return Math.toIntExact(message.sent().position());
     }
@@ -97,7 +104,10 @@ public final class Profiler {
             if (message.isBetweenServers() && !message.header().isReply()) {
                 RepetitionKey key = new RepetitionKey(message.src(), message.dest(), message.contentHash());
                 List<LinkedMessage> copies = copiesByKey.computeIfAbsent(key, _ -> new ArrayList<>(1));
-                repetitions.set(positionOf(message), !copies.isEmpty());
+                if (!copies.isEmpty()) {
+                    repetitions.set(positionOf(message));
+                    repetitionsAfterLoss.set(positionOf(message), isLost(copies.getLast()));
+                }
                 copies.add(message);
             }
         }
@@ -186,14 +196,16 @@ public final class Profiler {
         long bytes = 0;
         long lost = 0;
         long repeated = 0;
+        long afterLoss = 0;
         long afterRetry = 0;
         Map<String, Long> refusedByCode = new TreeMap<>();
         for (Flow flow : ofRow) {
             for (LinkedMessage message : flows.messagesOf(flow)) {
                 count++;
                 bytes += message.bytes();
-                lost += message.loss().filter(this::counts).isPresent() ? 1 : 0;
+                lost += isLost(message) ? 1 : 0;
                 repeated += repetitions.get(positionOf(message)) ? 1 : 0;
+                afterLoss += repetitionsAfterLoss.get(positionOf(message)) ? 1 : 0;
                 afterRetry += repliesAfterRetry.get(positionOf(message)) ? 1 : 0;
                 Optional<Header> reply = countedReplyTo(message).map(LinkedMessage::header);
                 if (reply.isPresent() && reply.get().isError()) {
@@ -213,6 +225,7 @@ public final class Profiler {
                 bytes / operations,
                 lost,
                 repeated,
+                afterLoss,
                 refusedByCode,
                 afterRetry,
                 messagesPerRequest(ofRow, count),

@@ -85,7 +85,7 @@ class ProfileTest {
         assertEquals(0.5, shareOfMessages(replies, "after-retry"), "the first reply comes after the second copy");
         assertEquals(1, shareOfSample(replies, "timed-out"), "no reply comes in time");
 
-        assertShows(result, "copy node.java:%d 50 %% repeat an earlier one".formatted(rpcLine));
+        assertShows(result, "copy node.java:%d 50 %% repeat the body of an earlier one".formatted(rpcLine));
         assertShows(result, "% of a sample of " + sampleSize(copies, "useless") + " changed nothing");
         assertShows(
                 result,
@@ -167,7 +167,8 @@ class ProfileTest {
         JsonResult result = run(INVALID, "challenge 3b node.java --once");
 
         assertShows(result, "at node.java:" + lineOf("node.send(from, copy)"));
-        assertShowsMatch(result, "copy 99 % repeat an earlier one;? 100 % of a sample of \\d+ changed nothing");
+        assertShowsMatch(
+                result, "copy 99 % repeat the body of an earlier one;? 100 % of a sample of \\d+ changed nothing");
     }
 
     /** The replay for source lines sees only the start of the run, where another line sends the same type of reply. */

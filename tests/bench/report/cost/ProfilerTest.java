@@ -125,17 +125,9 @@ counter                  | -w g-counter --node-count 3 --rate 30 --latency 10 --
         assertEquals((double) own.size() / operations, row.perOperation());
         assertEquals(
                 (double) own.stream().mapToInt(each -> each.text.length()).sum() / operations, row.bytesPerOperation());
-        assertEquals(
-                own.stream()
-                        .filter(each ->
-                                arrival(each).isEmpty()
-                                        && journal.stream()
-                                                .anyMatch(event ->
-                                                        event.event() instanceof Event.Lost lost
-                                                                && lost.id() == each.id))
-                        .count(),
-                row.lost());
+        assertEquals(own.stream().filter(this::isLost).count(), row.lost());
         assertEquals(own.stream().filter(each -> own.stream().anyMatch(each::repeats)).count(), row.repeated());
+        assertEquals(own.stream().filter(this::followsLostCopy).count(), row.afterLoss());
         assertEquals(
                 own.stream()
                         .flatMap(each -> reply(each).stream())
@@ -145,6 +137,16 @@ counter                  | -w g-counter --node-count 3 --rate 30 --latency 10 --
                                         reply -> reply.body.get("code").asString(), Collectors.counting())),
                 row.refused());
         assertEquals(own.stream().filter(this::cameAfterRetry).count(), row.afterRetry());
+    }
+
+    private boolean isLost(Sent message) {
+        return arrival(message).isEmpty()
+                && journal.stream()
+                        .anyMatch(each -> each.event() instanceof Event.Lost lost && lost.id() == message.id);
+    }
+
+    private boolean followsLostCopy(Sent message) {
+        return all.reversed().stream().filter(message::repeats).findFirst().filter(this::isLost).isPresent();
     }
 
     private Optional<Sent> reply(Sent request) {

@@ -719,8 +719,8 @@ class ReportBrowserTest {
         storeProfile("cas", "swap(key);");
         open();
         assertEquals(List.of("cas to lin-kv 1,000 100 % 2.5 120 a.py:3 swap(key); 300 (30 %) got error 22 "
-                + "1 (below 1 %) was lost 999 (99 %) repeat an earlier one, which may have been lost "
-                + "25 % of a sample of 8 changed nothing "
+                + "1 (below 1 %) was lost 999 (99 %) repeat the body of an earlier one "
+                + "1 (below 1 %) follows a lost copy 25 % of a sample of 8 changed nothing "
                 + "50 % of a sample of 40 came after their timeout 20 (2 %) came after a retry 1.25 per send"),
                 rows("#profile"));
         assertEquals(List.of("poll 3 3 – –", "send 800 2 1.5 40", "90 0 1,200"), rows("#latencies"));
@@ -754,7 +754,7 @@ class ReportBrowserTest {
     /** A made-up profile with all that one can have. Its row and its hop have this type, and a line with this code. */
     private void storeProfile(String type, String code) throws IOException {
         List<SourceLine> lines = List.of(new SourceLine("a.py", 3, code));
-        Row row = new Row(type, "lin-kv", false, lines, 1_000, 2.5, 120, 1, 999, Map.of("22", 300L), 20,
+        Row row = new Row(type, "lin-kv", false, lines, 1_000, 2.5, 120, 1, 999, 1, Map.of("22", 300L), 20,
                 Map.of("send", 1.25), new Share(2, 8), new Share(20, 40));
         Route route = new Route("7", "n0", 201_000_000, "n1", 3_000_000,
                 List.of(new Route.Hop(2, type, "n0", "n1", 203_000_000, 2_000_000, 1_000_000, lines, Optional.empty())),

@@ -58,7 +58,7 @@ function showCost(run, {profile, omitted, hasRates}) {
 
   const rows = profile.messages.slice(0, MAX_PROFILE_ROWS).map(row =>
       [typeOf(row), ...counts(row.count), bytes([row]), sendingLines(row["sent-at"]),
-        list(fateOf(row, profile.messages, hasRates))]);
+        list(fateOf(row, hasRates))]);
   const rest = profile.messages.slice(MAX_PROFILE_ROWS);
   if (rest.length > 0) {
     rows.push([plural(rest.length, "more row"), ...counts(d3.sum(rest, row => row.count)), bytes(rest), "", ""]);
@@ -82,8 +82,8 @@ function sendingLines(lines) {
 }
 
 /** What became of the messages of a row, in the words of CostSection in the bench. It leaves no share out. */
-function fateOf(row, allRows, hasRates) {
-  const mayResend = allRows.some(other => other.type === row.type && other.lost > 0);
+function fateOf(row, hasRates) {
+  const afterLoss = row["after-loss"] ?? 0; // earlier releases did not count these
   const ofAll = (count, words) => count === 0 ? [] : [`${figure(count)} (${percent(count, row.count)}) ${words}`];
   const ofSample = ({count, sampled}, words) =>
       count === 0 ? [] : [`${percent(count, sampled)} of a sample of ${figure(sampled)} ${words}`];
@@ -91,8 +91,8 @@ function fateOf(row, allRows, hasRates) {
     ...Object.entries(row.refused)
         .flatMap(([code, count]) => ofAll(count, `got error ${shorten(code, MAX_TYPE_LENGTH)}`)),
     ...ofAll(row.lost, row.lost === 1 ? "was lost" : "were lost"),
-    ...ofAll(row.repeated, `${row.repeated === 1 ? "repeats" : "repeat"} an earlier one`
-        + (mayResend ? ", which may have been lost" : "")),
+    ...ofAll(row.repeated, `${row.repeated === 1 ? "repeats" : "repeat"} the body of an earlier one`),
+    ...ofAll(afterLoss, `${afterLoss === 1 ? "follows" : "follow"} a lost copy`),
     ...ofSample(row.useless, "changed nothing"),
     ...ofSample(row["timed-out"], "came after their timeout"),
     ...ofAll(row["after-retry"], "came after a retry"),
