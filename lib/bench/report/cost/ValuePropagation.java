@@ -285,17 +285,23 @@ public final class ValuePropagation {
     }
 
     /**
-     * Returns the data for the web page: the values, the indexes of the typical and the slowest, and for each start of
-     * each node or service when and from whom it got each value.
+     * Returns the data for the web page: the values, the indexes of the typical and the slowest, those that some node
+     * lacks at the end, and for each start of each node or service when and from whom it got each value.
      */
     public Map<Keyword, Object> toMap() {
         Map<String, Object> startsByServer = new LinkedHashMap<>();
         follower.incarnations.forEach(
                 (server, starts) -> startsByServer.put(server, starts.stream().map(this::describeStart).toList()));
+        List<Map<Keyword, Object>> missing =
+                ranking.stream()
+                        .filter(ranked -> !ranked.hasReachedAllNodes())
+                        .map(ranked -> Keyword.map("index", ranked.value.index, "nodes", ranked.missingAt))
+                        .toList();
         return Keyword.map(
                 "values", follower.values.keySet(),
                 "typical", typicalValue().map(value -> value.index).orElse(null),
                 "slowest", slowestValue().map(value -> value.index).orElse(null),
+                "missing", missing,
                 "lives", startsByServer);
     }
 

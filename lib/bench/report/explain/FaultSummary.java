@@ -2,7 +2,6 @@ package bench.report.explain;
 
 import module java.base;
 import bench.base.text.Times;
-import bench.check.Phrases;
 import bench.history.ClockStep;
 import bench.history.Event;
 import bench.history.FaultTarget;
@@ -66,8 +65,6 @@ public final class FaultSummary {
     public static String describe(Event.Fault fault, List<String> nodes) {
         return fault.name()
                 + switch (fault.target()) {
-                    case Partition cut when cut.sides(nodes).isEmpty() ->
-                            ": " + Phrases.plain(cut.shape()) + " (each node hears only some others)";
                     case Partition cut -> ": " + cut.describe(nodes);
                     case Skew skew -> " of " + skew.describe();
                     case ClockStep step -> " " + words(step);

@@ -2,6 +2,7 @@
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -23,12 +24,16 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import tools.jackson.databind.JsonNode;
 
-/** The report's view of the cluster, in a real browser. */
+/** The report's view of the cluster, and the moment that it shares with the page's address, in a real browser. */
 @Tag("slow")
 class ClusterViewBrowserTest {
 
     private static final String GRID =
             "test -w broadcast --node-count 25 --topology grid --time-limit 2 --rate 10 --latency 100 --seed 1";
+
+    private static final String PARTITIONED =
+            "test -w broadcast --node-count 5 --time-limit 5 --rate 20 --nemesis partition --nemesis-interval 1 "
+                    + "--seed 1 --once";
 
     private static final long MILLI = 1_000_000;
 
@@ -217,6 +222,138 @@ class ClusterViewBrowserTest {
     }
 
     @Test
+    void aShrunkFailureIsPlayedFromItsStartAndNoNotchSkipsItsPartition() {
+        runAndOpen("challenge 3c --seed 4", "lib/examples/flooding.java");
+        assertEquals(true, script("""
+                const [{begun, ended}] = page.run.faults;
+                return d3.range(501).map(page.player.notchOf.invert).some(time => begun <= time && time < ended);"""));
+        assertEquals(true, script("""
+                byId("play").click();
+                page.player.pause();
+                return page.time < page.run.messages.find(message => message.fate === LOST).sent;"""));
+    }
+
+    @Test
+    void reloadReturnsToTheValueAndTheMoment() {
+        runAndOpen(GRID, "lib/examples/neighbours.java");
+        element("#slowest-value").click();
+        element("#cluster-time").sendKeys(Keys.HOME, Keys.PAGE_UP, Keys.PAGE_UP, Keys.PAGE_UP);
+        script("byId('zoom-in').click(); scrollTo(0, 300); document.body.click()");
+        Object before = shown();
+
+        reload();
+        assertEquals(before, shown());
+        assertEquals(300L, script("return scrollY"));
+    }
+
+    @Test
+    void backStepsOverChoicesAndNotOverTheNotchesOfTheSlider() {
+        runAndOpen(GRID, "lib/examples/neighbours.java");
+        Object opening = shown();
+        element("#slowest-value").click();
+        for (int i = 0; i < 5; i++) {
+            element("#cluster-time").sendKeys(Keys.PAGE_DOWN);
+        }
+        Object slowest = shown();
+        element("#slow details[open] button").click();
+        assertNotEquals(slowest, shown());
+
+        go(-1);
+        assertEquals(slowest, shown());
+        go(-1);
+        assertEquals(opening, shown());
+        assertEquals(List.of("", 0L), script("return [location.hash, scrollY]"));
+        go(1);
+        assertEquals(slowest, shown());
+    }
+
+    @Test
+    void aBookmarkAndBackReturnToAStepOfAShrunkRun() {
+        runAndOpen("challenge 3c --seed 4", "lib/examples/flooding.java");
+        Object opening = shown();
+        element("#sequence em.fault").click();
+        Object atLoss = shown();
+        String bookmark = browser.getCurrentUrl();
+        go(-1);
+        assertEquals(opening, shown());
+
+        open(bookmark);
+        assertEquals(atLoss, shown());
+    }
+
+    @Test
+    void aMistypedAddressOpensTheDefaultView() {
+        runAndOpen(GRID, "lib/examples/neighbours.java");
+        Object opening = shown();
+        String file = browser.getCurrentUrl();
+        for (String fragment : List.of("valeu=1", "value=9999", "value=1&at=soon", "at=", "at=1e9", "step=1",
+                "event=1.5", "node=n99", "type=%", "from=2&to=1", "from=1")) {
+            open(file + "#" + fragment);
+            assertEquals(opening, shown(), fragment);
+        }
+    }
+
+    @Test
+    void aStepAndAClickInAChartMoveTheClusterAndThePanel() {
+        runAndOpen(PARTITIONED, "lib/examples/flooding.java");
+        element("#sequence .failure").click();
+        assertEverythingIsAt("page.stepper.time");
+        Object atStep = shown();
+
+        element("#charts .u-over").click();
+        assertNotEquals(atStep, shown());
+        assertEverythingIsAt("d3.mean(page.diagram.layout.view)");
+        go(-1);
+        assertEquals(atStep, shown());
+    }
+
+    private static void assertEverythingIsAt(String timeInScript) {
+        assertEquals(List.of(true, true, true), script("""
+                const isThere = time => Math.abs(time - %s) < 1e3;
+                return [isThere(page.player.time), isThere(page.diagram.cursor),
+                  byId("now-title").textContent === `At ${seconds(page.player.time, 4)}`];""".formatted(timeInScript)));
+    }
+
+    @Test
+    void allValuesThatSomeNodeLacksAreListed() {
+        runAndOpen(PARTITIONED, "lib/examples/flooding.java");
+        script("page.moveTo(page.run.end, false)");
+        Set<String> inPanel = new HashSet<>();
+        for (WebElement cell : browser.findElements(By.cssSelector("#views [title]"))) {
+            inPanel.addAll(List.of(cell.getDomAttribute("title").split(", ")));
+        }
+        assertEquals(true, script("""
+                return [...document.querySelectorAll("#views td")].every(td => td.scrollWidth <= td.clientWidth);"""));
+
+        List<?> listed = texts(":is(#slow tr:has(> td > ul), #more-missing tr) > td:first-child");
+        assertEquals(inPanel, Set.copyOf(listed));
+        assertTrue(element("#more-missing").isDisplayed());
+        assertTrue(element("#headline").getText().contains(listed.size() + " values"), element("#headline")::getText);
+    }
+
+    @Test
+    void aOneWayPartitionPointsAtTheNodeThatDoesNotHear() throws IOException {
+        Files.writeString(folder.resolve("cut.scenario"), """
+                test -w broadcast --nodes n0,n1,n2 --topology total --latency 10 --seed 1
+                ----
+                2 s  cut {"n0" ["n1" "n2"], "n2" ["n0"]}
+                3 s  n1 broadcast 7
+                4 s  heal
+                9 s  n0 read nil :final?
+                """);
+        runAndOpen("test --scenario cut.scenario", "lib/examples/flooding.java");
+        moveTo(3_500 * MILLI);
+        assertTrue(element("#cluster-now").getText().contains("n2 does not hear n0"));
+        assertEquals(List.of("n0 ↔ n2", "n1 → n0"), script("""
+                const nodeAt = ({x, y}) =>
+                  `n${d3.minIndex(page.player.picture.layout.places, at => Math.hypot(at.x - x, at.y - y))}`;
+                return [...document.querySelectorAll("#cluster .cut-links path")].map(path => {
+                  const ends = [0, path.getTotalLength()].map(length => nodeAt(path.getPointAtLength(length)));
+                  return getComputedStyle(path).markerStart === "none" ? ends.join(" → ") : ends.sort().join(" ↔ ");
+                }).sort();"""));
+    }
+
+    @Test
     void aRaftsNodesShowTheirRolesAndTerms() {
         runAndOpen("test -w lin-kv --node-count 3 --concurrency 2n --time-limit 10 --rate 2 --invariants raft "
                 + "--seed 1", "lib/examples/plain_raft.java");
@@ -268,7 +405,36 @@ class ClusterViewBrowserTest {
     }
 
     private static void open(Path page) {
-        browser.get(page.toUri().toString());
+        open(page.toUri().toString());
+    }
+
+    private static void open(String address) {
+        browser.get("about:blank"); // otherwise a new fragment would not load the page again
+        browser.get(address);
+        awaitPage();
+    }
+
+    private static void reload() {
+        browser.navigate().refresh();
+        awaitPage();
+    }
+
+    /** Goes back (-1) or forward (1) within a page. */
+    private static void go(int entries) {
+        browser.executeAsyncScript("addEventListener('popstate', () => arguments[1](), {once: true});"
+                + "history.go(arguments[0]);", entries);
+    }
+
+    /** Returns what the user sees of the value, the step, the moment and the zoom. */
+    private static Object shown() {
+        return script("""
+                page.diagram.draw();
+                const ids = page.hasOnlySteps ? ["step-title", "cluster-now"]
+                  : ["step-title", "cluster-now", "now-title", "now-text", "views", "shown"];
+                return [byId("cluster-value").value, ...ids.map(id => byId(id).textContent)];""");
+    }
+
+    private static void awaitPage() {
         browser.executeAsyncScript("""
                 const ready = arguments[0];
                 (function look() {

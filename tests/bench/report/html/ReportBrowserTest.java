@@ -607,10 +607,9 @@ class ReportBrowserTest {
     void besideEachEventStandsWhatEachNodeHasBeenToldByThen() throws IOException {
         open();
         element("button.mark[data-index='1']").click();
-        assertEquals(List.of("n0 0 of 1 lacks value 7", "n1 0 of 1 lacks value 7", "n2 0 of 1 lacks value 7"),
-                views());
+        assertEquals(List.of("n0 0 of 1 7", "n1 0 of 1 7", "n2 0 of 1 7"), views());
         element("button.mark[data-index='5']").click();
-        assertEquals(List.of("n0 1 of 1 all", "n1 1 of 1 all", "n2 0 of 1 lacks value 7"), views());
+        assertEquals(List.of("n0 1 of 1 –", "n1 1 of 1 –", "n2 0 of 1 7"), views());
     }
 
     @Test
@@ -686,7 +685,7 @@ class ReportBrowserTest {
         open(ReportSample.page(new Headline("broadcast", Optional.empty(), ReportSample.results(), Explanations.NONE),
                 folder, maxBytes));
         assertEquals(maxBytes == 10_000, element("#left-out").isDisplayed());
-        assertEquals(List.of("n0 2 of 2 all", "n1 2 of 2 all", "n2 – crashed"), views());
+        assertEquals(List.of("n0 2 of 2 –", "n1 2 of 2 –", "n2 – crashed"), views());
         assertEquals(List.of(false, true, false, false, true), browser.executeScript(
                 "return [300, 301, 3_500, 4_500, 5_001].map(millis => page.knowledge.has(1, '7', millis * 1e6))"));
         assertEquals(List.of(List.of(0L, 201L), List.of(1L, 301L), List.of(1L, 5_001L), List.of(2L, 501L)),
@@ -703,7 +702,9 @@ class ReportBrowserTest {
         assertEquals(List.of("0.300 99 1 n0 → n1 gossip", "0.500 199 1 n1 → n2 gossip"), rows("#slow details"));
         assertEquals(List.of("clients work 1,004 100 % 335", "n2 1,000 100 % 333", "n0 3 0.3 % 1", "n1 1 0.1 % 0.333"),
                 rows("#cost"));
+        browser.executeScript("page.followValue('8')");
         browser.findElements(By.cssSelector("#slow details button")).getLast().click();
+        assertEquals("7", element("#filter-value").getDomProperty("value"));
         assertEquals("n1 sends gossip to n2", text("#now-text"));
     }
 
@@ -804,7 +805,7 @@ class ReportBrowserTest {
     @Test
     void theShutdownAtTheEndIsNoKill() throws IOException {
         open();
-        assertEquals(List.of("n0 1 of 1 all", "n1 1 of 1 all", "n2 0 of 1 lacks value 7"), views());
+        assertEquals(List.of("n0 1 of 1 –", "n1 1 of 1 –", "n2 0 of 1 7"), views());
         assertEquals(true, browser.executeScript("return page.run.changes.every(each => each.state === 'started')"));
         assertEquals(0L, browser.executeScript("return page.run.messages.filter(each => each.why === 'dead').length"));
     }

@@ -133,7 +133,7 @@ class ReportTest {
         ReportSample.write(folder, "hello");
         JsonNode spread = headOf(page(ReportSample.page(ReportSample.run("7 is lost"), folder))).path("spread");
         assertEquals(JsonMapper.shared().readTree("""
-                {"values": [7], "typical": null, "slowest": null, "lives": {
+                {"values": [7], "typical": null, "slowest": null, "missing": [{"index": 0, "nodes": ["n2"]}], "lives": {
                  "n0": [{"begun": 0, "micros": [201000], "senders": [null]}],
                  "n1": [{"begun": 0, "micros": [204000], "senders": ["n0"]}],
                  "n2": [{"begun": 0, "micros": [null], "senders": [null]}]}}"""), spread);
@@ -165,7 +165,7 @@ class ReportTest {
             journal.record(0, Event.Fault.beginOf(FaultType.KILL, FaultTarget.of("n1")));
         }
         JsonNode head = headOf(page(ReportSample.page(ReportSample.run("0 is lost"), folder)));
-        assertEquals(List.of("partition: n0 | n1 n2 [\"n0\"]", "partition: ring (each node hears only some others) []",
+        assertEquals(List.of("partition: n0 | n1 n2 [\"n0\"]", "partition: n0 does not hear n1 []",
                 "clock of n2 leaps 300 ms ahead and runs at 107 % [\"n2\"]", "kill n1 [\"n1\"]"),
                 head.path("faults").valueStream().map(fault -> fault.path("words").asString() + " "
                         + fault.path("nodes")).toList());

@@ -49,6 +49,7 @@ class ClusterPicture {
     this.frame = null;
     /** How many messages are in flight in the current frame, and how many of them are drawn. */
     this.inFlight = {all: 0, drawn: 0};
+    byId("cut-key").hidden = !run.faults.some(fault => fault.cutLinks?.length > 0);
     new ResizeObserver(() => this.arrange(0)).observe(byId("cluster-box"));
   }
 
@@ -136,13 +137,21 @@ class ClusterPicture {
         .attr("opacity", ({count}) => BASE_LINK_OPACITY + extraOpacity * count / maxCount);
   }
 
-  /** Draws the walls. A partition that has no sides, such as a ring, is shown by the links that it blocks. */
+  /**
+   * Draws the walls. A partition that has no sides, such as a ring, is shown by the links that it blocks. Such a link
+   * has a head at each end that does not hear the other one.
+   */
   drawPartition() {
     const {places, walls, wallTop} = this.layout;
     const placeOfName = name => places[this.run.rowOf.get(name)];
     this.layer("walls", "path", walls).attr("d", x => lineBetween({x, y: wallTop}, {x, y: 2 * this.centre.y}));
-    this.layer("cut-links", "path", this.partition?.cutLinks ?? [])
-        .attr("d", ([src, dest]) => lineBetween(placeOfName(src), placeOfName(dest)));
+
+    const endsOf = link => link.map(name => this.run.rowOf.get(name)).sort(d3.ascending).join();
+    const directionsByLink = [...d3.group(this.partition?.cutLinks ?? [], endsOf).values()];
+    const besideNode = (name, other) => towards(placeOfName(name), placeOfName(other), this.radius + LOST_PIXELS);
+    this.layer("cut-links", "path", directionsByLink)
+        .classed("both-ways", directions => directions.length > 1)
+        .attr("d", ([[src, dest]]) => lineBetween(besideNode(src, dest), besideNode(dest, src)));
   }
 
   /** Draws an arrow to each node that has the followed value, from the sender of that value if it is known. */

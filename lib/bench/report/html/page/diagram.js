@@ -9,7 +9,8 @@ class Diagram {
 
   /**
    * @param flags    the numbers in the diagram: each has `of`, `number` and `time`
-   * @param listener has chosen(event) and viewed(): called when somebody picks an event, and when the view changed
+   * @param listener has chosen(event), zoomed() and viewed(): called when somebody picks an event, when the view has
+   *                 changed, and when it has been drawn
    */
   constructor(run, knowledge, flags, listener) {
     this.run = run;
@@ -27,6 +28,7 @@ class Diagram {
       this.layout.transform = transform;
       this.point(null); // what was there has moved
       this.redraw();
+      listener.zoomed();
     });
     d3.select(this.box).call(this.zoom).on("dblclick.zoom", null);
     this.box.addEventListener("mousemove", event => this.hover(event));

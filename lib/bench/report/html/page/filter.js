@@ -53,3 +53,14 @@ class Filter {
     return found;
   }
 }
+
+/** Returns the types of the messages, and then the other kinds of operations. */
+function typesToFilterBy(run) {
+  return [...new Set([...run.typeNames, ...run.operations.map(operation => operation.f)])];
+}
+
+/** Whether any message of a run mentions a value. */
+function isMentioned(value, run) {
+  const filter = new Filter("", "", value);
+  return run.messages.some(message => filter.mentionedIn(message.line, message.body));
+}

@@ -28,6 +28,8 @@ class Knowledge {
     // The values that the cluster view offers. They are undefined if no value took any time to reach all nodes.
     this.typicalValue = valueAt(spread.typical);
     this.slowestValue = valueAt(spread.slowest);
+    /** All values that some node lacks at the end, each with these `nodes`. */
+    this.missing = spread.missing.map(({index, nodes}) => ({value: valueAt(index), nodes}));
     const named = route => ({...route, value: String(JSON.parse(route.value))});
     this.slowest = profile["slowest-values"].map(named);
     this.median = profile["median-value"] === null ? null : named(profile["median-value"]);

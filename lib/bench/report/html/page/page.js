@@ -1,6 +1,7 @@
 "use strict";
 
 // Puts the page together: reads what is embedded, fills in the words, and connects keys, buttons and diagram.
+// All pictures share one filter and one moment, which the address keeps.
 
 /** Unpacks the journal that is embedded as gzip in base64. */
 async function readJournal() {
@@ -25,7 +26,10 @@ class Page {
     this.run.isStopped = head.isStopped;
     this.run.terms = head.terms === null ? null : new Terms(head.terms);
     document.body.classList.toggle("with-terms", head.terms !== null);
-    this.stepper = trace === undefined ? null : new Stepper(this.run, traced, time => this.stepChosen(time));
+    this.stepper = trace === undefined ? null : new Stepper(this.run, traced, {
+      clicked: this.choice(index => this.showStep(index)),
+      pressed: index => this.showStep(index),
+    });
     showCost(this.run, head);
     showLatencies(head);
     const isAllInTrace = !head.hasRates && trace?.extent === "WHOLE" && head.pass === null;
@@ -34,6 +38,10 @@ class Page {
     byId("timeline").hidden = isAllInTrace && this.run.terms === null;
     addEventListener("beforeprint", () => document.querySelectorAll("details").forEach(each => each.open = true));
     this.showPictures(head);
+    this.address = new Address({
+      read: () => paramsOfPlace(this.place, this.run),
+      show: params => this.showParams(params),
+    });
     new ResizeObserver(letKeysScrollWideTables).observe(document.body);
   }
 
@@ -44,8 +52,9 @@ class Page {
     this.current = -1;
     this.time = this.run.end;
     this.panelDrawnAtMillis = 0;
-    head.stories = head.stories.map(story => withClues(story, this.run, this.knowledge));
-    this.stories = new Stories(this.run, head, of => this.goToMark(of));
+    head.stories = head.stories.map(story => withClues(story, this.run, this.knowledge))
+        .map(story => withMissingCount(story, this.knowledge));
+    this.stories = new Stories(this.run, head, this.choice(of => this.goToMark(of)));
     this.flags = this.stepper !== null && head.pass === null ? this.stepper.flags() : this.stories.flags;
     this.marks = [...new Set(this.flags.map(flag => flag.of))];
     this.marks.forEach(of => of.marked = true);
@@ -53,21 +62,29 @@ class Page {
     this.stories.show();
     this.views = new Views(this.run, this.knowledge);
     this.diagram = new Diagram(this.run, this.knowledge, this.flags, {
-      chosen: event => this.choose(event),
+      chosen: this.choice(event => this.choose(event)),
+      zoomed: () => this.updateAddress(),
       viewed: () => this.viewed(),
     });
     this.player = new Player(this.run, this.knowledge, head, {
       moved: (time, isPlaying) => this.moveTo(time, isPlaying),
-      valueChosen: value => this.followValue(value),
+      valueChosen: this.choice(value => this.followValue(value)),
     });
-    this.charts = head.hasRates ? new Charts(this.run, head, time => this.goTo(time)) : null;
+    if (this.hasOnlySteps) {
+      this.player.failureTime = this.stepper.failureTime ?? Infinity;
+    }
+    this.charts = head.hasRates ? new Charts(this.run, head, this.choice(time => this.goTo(time))) : null;
     this.charts?.draw();
     this.fillFilters();
     showLegend(this.run);
-    showSlowest(this.run, this.knowledge, head.stories, of => this.goToMark(of), value => this.goToValue(value));
+    showSlowest(this.run, this.knowledge, head.stories, {
+      operationChosen: this.choice(operation => this.goToMark(operation)),
+      valueChosen: this.choice(value => this.goToValue(value)),
+      hopChosen: this.choice((value, message) => this.goToHop(value, message)),
+    });
     this.views.show(this.time, this.filter);
     this.player.moveTo(this.time);
-    byId("now-title").textContent = head.isStopped ? "When the run was stopped" : "At the end";
+    this.showTitle();
     this.listen();
     this.showOpeningMoment(head);
   }
@@ -80,8 +97,8 @@ class Page {
     } else {
       this.openAtFailure();
     }
-    if (this.stepper !== null) {
-      this.stepChosen(this.stepper.time);
+    if (this.hasOnlySteps) {
+      this.showStep(this.stepper.index);
     }
   }
 
@@ -92,9 +109,8 @@ class Page {
         : this.stories.places(story).map(({of}) => of);
     if (marks.length > 0) {
       const scene = new Scene(this.run, story, marks);
-      const filter = new Filter("", "", scene.value);
-      const isFound = this.run.messages.some(message => filter.mentionedIn(message.line, message.body));
-      this.setFilter(isFound ? filter : new Filter()); // JavaScript rounds large numbers
+      const isFound = isMentioned(scene.value, this.run); // JavaScript rounds large numbers
+      this.setFilter(new Filter("", "", isFound ? scene.value : ""));
       this.diagram.show(...scene.view(this.run));
       this.choose(this.decisiveEvent(scene.first));
     }
@@ -107,10 +123,65 @@ class Page {
   }
 
   fillFilters() {
-    const kinds = [...new Set(this.run.operations.map(operation => operation.f))].filter(f => !this.run.types.has(f));
     const options = names => ["", ...names].map(name => element("option", {value: name}, name === "" ? "all" : name));
-    byId("filter-type").replaceChildren(...options([...this.run.typeNames, ...kinds]));
+    byId("filter-type").replaceChildren(...options(typesToFilterBy(this.run)));
     byId("filter-node").replaceChildren(...options(this.run.rows.map(row => row.name)));
+  }
+
+  // The address
+
+  /** What the page shows: see place.js. */
+  get place() {
+    const {type, node, value} = this.filter;
+    const place = {type, node, value, step: this.stepper?.index};
+    if (!this.hasOnlySteps && this.diagram.chosen !== null) {
+      place.event = this.current;
+    } else {
+      place.at = this.time;
+    }
+    if (!this.hasOnlySteps && this.diagram.layout.transform.k > 1) {
+      // The edges are computed from pixels, so their last digits would change with the width of the window.
+      const toMicros = time => Math.round(time / NANOS_PER_MICRO) * NANOS_PER_MICRO;
+      [place.from, place.to] = this.diagram.layout.view.map(toMicros);
+    }
+    return place;
+  }
+
+  /** Shows the place that an address names. Returns false if the run has no such place. */
+  showParams(params) {
+    const place = placeOfParams(params, this.run, this.knowledge, this.stepper?.steps.length ?? 0);
+    if (place === null) {
+      return false;
+    }
+    const {type, node, value, step, event, at, from, to} = place;
+    this.followValue(value, type, node);
+    if (step !== undefined) {
+      this.showStep(step);
+    }
+    if (event !== undefined) {
+      this.choose(this.run.events[event]);
+    } else if (at !== undefined) {
+      this.moveTo(at, /* isPlaying= */ false);
+    }
+    const isOnlyFilter = event === undefined && at === undefined; // typed by hand: the zoom to the value stays
+    if (from !== undefined) {
+      this.diagram.show(from, to);
+    } else if (!isOnlyFilter) {
+      this.diagram.showAll();
+    }
+    return true;
+  }
+
+  /** Makes a listener of an action that Back undoes, such as a click on a step. A move of the slider is not one. */
+  choice(act) {
+    return (...args) => this.address.choose(() => act(...args));
+  }
+
+  /** Notes a change in the address, unless the page is still opening, or the cluster view is playing. */
+  updateAddress() {
+    if (!this.player.isPlaying) {
+      this.address?.update();
+    }
   }
 
   // Moving about
@@ -133,25 +204,36 @@ class Page {
     return byId("timeline").hidden;
   }
 
-  /** The cluster view follows the sequence diagram only if there is no diagram of all messages to follow. */
-  stepChosen(time) {
-    if (this.hasOnlySteps) {
-      this.player.pause();
-      this.player.moveTo(time);
+  /** Shows a step of the sequence diagram, and its moment in all pictures. Its message is chosen, if it has one. */
+  showStep(index) {
+    const {message, nanos} = this.stepper.steps[index];
+    const event = this.run.events.findLast(({of, time}) => of === message && time === nanos);
+    this.player.pause();
+    if (event === undefined || this.hasOnlySteps) {
+      this.moveTo(nanos, /* isPlaying= */ false);
+    } else {
+      this.choose(event);
     }
+    this.stepper.show(index);
+  }
+
+  showTitle() {
+    const end = this.head.isStopped ? "When the run was stopped" : "At the end";
+    byId("now-title").textContent = this.time >= this.run.end ? end : `At ${seconds(Math.max(0, this.time), 4)}`;
   }
 
   /** Shows a moment in all pictures, without choosing an event. */
   moveTo(time, isPlaying) {
     this.time = time;
     this.player.moveTo(time);
+    this.updateAddress();
     if (this.hasOnlySteps) {
       this.stepper.moveTo(time);
       return;
     }
     this.current = d3.bisector(event => event.time).right(this.run.events, time) - 1;
     this.diagram.moveCursor(time, null);
-    byId("now-title").textContent = `At ${seconds(Math.max(0, time), 4)}`;
+    this.showTitle();
     byId("now-json").hidden = true;
     byId("now-text").textContent = NO_EVENT_CHOSEN;
     byId("now-source").replaceChildren();
@@ -179,12 +261,25 @@ class Page {
     byId("play").focus({preventScroll: true});
   }
 
+  /** Shows the spread of a value in the diagram, and chooses one of the messages that carried it. */
+  goToHop(value, message) {
+    this.followValue(value);
+    this.choose(this.decisiveEvent(message));
+    this.scrollToDiagram();
+  }
+
+  scrollToDiagram() {
+    byId("diagram-title").scrollIntoView({block: "start"});
+    byId("diagram").focus({preventScroll: true});
+  }
+
   choose(event) {
     this.player.pause();
     this.time = event.time;
     this.player.moveTo(event.time);
     this.current = this.run.events.indexOf(event);
     this.diagram.choose(event);
+    this.updateAddress();
     byId("now-title").textContent = `At ${seconds(event.time, 4)}`;
     byId("now-text").textContent = visible(describeEvent(event));
     const json = this.run.raw(event.kind === "receive" || event.kind === "lose" ? event.of.line : event.line);
@@ -220,19 +315,24 @@ class Page {
 
   /** Shows an operation or a message with what happened around it, and chooses it. */
   goToMark(of) {
+    if (!this.filter.admits(of)) {
+      this.setFilter(new Filter());
+    }
     const end = of.ended ?? this.run.end;
     const around = Math.max((end - begin(of)) * 3, Math.min(this.run.usualTravel * 20, 250e6));
     this.diagram.show(begin(of) - around / 2, end + around / 2);
     this.choose(this.decisiveEvent(of));
-    byId("diagram-title").scrollIntoView({block: "start"});
-    byId("diagram").focus({preventScroll: true});
+    this.scrollToDiagram();
   }
 
+  /** Shows a moment in all pictures, and zooms the diagram to it. */
   goTo(time) {
     const [from, to] = this.diagram.layout.view;
     const length = Math.min(to - from, (this.run.end - this.run.begin) / 20);
     this.diagram.show(time - length / 2, time + length / 2);
-    byId("diagram-title").scrollIntoView({block: "start"});
+    this.player.pause();
+    this.moveTo(time, /* isPlaying= */ false);
+    this.scrollToDiagram();
   }
 
   showAll() {
@@ -264,14 +364,14 @@ class Page {
   listen() {
     const on = (id, event, act) => byId(id).addEventListener(event, act);
     on("controls", "submit", event => event.preventDefault());
-    ["filter-type", "filter-node", "filter-value"].forEach(id => on(id, "change", () => this.readFilter()));
+    FILTER_FIELDS.forEach(name => on(`filter-${name}`, "change", this.choice(() => this.readFilter())));
     on("step-back", "click", () => this.step(-1));
     on("step-on", "click", () => this.step(1));
-    on("mark-back", "click", () => this.stepMark(-1));
-    on("mark-on", "click", () => this.stepMark(1));
+    on("mark-back", "click", this.choice(() => this.stepMark(-1)));
+    on("mark-on", "click", this.choice(() => this.stepMark(1)));
     on("zoom-in", "click", () => this.diagram.zoomBy(2));
     on("zoom-out", "click", () => this.diagram.zoomBy(0.5));
-    on("zoom-all", "click", () => this.showAll());
+    on("zoom-all", "click", this.choice(() => this.showAll()));
     on("help-toggle", "click", () => this.toggleHelp());
     byId("mark-back").hidden = byId("mark-on").hidden = this.marks.length === 0;
     byId("reading-marks").hidden = this.flags.length === 0;
@@ -302,7 +402,7 @@ class Page {
     const typing = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement;
     const isInTable = event.target.matches?.(".scroll");
     if (event.key === "Escape") {
-      this.setFilter(new Filter());
+      this.address.choose(() => this.setFilter(new Filter()));
       byId("diagram").focus({preventScroll: true});
     } else if (!typing && !isInTable && !event.defaultPrevented && !event.ctrlKey && !event.metaKey && !event.altKey) {
       const act = this.keys[event.key] ?? this.keys[event.key.toLowerCase()];
@@ -316,14 +416,14 @@ class Page {
   keys = {
     ArrowLeft: () => this.step(-1),
     ArrowRight: () => this.step(1),
-    p: () => this.stepMark(-1),
-    n: () => this.stepMark(1),
+    p: this.choice(() => this.stepMark(-1)),
+    n: this.choice(() => this.stepMark(1)),
     "+": () => this.diagram.zoomBy(2),
     "=": () => this.diagram.zoomBy(2),
     "-": () => this.diagram.zoomBy(0.5),
     a: () => this.diagram.moveBy(-0.3),
     d: () => this.diagram.moveBy(0.3),
-    0: () => this.showAll(),
+    0: this.choice(() => this.showAll()),
     t: () => byId("filter-type").focus(),
     o: () => byId("filter-node").focus(),
     v: () => byId("filter-value").select(),

@@ -22,14 +22,25 @@ class Player {
     /** Runs while the view plays, and is null otherwise. */
     this.timer = null;
     this.slider = byId("cluster-time");
-    /** The first and the last time that the slider covers. */
-    this.range = [run.begin, run.end];
+    /** Turns a time into a notch of the slider. Set by `cover`. */
+    this.notchOf = null;
+    /** From this time on, Play starts again. A small run opens at its failure, and what led to it comes before. */
+    this.failureTime = Infinity;
     this.follow(new Filter(), null);
 
-    byId("play").addEventListener("click", () => this.timer === null ? this.play() : this.pause());
+    byId("play").addEventListener("click", () => this.isPlaying ? this.pause() : this.play());
     byId("cluster-controls").addEventListener("submit", event => event.preventDefault());
     this.slider.addEventListener("input", () => this.slide());
     this.offerValues(knowledge);
+  }
+
+  get isPlaying() {
+    return this.timer !== null;
+  }
+
+  /** The first and the last time that the slider covers. */
+  get range() {
+    return d3.extent(this.notchOf.domain());
   }
 
   /** Sets up the controls that choose the value to follow. Only a set workload has them. */
@@ -52,36 +63,53 @@ class Player {
     this.filter = filter;
     this.spread = spread;
     this.traffic = new Traffic(this.run, filter, spread);
-    this.range = [this.run.begin, this.run.end];
-    if (spread !== null) {
+    if (spread === null) {
+      this.cover(this.run.begin, this.run.end);
+    } else {
       const [from, to] = spread.view(this.run);
-      this.range = [from, spread.hasReachedAll ? to : this.run.end];
+      this.cover(from, spread.hasReachedAll ? to : this.run.end);
     }
     byId("cluster-value").value = filter.value;
     byId("value-key").hidden = spread === null;
     this.draw();
   }
 
+  /**
+   * Lays the slider over a span of time. Half of its notches are shared out by time, and half by the moments at which
+   * the picture changes. So no notch of a small run skips anything, not even a partition of 1 ms among idle seconds.
+   */
+  cover(from, to) {
+    const half = Number(this.slider.max) / 2;
+    const moments = [...new Set(this.traffic.moments.filter(time => from < time && time < to))];
+    const oneIn = Math.ceil((moments.length + 1) / half);
+    const times = [from, ...moments.filter((_, i) => i % oneIn === 0), to];
+    const notches = times.map((time, i) => half * (time - from) / (to - from) + half * i / (times.length - 1));
+    this.notchOf = d3.scaleLinear(times, notches).clamp(true);
+  }
+
   /** Shows a moment. If the slider does not reach that far, it is extended. */
   moveTo(time) {
     this.time = time;
-    this.range = d3.extent([...this.range, time]);
+    const [from, to] = this.range;
+    if (time < from || time > to) {
+      this.cover(Math.min(from, time), Math.max(to, time));
+    }
     this.draw();
   }
 
   /** Goes to the moment to which the user has dragged the slider. */
   slide() {
-    const share = this.slider.valueAsNumber / Number(this.slider.max);
+    const time = this.notchOf.invert(this.slider.valueAsNumber);
     this.pause();
-    this.listener.moved(d3.interpolate(...this.range)(share), /* isPlaying= */ false);
+    this.listener.moved(time, /* isPlaying= */ false);
   }
 
-  /** Plays from the current moment, or from the beginning if the followed value or the run has come to its end. */
+  /** Plays from the current moment, or from the beginning if the value has spread, or the run has failed or ended. */
   play() {
     const [from, to] = this.range;
     const hasSpread = this.spread?.hasReachedAll && this.time >= this.spread.end;
     const isOutsideRange = this.time < from || this.time >= to;
-    if (hasSpread || isOutsideRange) {
+    if (hasSpread || isOutsideRange || this.time >= this.failureTime) {
       this.listener.moved(from, /* isPlaying= */ true);
     }
     let lastMillis = 0;
@@ -115,7 +143,7 @@ class Player {
   }
 
   pause() {
-    if (this.timer !== null) {
+    if (this.isPlaying) {
       this.timer.stop();
       this.timer = null;
       byId("play").textContent = "Play";
@@ -126,10 +154,9 @@ class Player {
   draw() {
     const {time, spread, traffic} = this;
     this.picture.show({time, spread, traffic});
-    const [from, to] = this.range;
-    this.slider.value = Math.round(Number(this.slider.max) * (time - from) / (to - from));
+    this.slider.value = Math.round(this.notchOf(time));
     this.slider.setAttribute("aria-valuetext", seconds(time));
-    byId("cluster-now").textContent = visible(this.describeMoment());
+    byId("cluster-now").textContent = byId("cluster-now").title = visible(this.describeMoment());
     byId("cluster-note").textContent = this.describeOmissions();
   }
 

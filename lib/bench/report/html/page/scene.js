@@ -39,6 +39,16 @@ function begin(of) {
   return of.begun ?? of.sent;
 }
 
+/** A checker counts the lost values of one read. Other nodes may lack other values, so this adds the number of all. */
+function withMissingCount(story, {missing}) {
+  if (story.code !== "lost" || missing.length <= 1) {
+    return story;
+  }
+  const line = `The checker names only the values that one read misses. ${plural(missing.length, "value")} are missing `
+      + "at some node; the end of this page lists them.";
+  return {...story, lines: [...story.lines, line]};
+}
+
 /** Stories of former releases name no value and no message: finds both for a value that was lost. */
 function withClues(story, run, knowledge) {
   const first = run.byIndex.get(story.operations[0]);

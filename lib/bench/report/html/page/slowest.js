@@ -4,30 +4,45 @@
 
 const SLOWEST = 8;
 
-/**
- * @param go     is called with an operation or a message when somebody wants to see it
- * @param follow is called with a value when somebody wants to see how it spread
- */
-function showSlowest(run, knowledge, stories, go, follow) {
-  const button = (text, onclick) => element("button", {type: "button", class: "link", onclick}, text);
-  const link = (of, text) => of === undefined ? text : button(text, () => go(of));
-  const linkValue = (value, text) => button(text, () => follow(value));
-  const [words, slowest] = knowledge.isSet ? slowestValues(run, knowledge, stories, link, linkValue)
-      : slowestOperations(run, link);
+/** @param listener has operationChosen(operation), valueChosen(value) and hopChosen(value, message) for the links */
+function showSlowest(run, knowledge, stories, listener) {
+  const [words, slowest] = knowledge.isSet ? slowestValues(run, knowledge, stories, listener)
+      : slowestOperations(run, listener);
   byId("slow-text").textContent = words;
   byId("slow").replaceChildren(slowest.querySelector("td") === null ? "" : slowest);
+  showMoreMissing(knowledge, listener);
+}
+
+function linkButton(text, onclick) {
+  return element("button", {type: "button", class: "link", onclick}, text);
+}
+
+function namesOf(nodes) {
+  return nodes.toSorted(byName).join(" ");
+}
+
+/** The profile has the routes of only a few values. The other values that some node lacks unfold below them. */
+function showMoreMissing({missing, slowest}, listener) {
+  const more = missing.filter(({value}) => !slowest.some(route => route.value === value));
+  const rows = more.map(({value, nodes}) => [linkButton(value, () => listener.valueChosen(value)), namesOf(nodes)]);
+  byId("more-missing").hidden = more.length === 0;
+  byId("more-missing").replaceChildren(
+      element("summary", {}, `${plural(more.length, "more value")} that some node lacks, of ${figure(missing.length)}`),
+      table("Missing values", ["value", "missing at"], rows));
 }
 
 /** The hops of one value are unfolded: of the one that a story names, or else of the slowest. */
-function slowestValues(run, knowledge, stories, link, linkValue) {
+function slowestValues(run, knowledge, stories, listener) {
   const {slowest, median} = knowledge;
   const routes = median === null || slowest.some(({value}) => value === median.value) ? slowest : [...slowest, median];
   const followed = routes.filter(route => route["missing-at"].length === 0 && route.hops.length > 0);
   const unfolded = followed.find(route => stories.some(story => story.value === route.value)) ?? followed[0];
   const rows = routes.map(route => {
-    const name = linkValue(route.value, route.value + (route.value === median?.value ? " (typical)" : ""));
+    const {value} = route;
+    const name = linkButton(value + (value === median?.value ? " (typical)" : ""), () => listener.valueChosen(value));
+    const link = (hop, text) => hop === undefined ? text : linkButton(text, () => listener.hopChosen(value, hop));
     if (route["missing-at"].length > 0) {
-      return [name, "–", list([`missing at ${shorten(route["missing-at"].join(" "), 40)}`,
+      return [name, "–", list([`missing at ${namesOf(route["missing-at"])}`,
         ...whyMissing(run, knowledge, route, link)])];
     }
     return [name, duration(route["took-nanos"]), route.hops.length > 0 ? hopsOf(run, route, route === unfolded, link)
@@ -67,11 +82,12 @@ function whyMissing(run, knowledge, {value, target, lost}, link) {
   return messages.length > 0 ? messages : [`no message with the value reached ${target}, or was lost on its way there`];
 }
 
-function slowestOperations(run, link) {
+function slowestOperations(run, listener) {
   const ended = run.operations.filter(operation => operation.ended !== null)
       .sort((a, b) => (b.ended - b.begun) - (a.ended - a.begun)).slice(0, SLOWEST);
   const rows = ended.map(operation => [
-    link(operation, `${clientOf(operation)}: ${describeOperation(operation, 30)}`),
+    linkButton(`${clientOf(operation)}: ${describeOperation(operation, 30)}`,
+        () => listener.operationChosen(operation)),
     duration(operation.ended - operation.begun),
     OUTCOMES[operation.outcome],
     describePath(pathOfOperation(run, operation)) || "no reply",

@@ -7,18 +7,18 @@ class Stepper {
   /**
    * Opens at the failing step. A scenario that passes opens at its first mishap, or else at its first request.
    *
-   * @param chosen is called with the time of each step that the user chooses
+   * @param listener has clicked(index) and pressed(index), which are called when the user asks for a step
    */
-  constructor(run, {trace, source = []}, chosen) {
+  constructor(run, {trace, source = []}, listener) {
     this.run = run;
-    this.chosen = chosen;
+    this.listener = listener;
     this.code = trace.listing;
     this.raftTables = trace.raft ?? [];
     this.findingSource = source.filter(excerpt => excerpt.messages.length === 0);
     this.steps = readSteps(trace, run);
     byId("trace").hidden = false;
     byId("trace").style.setProperty("--above", `${byId("trace").offsetTop}px`);
-    this.sequence = new Sequence(this.steps, run, index => this.choose(index));
+    this.sequence = new Sequence(this.steps, run, listener.clicked);
     byId("trace-extent").textContent = describeExtent(trace);
     document.addEventListener("keydown", event => this.press(event));
     this.show(openingStep(this.steps).index);
@@ -40,7 +40,7 @@ class Stepper {
     const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
     if (index !== undefined && isPlain && !event.target.closest("#timeline, #cluster")) {
       event.preventDefault();
-      this.choose(Math.max(0, Math.min(this.steps.length - 1, index)));
+      this.listener.pressed(Math.max(0, Math.min(this.steps.length - 1, index)));
     }
   }
 
@@ -48,9 +48,9 @@ class Stepper {
     return this.steps[this.index].nanos;
   }
 
-  choose(index) {
-    this.show(index);
-    this.chosen(this.time);
+  /** When the run has failed; undefined if it passes. */
+  get failureTime() {
+    return this.steps.findLast(step => step.role === "FAILURE")?.nanos;
   }
 
   /** Shows the last step up to a time, unless the current step has the same time as that one. */

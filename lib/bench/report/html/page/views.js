@@ -2,9 +2,11 @@
 
 // What each node knows at a moment: a row for each node beside the diagram.
 
-const STRIP_WIDTH = 150;
+const STRIP_WIDTH = 80;
 const STRIP_HEIGHT = 14;
-const MOST_NAMED = 6;
+/** So many of the values that a node lacks fit into its row, and so many into the row's tooltip. */
+const MAX_NAMED_IN_ROW = 3;
+const MAX_NAMED_IN_TOOLTIP = 200;
 
 class Views {
 
@@ -45,13 +47,12 @@ class Views {
       } else if (!row.service) {
         const has = begun.map(value => this.knowledge.has(i, value, time));
         const lacks = begun.filter((value, j) => !has[j]);
-        const named = lacks.slice(0, MOST_NAMED).join(", ") + (lacks.length > MOST_NAMED ? ", …" : "");
-        const rest = begun.length === 0 ? "–" : lacks.length === 0 ? "all"
-            : `${verb} ${lacks.length === 1 ? "value" : "values"} ${shorten(named, 60)}`;
-        rows.push([row.name, `${begun.length - lacks.length} of ${begun.length}`, strip(has, gapColour), rest]);
+        const named = lacks.length === 0 ? "–" : element("span",
+            {title: visible(nameValues(lacks, MAX_NAMED_IN_TOOLTIP))}, nameValues(lacks, MAX_NAMED_IN_ROW));
+        rows.push([row.name, `${begun.length - lacks.length} of ${begun.length}`, strip(has, gapColour), named]);
       }
     });
-    return table("Values that each node had received by then", ["node", "has", "oldest … newest", ""], rows, [1]);
+    return table("Values that each node had received by then", ["node", "has", "old … new", verb], rows, [1]);
   }
 
   /** For all other workloads: what each node heard last, and when it was told the filter's value. */
@@ -66,6 +67,12 @@ class Views {
     return table(wanted ? `When each node first heard of ${shorten(filter.value, 20)}` : "What each node received last",
         ["node", "received", wanted ? "first received" : "last"], rows, [1]);
   }
+}
+
+/** Returns a text such as "3, 7, 12 +35 more". */
+function nameValues(values, maxNamed) {
+  const named = values.slice(0, maxNamed).map(value => shorten(value, 20)).join(", ");
+  return values.length > maxNamed ? `${named} +${figure(values.length - maxNamed)}\u00a0more` : named;
 }
 
 /** A row of cells, filled for true; many share a cell, which is then filled in part. */

@@ -10,7 +10,6 @@ import bench.finding.Frame;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Op;
-import bench.history.Partition;
 import bench.history.Thrown;
 import bench.node.stack.Stall;
 import bench.node.stack.Task;
@@ -141,10 +140,7 @@ final class StepText {
 
     /** Returns a text such as {@code partition: n0 | n1, until 1.500}. */
     private String describeFault(Entry.Fault fault) {
-        String text =
-                fault.event.target() instanceof Partition partition
-                        ? "partition: " + partition.describe(nodes)
-                        : FaultSummary.describe(fault.event, nodes);
+        String text = FaultSummary.describe(fault.event, nodes);
         return fault.end().isEmpty() ? text : text + ", until " + Times.exact(fault.end().get().nanos());
     }
 
