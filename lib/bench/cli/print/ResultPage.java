@@ -43,7 +43,7 @@ import bench.verify.plan.TestPlan;
  *
  * @param summary     the verdict, the metrics, the notes, and where the files are
  * @param explanation the errors with their trace or profile; empty if there are none
- * @param commands    the file with the whole trace, and the command that repeats the failure
+ * @param commands    the file with the whole trace, and the commands that give a hint and repeat the failure
  * @param nextStep    the commands that show more of the failure, or give a hint
  * @param brief       the explanation with only those notes that help with the next edit
  */
@@ -121,14 +121,16 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             Page explanation = explain(result.findings(), Extent.USUAL);
             if (showsOnlyFailure(test)) {
                 ShownRun failure = result.deciding().orElseThrow();
-                Page commands = footer(explanation, new FailureCommand(context, spec).linesFor(failure));
+                Page repeat = new FailureCommand(context, spec).linesFor(failure);
+                Page commands = footer(explanation, offerHint().then(repeat));
                 Page summary = summarizeFailure(failure);
                 return new ResultPage(summary, explanation, commands, Page.EMPTY, describeBriefly(failure));
             }
             // With --shrink, a smaller run is explained in place of this one.
             Page commands = spec.asksForShrink() ? Page.EMPTY : footer(explanation, repeatFailedQuietRun());
             Page summary = listRuns();
-            return new ResultPage(summary, explanation, commands, suggestNextStep(), summary.then(explanation));
+            Page nextStep = suggestMoreDetail().then(offerHint());
+            return new ResultPage(summary, explanation, commands, nextStep, summary.then(explanation));
         }
 
         private Page footer(Page explanation, Page commands) {
@@ -391,32 +393,38 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             return Page.builder().verbatim("Repeat", spec.commandFor(options)).build();
         }
 
-        /** Returns up to two suggestions: how to see more of the failure, and how to get a hint for the level. */
-        private Page suggestNextStep() {
+        /** Returns the line that says how to see more of the failure, if there is more. */
+        private Page suggestMoreDetail() {
             if (result.isValid()) {
                 return Page.EMPTY;
             }
-            List<String> suggestions = new ArrayList<>();
             Trace trace = result.findings().firstTrace();
             boolean hasTrace = result.ending() == Status.INVALID && !trace.steps().isEmpty();
             boolean endsWithTrace = hasTrace && !spec.asksForShrink(); // --shrink prints another run after the trace
             if (result.deciding().isPresent() && result.deciding().get().report().failsByCost()) {
-                suggestions.add("maelstrom report has the whole profile");
-            } else if (endsWithTrace && trace.extent() == Trace.Extent.WHOLE) {
-                suggestions.add("maelstrom report draws these steps");
-            } else if (endsWithTrace) {
-                // why needs the simulator, and finds nothing more in a quiet run.
-                boolean canAskWhy = result.ranOn(EngineKind.SIM) && !result.run().orElseThrow().test().isQuietRun();
-                String command = canAskWhy ? "why" : "report";
-                suggestions.add("maelstrom " + command + " shows more steps");
+                return tip("maelstrom report has the whole profile");
             }
-            if (spec.level().isPresent() && !result.hasFailedToStart()) {
-                suggestions.add("maelstrom hint " + spec.level().get() + " gives a hint");
-            }
-            if (suggestions.isEmpty()) {
+            if (!endsWithTrace) {
                 return Page.EMPTY;
             }
-            return Page.builder().gap().line("Tip: " + String.join(", and ", suggestions) + ".").build();
+            if (trace.extent() == Trace.Extent.WHOLE) {
+                return tip("maelstrom report draws these steps");
+            }
+            // why needs the simulator, and finds nothing more in a quiet run.
+            boolean canAskWhy = result.ranOn(EngineKind.SIM) && !result.run().orElseThrow().test().isQuietRun();
+            return tip("maelstrom " + (canAskWhy ? "why" : "report") + " shows more steps");
+        }
+
+        private static Page tip(String text) {
+            return Page.builder().gap().line("Tip: " + text + ".").build();
+        }
+
+        /** Returns the command for a hint, if a level was not passed. No hint helps a node that does not start. */
+        private Page offerHint() {
+            if (spec.level().isEmpty() || result.isValid() || result.hasFailedToStart()) {
+                return Page.EMPTY;
+            }
+            return Page.builder().verbatim("Hint", "maelstrom hint " + spec.level().get()).build();
         }
     }
 }

@@ -92,7 +92,7 @@ class LongFailureTest {
     void aListingThatIsTooLongGoesIntoAFile(String ignoredLabel, String command) throws IOException {
         String out = run(TOO_MANY_LINES, command).out();
         assertOnlyTheFileHasTheCode("Trace", out);
-        assertTrue(Pattern.compile("with the code\\)\n(Repeat|Replay) ").matcher(out).find(), out);
+        assertTrue(Pattern.compile("with the code\\)\n(Hint|Repeat|Replay) ").matcher(out).find(), out);
     }
 
     @Test

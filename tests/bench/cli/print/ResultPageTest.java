@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.base.shell.Arguments;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,7 +54,15 @@ class ResultPageTest {
         String verdict = "✗ Invalid: .*; shrunk from \\d+ operations to \\d\\)";
         assertTrue(out.lines().anyMatch(line -> line.matches(verdict)), out);
         assertTrue(Files.exists(folder.resolve(only("Report ", out))), out);
+        assertFalse(out.contains("maelstrom hint"), out); // a plain test has no level
         fail(only("Repeat ", out));
+    }
+
+    @Test
+    void aFailedLevelSaysHowToGetAHint() {
+        Path node = Shell.home().resolve("lib/examples/flooding.java");
+        String out = fail("maelstrom challenge 3c --engine sim --seed 1 --bin '%s'".formatted(node));
+        assertEquals("maelstrom hint 3c", only("Hint ", out));
     }
 
     private String fail(String command) {
