@@ -149,7 +149,7 @@ class WatchCommandTest {
             assertTrue(screen.substring(screen.indexOf("broadcast.java saved"), shrinking).contains("Repeat"), screen);
             String brief = screen.substring(shrinking);
             assertTrue(Stream.of("init ⇒", "Messages", "Repeat").noneMatch(brief::contains), brief);
-            assertTrue(brief.contains("Next: A message can be lost"), brief);
+            assertTrue(brief.contains("Next: A message was lost"), brief);
             terminal.press("r");
             assertShows(terminal, "init ⇒ ok", "server messages per operation", "Repeat");
         }
@@ -215,7 +215,7 @@ class WatchCommandTest {
 
             String brief = String.join("\n", rows);
             assertTrue(Stream.of("init ⇒", "topology {", "Messages", "Repeat").noneMatch(brief::contains), brief);
-            assertTrue(brief.contains("Next: A message can be lost"), brief);
+            assertTrue(brief.contains("Next: A message was lost"), brief);
 
             terminal.press("w");
             terminal.await("init ⇒ ok");
@@ -297,7 +297,7 @@ class WatchCommandTest {
         try (Terminal terminal = watch("broadcast.java", "./maelstrom watch 3e")) {
             terminal.await("edit it and save");
             saveExample("retry");
-            assertShows(terminal, "Next: Send less often", "The run was stopped", "bytes/op", "q quit");
+            assertShows(terminal, "Next: Count the messages", "The run was stopped", "bytes/op", "q quit");
         }
     }
 

@@ -51,7 +51,7 @@ class RunBudgetTest {
             delimiter = '|',
             textBlock =
                     """
-                    3b | storm    | Forward only new values  | forwards
+                    3b | storm    | A message goes round     | forwards
                     3d | storm    | Forward only new values  | forwards
                     3b | leak     | Start a repeating timer  | ticks
                     3b | resend   | Start a repeating timer  | repeats
@@ -71,7 +71,7 @@ class RunBudgetTest {
                     """
                     self     | n0 forwarded the same request to itself | A node receives what it | delegates
                     selfping | sent a message to itself                | A node receives what it | returns
-                    everyone | the same                                | Forward only new values | floods
+                    everyone | the same                                | A message goes round    | floods
                     """)
     void messagesToItselfAreBlamedOnlyIfTheyKeepTheStormGoing(String mode, String fact, String hint, String comment)
             throws IOException {
@@ -87,8 +87,8 @@ class RunBudgetTest {
             delimiter = '|',
             textBlock =
                     """
-                    python3 | py | 3b | storm | Forward only new values | forwards
-                    go      | go | 3b | storm | Forward only new values | forwards
+                    python3 | py | 3b | storm | A message goes round    | forwards
+                    go      | go | 3b | storm | A message goes round    | forwards
                     go      | go | 4  | leak  | Start a repeating timer | ticks
                     """)
     void aProcessFailsItsLevel(String tool, String extension, String level, String mode, String hint, String comment)

@@ -109,6 +109,7 @@ public record Facts(
     private void addFactsOfTest(Sheet facts) {
         TestOptions options = test.options();
         facts.add("level", level);
+        facts.addIf(level.isEmpty(), "plain-test");
         facts.add("workload", Optional.of(options.workload()));
         facts.addIf(test.program().usesHelper(), "helper");
         facts.addIf(result.upstream().isPresent(), "upstream");

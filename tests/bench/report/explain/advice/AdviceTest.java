@@ -154,17 +154,17 @@ class AdviceTest {
 
     @ParameterizedTest
     @CsvSource({
-        "2, counter_ids, two parts",
-        "3c, flooding, can be lost",
+        "2, counter_ids, set their ids apart?",
+        "3c, flooding, sender was not told",
         "3b, one_set, sent its peers nothing",
-        "5b, one_log, the same place",
-        "3e, retry, many values",
-        "4, overwriting_counter, compare-and-set",
-        "6b, last_arrival, can be lost"
+        "5b, one_log, on the other node find it?",
+        "3e, retry, do without?",
+        "4, overwriting_counter, undoes another change",
+        "6b, last_arrival, A message was lost"
     })
-    void aWrongTurnGetsItsTechnique(String level, String example, String technique) throws Exception {
+    void aWrongTurnGetsItsDirection(String level, String example, String direction) throws Exception {
         TestResult test = failure(level, Shell.home().resolve("lib/examples/" + example + ".java"));
-        assertTrue(adviceOf(test).contains(technique), test.findings()::toString);
+        assertTrue(adviceOf(test).contains(direction), test.findings()::toString);
     }
 
     @ParameterizedTest
@@ -220,7 +220,7 @@ class AdviceTest {
                 arguments("5a", LOG.replace("Math::max", "Math::min"), "highest committed offset"),
                 arguments("6a", store.replace("store.put(", "store.putIfAbsent("), "last write"),
                 arguments("6b", store.replace("node.every", "node.after"), "runs once"),
-                arguments("6b", store.replace("store.putAll(gossip.all())", "{}"), "The receiver must store"));
+                arguments("6b", store.replace("store.putAll(gossip.all())", "{}"), "the handler stores it"));
     }
 
     @ParameterizedTest(name = "{0}: {2}")
@@ -317,9 +317,9 @@ class AdviceTest {
     }
 
     @Test
-    void replicasThatDifferWithoutALossAreToldAboutVersions() throws Exception {
+    void replicasThatDifferWithoutALossAreAskedHowTheyCanAgree() throws Exception {
         TestResult test = failure("6b", script(UNVERSIONED_STORE.formatted("Integer")));
-        assertTrue(adviceOf(test).contains("same winner"), test.findings()::toString);
+        assertTrue(adviceOf(test).contains("end with the same value?"), test.findings()::toString);
     }
 
     @Test
@@ -332,7 +332,7 @@ class AdviceTest {
     void aMissedLatencyLimitGetsItsOwnDirection() throws Exception {
         String hub = Files.readString(Shell.home().resolve("lib/examples/hub.java"));
         TestResult test = failure("3e", script(hub.replaceAll("(?m)^//.*\n", "").replace(": 240;", ": 3_000;")));
-        assertTrue(adviceOf(test).startsWith("Next: Shorten"), test.findings()::toString);
+        assertTrue(adviceOf(test).startsWith("Next: A value spends its time"), test.findings()::toString);
     }
 
     @Test
@@ -350,7 +350,7 @@ class AdviceTest {
     }
 
     @Test
-    void aTransactionThatWaitsForItsPeerIsToldToReplyFirst() throws Exception {
+    void aTransactionThatWaitsForItsPeerIsAskedWhatItsReplyNeeds() throws Exception {
         String waiting =
                 UNVERSIONED_STORE
                         .formatted("Integer")
@@ -367,7 +367,7 @@ class AdviceTest {
                 }
                 """;
         TestResult test = failure("6b", script(waiting + afterPeers));
-        assertTrue(adviceOf(test).startsWith("Next: Reply without waiting"), test.findings()::toString);
+        assertTrue(adviceOf(test).contains("before it can reply?"), test.findings()::toString);
     }
 
     @Test
@@ -399,8 +399,20 @@ class AdviceTest {
     @CsvSource({"6b, no-answers", "6b, invisible-write", "6c, G0", "5b, unseen", "3b, uncaught-timeout"})
     void aNodeWithoutPeersGetsNoAdviceAboutThem(String level, String code) {
         Finding error = Finding.of(code, Finding.Kind.VIOLATION, Finding.Severity.ERROR);
-        assertTrue(Advice.on(error, Map.of("level", level, "helper", true)).isPresent());
-        assertEquals(Optional.empty(), Advice.on(error, Map.of("level", level, "helper", true, "no-peers", true)));
+        String workload = Catalogue.require(level).workload();
+        Map<String, Object> facts = new HashMap<>(Map.of("level", level, "workload", workload, "helper", true));
+        assertTrue(Advice.on(error, facts).isPresent());
+
+        facts.put("no-peers", true);
+        assertEquals(Optional.empty(), Advice.on(error, facts));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3c, lost", "6b, diverged-replicas"})
+    void aLossThatWasRepairedIsNotBlamed(String level, String code) {
+        Finding error = Finding.of(code, Finding.Kind.VIOLATION, Finding.Severity.ERROR);
+        String advice = Advice.on(error, Map.of("level", level, "dropped", true, "arrived", true)).orElseThrow();
+        assertTrue(advice.contains("has reached the node that lacks it"), advice);
     }
 
     @Test
