@@ -30,6 +30,9 @@ public final class PagePrinter {
     /** The columns by which the continuation lines of a wrapped sentence are indented. */
     private static final int WRAP_INDENT = 4;
 
+    private static final String EXCERPT_CAPTION = "  The steps and lines that matter most:";
+    private static final String TRACE_CAPTION = "  The trace from its start:";
+
     /** Where the text is read. That decides which part the reader sees first, and so the order of a long failure. */
     public enum Medium {
         /** A scrolling console: the reader sees the end first. */
@@ -135,17 +138,34 @@ public final class PagePrinter {
         Explanation first = problems.ranked().getFirst();
         headline = title(first).lines().toList();
         firstRowOfProblems = rows.size();
-        LastScreen screen = buildRows(problems);
+        ExplanationLayout layout = problems.layOutFirst();
+        LastScreen screen = buildRows(problems, layout);
 
         // An error on a console is the end of the output, so its cause must be in the last rows.
         boolean endsOutput = medium == Medium.CONSOLE && first.finding().severity() == Severity.ERROR;
-        if (medium == Medium.SCREEN) {
-            addAfterGap(screen.rowsForScrollableWindow(out.rows() - Screen.STATUS_BAR_ROWS));
+        if (medium == Medium.SCREEN && problems.extent() != Block.Extent.UNABRIDGED) {
+            addForWindow(screen, layout);
         } else if (endsOutput) {
             addAfterGap(screen.rowsForConsole());
         } else {
             addAfterGap(screen.rowsInNaturalOrder());
         }
+    }
+
+    /** Adds a failure for a window that opens at the top. If its trace does not fit, an excerpt fills the window. */
+    private void addForWindow(LastScreen failure, ExplanationLayout layout) {
+        addAfterGap(failure.head());
+        int rowsAbove = (int) rows.stream().dropWhile(String::isEmpty).count(); // a screen skips empty rows at its top
+        int room = out.rows() - Screen.STATUS_BAR_ROWS - rowsAbove;
+
+        TraceTable excerpt = layout.excerpt(traceColumns(), room);
+        if (!excerpt.isEmpty()) {
+            rows.set(rows.size() - 1, out.dim(EXCERPT_CAPTION)); // in place of the empty row below the head
+            rows.addAll(excerpt.highlighted(out::bad).rows());
+            addAfterGap(List.of(out.dim(TRACE_CAPTION)));
+        }
+        rows.addAll(failure.table().rows());
+        rows.addAll(failure.foot());
     }
 
     private void repeatHeadlineIfScrolledAway() {
@@ -155,9 +175,8 @@ public final class PagePrinter {
     }
 
     /** Returns the rows of three blocks: the first problem's sentences, its trace, and the further problems. */
-    private LastScreen buildRows(Block.Problems block) {
+    private LastScreen buildRows(Block.Problems block, ExplanationLayout layout) {
         List<Explanation> problems = block.ranked();
-        ExplanationLayout layout = block.layOutFirst();
         TraceTable trace = tableOf(layout);
 
         List<String> aboveTrace = new ArrayList<>(headline);
@@ -206,7 +225,11 @@ public final class PagePrinter {
     }
 
     private TraceTable tableOf(ExplanationLayout layout) {
-        return layout.table(Math.min(out.columns(), MAX_TRACE_COLUMNS)).highlighted(out::bad);
+        return layout.table(traceColumns()).highlighted(out::bad);
+    }
+
+    private int traceColumns() {
+        return Math.min(out.columns(), MAX_TRACE_COLUMNS);
     }
 
     private String wrap(String line) {

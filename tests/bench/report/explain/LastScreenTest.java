@@ -72,38 +72,4 @@ class LastScreenTest {
                 joined(List.of(listing(3), GAP, HEAD, text(1, 40), GAP, HEADLINE, GAP, text(7, 9))),
                 rows(steps(1, 40, 9), listing(3)));
     }
-
-    @Test
-    void aWindowOpensAtTheTopIfTheFailingStepIsInSight() {
-        assertEquals(joined(List.of(HEAD, text(1, 6), GAP, listing(6))), window(steps(1, 6, 6)));
-    }
-
-    @Test
-    void otherwiseTheFailingStepIsCopiedBelowTheHead() {
-        List<String> excerpt = joined(List.of(List.of("  The steps that matter most:"), text(17, 20)));
-        List<String> trace = joined(List.of(List.of("  The trace from its start:"), text(1, 4)));
-        assertEquals(joined(List.of(HEAD, excerpt, GAP, trace)), window(steps(1, 40, 20)));
-    }
-
-    @Test
-    void soIsAStepThatHasLostTheValue() {
-        List<Block> steps = new ArrayList<>(steps(1, 40, 40));
-        steps.set(11, block(12, Role.CAUSE, 0));
-        List<String> excerpt = joined(List.of(List.of("  The steps that matter most:"), text(12, 12), text(38, 40)));
-        assertEquals(excerpt, window(steps).subList(HEAD.size(), HEAD.size() + excerpt.size()));
-    }
-
-    @Test
-    void aHeadThatFillsTheWindowIsFollowedByTheTraceAlone() {
-        LastScreen screen = new LastScreen(HEADLINE, HEAD, new TraceTable(steps(1, 40, 20), List.of()), List.of());
-        assertEquals(screen.rowsInNaturalOrder(), screen.rowsForScrollableWindow(HEAD.size()));
-    }
-
-    private static List<String> window(List<Block> steps) {
-        int height = 22;
-        List<String> page =
-                new LastScreen(HEADLINE, HEAD, new TraceTable(steps, listing(50)), List.of())
-                        .rowsForScrollableWindow(height);
-        return page.stream().limit(height).toList();
-    }
 }

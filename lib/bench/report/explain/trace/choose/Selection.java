@@ -35,7 +35,8 @@ import tools.jackson.databind.JsonNode;
  *     run keeps the events up to the distance {@link #CONTEXT}, and a small run keeps all.
  * <li>{@link #rank} takes the steps into which these events were folded, moves repeats further away, and keeps the
  *     nearest. The result is stored as each step's rank.
- * <li>{@link #nearestSteps} takes the steps of a stored trace that a screen has room for.
+ * <li>{@link #nearestSteps} takes the steps of a stored trace that a console prints, and {@link #nearestFirst} orders
+ *     them for the first screen of {@code watch}.
  * </ol>
  *
  * <p>For example, a read of a counter is too low. The node's read from the store has the distance 1, the last write of
@@ -729,10 +730,39 @@ public final class Selection {
 
     /** Returns the steps of a failure that is not printed whole: its proof, and the nearest related steps. */
     public static Set<Trace.Step> nearestSteps(Trace trace) {
-        long needed = trace.steps().stream().filter(step -> step.rank() <= PROOF).count();
+        long needed = trace.steps().stream().filter(Selection::isNeededByProof).count();
         return trace.stepsByRank().stream()
-                .filter(step -> step.rank() < UNRELATED || trace.extent() == Trace.Extent.SELECTION)
+                .filter(step -> isRelated(step) || trace.extent() == Trace.Extent.SELECTION)
                 .limit(Math.clamp(needed + MIN_FURTHER_STEPS, MIN_PRINTED_STEPS, Trace.MAX_WHOLE_STEPS))
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Orders the steps of a trace for a window that has room for only a few, the nearest first. A step after the
+     * failure has not led to it, so it follows all related steps, unless the proof needs it.
+     */
+    public static Comparator<Trace.Step> nearestFirst(Trace trace) {
+        List<Trace.Step> steps = trace.steps();
+        Set<Trace.Step> aftermath = new HashSet<>(steps.subList(failureIndex(trace) + 1, steps.size()));
+        aftermath.removeIf(Selection::isNeededByProof);
+        return Comparator.comparing((Trace.Step step) -> !isRelated(step))
+                .thenComparing(aftermath::contains)
+                .thenComparingInt(Trace.Step::rank);
+    }
+
+    /** Returns the index of the last failing step, or of the last step if none fails. */
+    public static int failureIndex(Trace trace) {
+        int failure = trace.steps().stream().map(Trace.Step::role).toList().lastIndexOf(Role.FAILURE);
+        return failure < 0 ? trace.steps().size() - 1 : failure;
+    }
+
+    /** Whether any link leads from the proof to this step. */
+    public static boolean isRelated(Trace.Step step) {
+        return step.rank() < UNRELATED;
+    }
+
+    /** Whether a step belongs to the proof, or the proof cannot be understood without it. */
+    public static boolean isNeededByProof(Trace.Step step) {
+        return step.rank() <= PROOF;
     }
 }

@@ -35,6 +35,12 @@ public final class CodeExcerpts {
     private final Map<Frame, String> labels;
     private final int columns;
 
+    /** Whether a row with {@code ⋮} stands where lines are left out. */
+    private enum Gaps {
+        MARKED,
+        UNMARKED
+    }
+
     /**
      * Prepares excerpts for a window that is this many columns wide.
      *
@@ -53,7 +59,15 @@ public final class CodeExcerpts {
      * @param caption follows the path of the first file, in parentheses; may be empty
      */
     public List<String> render(Collection<Frame> wanted, int context, String caption) {
-        SortedSet<Frame> shown = withSmallGapsFilled(withNeighbours(wanted, context));
+        return rowsOf(withSmallGapsFilled(withNeighbours(wanted, context)), Gaps.MARKED, caption);
+    }
+
+    /** Returns the rows that show just these lines. Only the numbers of the lines show where some are left out. */
+    List<String> renderTightly(Collection<Frame> wanted, String caption) {
+        return rowsOf(knownAmong(wanted), Gaps.UNMARKED, caption);
+    }
+
+    private List<String> rowsOf(SortedSet<Frame> shown, Gaps gaps, String caption) {
         Map<String, List<Frame>> linesByFile =
                 shown.stream().collect(Collectors.groupingBy(Frame::file, TreeMap::new, Collectors.toList()));
 
@@ -63,7 +77,7 @@ public final class CodeExcerpts {
             boolean hasCaption = rows.isEmpty() && !caption.isEmpty();
             String heading = "  " + Printable.text(file) + (hasCaption ? " (" + caption + ")" : "");
             rows.addAll(RowBreaker.wrap(heading, headingColumns));
-            rows.addAll(rowsOfFile(lines));
+            rows.addAll(rowsOfFile(lines, gaps));
         });
         return rows;
     }
@@ -86,15 +100,20 @@ public final class CodeExcerpts {
 
     /** Returns these lines and the lines in small gaps between them, as far as their text is known. */
     private SortedSet<Frame> withSmallGapsFilled(Collection<Frame> wanted) {
-        NavigableSet<Frame> lines = new TreeSet<>(Comparator.comparing(Frame::file).thenComparingInt(Frame::line));
-        wanted.stream().filter(textByLine::containsKey).forEach(lines::add);
-
+        NavigableSet<Frame> lines = knownAmong(wanted);
         for (Frame line : List.copyOf(lines)) {
             Frame next = lines.higher(line);
             if (next != null && isSmallGap(line, next)) {
                 range(line.file(), line.line(), next.line()).filter(textByLine::containsKey).forEach(lines::add);
             }
         }
+        return lines;
+    }
+
+    /** Returns those of these lines whose text is known, by file and number. */
+    private NavigableSet<Frame> knownAmong(Collection<Frame> wanted) {
+        NavigableSet<Frame> lines = new TreeSet<>(Comparator.comparing(Frame::file).thenComparingInt(Frame::line));
+        wanted.stream().filter(textByLine::containsKey).forEach(lines::add);
         return lines;
     }
 
@@ -109,7 +128,7 @@ public final class CodeExcerpts {
     }
 
     /** Returns the rows for the sorted lines of one file, without the indentation that they all have. */
-    private List<String> rowsOfFile(List<Frame> lines) {
+    private List<String> rowsOfFile(List<Frame> lines, Gaps gaps) {
         String marginFormat = marginFormat(lines);
         String emptyMargin = marginFormat.formatted("", "");
         int codeColumns = Math.max(MIN_CODE_COLUMNS, columns - emptyMargin.length() - SEPARATOR.length());
@@ -118,7 +137,7 @@ public final class CodeExcerpts {
         List<String> rows = new ArrayList<>();
         int previousNumber = lines.getFirst().line();
         for (Frame line : lines) {
-            if (line.line() > previousNumber + 1) {
+            if (gaps == Gaps.MARKED && line.line() > previousNumber + 1) {
                 rows.add(emptyMargin + "⋮");
             }
             previousNumber = line.line();

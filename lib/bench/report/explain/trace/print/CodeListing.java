@@ -12,7 +12,7 @@ import bench.report.explain.trace.Trace.Step;
 
 /**
  * The source code below a trace: the lines that the printed steps have executed, each labelled with the numbers of
- * those steps. Any of these lines may be the faulty one, so a listing is never shortened. It has:
+ * those steps. Any of these lines may be the faulty one, so only a {@link FirstScreen} shows a part of them. It has:
  *
  * <ol>
  * <li>The main lines, with their neighbours: those that the finding points to, and all that a printed step executed.
@@ -55,9 +55,9 @@ final class CodeListing {
     private final List<Frame> mainLines;
 
     /** @param findingExcerpts the lines that the finding itself points to */
-    CodeListing(Trace trace, Set<Step> printedSteps, List<SourceExcerpt> findingExcerpts, int columns) {
+    CodeListing(Trace trace, List<Step> printedSteps, List<SourceExcerpt> findingExcerpts, int columns) {
         this.trace = trace;
-        this.printedSteps = List.copyOf(printedSteps);
+        this.printedSteps = printedSteps;
         this.markedLines = findingExcerpts.stream().map(SourceExcerpt::frame).toList();
         this.hasOnlySends = trace.coverage() == Coverage.SENDS;
 
@@ -67,7 +67,7 @@ final class CodeListing {
             step.execution().source().ifPresent(this::addCodeOf);
         }
         this.excerpts = new CodeExcerpts(codeByLine.values(), labels(), columns);
-        this.mainLines = findMainLines();
+        this.mainLines = findMainLines(printedSteps);
     }
 
     /**
@@ -92,14 +92,34 @@ final class CodeListing {
     }
 
     List<String> render() {
+        int noFurtherContext = 0;
+        return excerpts.render(allLines(), noFurtherContext, caption());
+    }
+
+    /** Returns the rows of these lines alone. */
+    List<String> renderOnly(Set<Frame> lines) {
+        return excerpts.renderTightly(lines, caption());
+    }
+
+    /** Returns all lines of the listing. */
+    List<Frame> allLines() {
         int context = hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : CONTEXT_LINES;
         List<Frame> setupLines = relevantSetupLines();
         List<Frame> lines = new ArrayList<>(excerpts.withNeighbours(mainLines, context));
         lines.addAll(setupLines);
         lines.addAll(linesFromGoOutlines(setupLines));
+        return lines;
+    }
 
-        int noFurtherContext = 0;
-        return excerpts.render(lines, noFurtherContext, caption());
+    /** Returns the main lines in the order of their steps, followed by the lines of the setup that may matter. */
+    List<Frame> executedLines() {
+        return Stream.concat(mainLines.stream(), relevantSetupLines().stream()).toList();
+    }
+
+    /** Returns the main lines of some steps, in their order. If only sends were recorded, each has its neighbours. */
+    List<Frame> mainLinesOf(List<Step> steps) {
+        List<Frame> lines = findMainLines(steps);
+        return hasOnlySends ? excerpts.withNeighbours(lines, CodeExcerpts.LINES_AROUND_A_SEND) : lines;
     }
 
     private String caption() {
@@ -108,8 +128,8 @@ final class CodeListing {
         return "steps on the left" + hiddenSteps + unrecordedLines;
     }
 
-    private List<Frame> findMainLines() {
-        List<Step> steps = new ArrayList<>(printedSteps);
+    private List<Frame> findMainLines(List<Step> someSteps) {
+        List<Step> steps = new ArrayList<>(someSteps);
         steps.removeIf(CodeListing::isMereSetup);
         if (failsWithoutHandler()) {
             steps.addAll(setupSteps());
@@ -149,8 +169,17 @@ final class CodeListing {
 
         Set<String> usedNames = namesIn(mainLines);
         return setupLines.stream()
-                .filter(line -> matchesIn(line, ASSIGNED_NAME).anyMatch(usedNames::contains))
+                .map(this::withStartOfAssignment)
+                .filter(lines -> matchesIn(lines.getFirst(), ASSIGNED_NAME).anyMatch(usedNames::contains))
+                .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Returns a line, after the one above it if that ends with {@code =}, and so has executed nothing. */
+    private List<Frame> withStartOfAssignment(Frame line) {
+        Frame above = new Frame(line.file(), line.line() - 1);
+        boolean isValue = codeByLine.containsKey(above) && codeByLine.get(above).text().stripTrailing().endsWith("=");
+        return isValue ? List.of(above, line) : List.of(line);
     }
 
     /** Whether so little code has run that the bug may be a handler which the setup never registered. */

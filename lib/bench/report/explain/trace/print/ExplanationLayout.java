@@ -153,7 +153,7 @@ public final class ExplanationLayout {
      */
     public TraceTable table(int columns) {
         if (selected.isEmpty()) {
-            return new TraceTable(List.of(), List.of());
+            return TraceTable.EMPTY;
         }
         List<String> raftState = RaftRows.render(trace, columns);
         List<Block> steps = stepRows(columns);
@@ -169,6 +169,15 @@ public final class ExplanationLayout {
         return new TraceTable(steps, appendix);
     }
 
+    /**
+     * Lays out the steps and the source lines that are nearest to the proof in at most this many rows. Returns an empty
+     * table if the usual {@link #table} has no more rows than that, and has its code.
+     */
+    public TraceTable excerpt(int columns, int height) {
+        boolean isAllInSight = hasListing && table(columns).rows().size() <= height;
+        return isAllInSight ? TraceTable.EMPTY : new FirstScreen(this, columns, height).fill();
+    }
+
     private boolean leavesGapAt(Step step) {
         return !selected.contains(step) && !skipped.contains(step);
     }
@@ -179,12 +188,12 @@ public final class ExplanationLayout {
     }
 
     private List<String> listing(int columns) {
-        return new CodeListing(trace, selected, explanation.sourceBesideTrace(), columns).render();
+        return new CodeListing(trace, List.copyOf(selected), explanation.sourceBesideTrace(), columns).render();
     }
 
     private List<Block> stepRows(int columns) {
         StepRows fullLayout = new StepRows(trace, columns, FileNames.SHOWN);
-        StepRows compactLayout = compactLayout(columns);
+        Function<Step, Block> layOutStep = stepLayout(columns);
         Set<Step> gapFillers = stepsInPlaceOfGaps();
 
         List<Block> rows = new ArrayList<>();
@@ -199,12 +208,7 @@ public final class ExplanationLayout {
             }
             addGapRow(rows, fullLayout, stepsInGap);
             stepsInGap = 0;
-
-            // If the trace has one file, a step omits its name when that saves a row. The failing step never does.
-            List<String> full = fullLayout.rowsOf(step);
-            List<String> compact = compactLayout.rowsOf(step);
-            boolean usesCompact = step.role() != Role.FAILURE && compact.size() < full.size();
-            rows.add(new Block(Optional.of(step), usesCompact ? compact : full));
+            rows.add(layOutStep.apply(step));
         }
         addGapRow(rows, fullLayout, stepsInGap);
 
@@ -212,6 +216,21 @@ public final class ExplanationLayout {
             rows.add(Block.note(RowBreaker.wrap(noteOnOmittedEvents(), columns)));
         }
         return rows;
+    }
+
+    /**
+     * Returns a function that lays out a step. If the trace has one file, a step omits its name when that saves a row.
+     * The failing step never does.
+     */
+    Function<Step, Block> stepLayout(int columns) {
+        StepRows fullLayout = new StepRows(trace, columns, FileNames.SHOWN);
+        StepRows compactLayout = compactLayout(columns);
+        return step -> {
+            List<String> full = fullLayout.rowsOf(step);
+            List<String> compact = compactLayout.rowsOf(step);
+            boolean usesCompact = step.role() != Role.FAILURE && compact.size() < full.size();
+            return new Block(Optional.of(step), usesCompact ? compact : full);
+        };
     }
 
     /** Returns a layout that leaves out the name of the source file, if the whole trace has only one. */

@@ -1,7 +1,6 @@
 package bench.report.explain.trace.print;
 
 import module java.base;
-import bench.report.explain.trace.choose.Selection;
 import bench.report.explain.trace.print.TraceTable.Block;
 
 /**
@@ -9,8 +8,7 @@ import bench.report.explain.trace.print.TraceTable.Block;
  * the failing step with the steps just before it.
  *
  * <p>A short failure keeps its natural order: head, steps, listing of the code, foot. In a long one, the listing moves
- * to the top, and a headline that has scrolled away is repeated below the steps. A window that opens at the top gets a
- * copy of the decisive steps below the head instead. No row is ever left out.
+ * to the top, and a headline that has scrolled away is repeated below the steps. No row is ever left out.
  *
  * @param headline the rows that say what is wrong
  * @param head     the rows above the trace, which usually begin with the headline
@@ -24,12 +22,6 @@ public record LastScreen(List<String> headline, List<String> head, TraceTable ta
 
     /** The steps that are shown with the failing one. Usually they are its request, and what came before that. */
     private static final int STEPS_BEFORE_FAILURE = 2;
-
-    private static final String EXCERPT_CAPTION = "  The steps that matter most:";
-    private static final String TRACE_CAPTION = "  The trace from its start:";
-
-    /** The two captions, and the empty row above the second. */
-    private static final int CAPTION_ROWS = 3;
 
     /** Whether the failure fills the screen, so that whatever was printed before it scrolls away. */
     private boolean exceedsScreen() {
@@ -83,55 +75,6 @@ public record LastScreen(List<String> headline, List<String> head, TraceTable ta
             return List.of();
         }
         return Stream.concat(Stream.of(""), TraceTable.rowsOf(excerpt).stream()).toList();
-    }
-
-    /**
-     * Returns the rows for a window of this height that opens at the top, and can be scrolled. If a decisive step
-     * would be below the window, an excerpt with that step stands between the head and the trace.
-     */
-    public List<String> rowsForScrollableWindow(int height) {
-        List<String> excerpt = excerptIfOutOfSight(height - head.size());
-        if (excerpt.isEmpty()) {
-            return rowsInNaturalOrder();
-        }
-        List<String> rows = new ArrayList<>(head);
-        rows.add(EXCERPT_CAPTION);
-        rows.addAll(excerpt);
-        rows.add("");
-        rows.add(TRACE_CAPTION);
-        rows.addAll(table.rows());
-        rows.addAll(foot);
-        return rows;
-    }
-
-    /**
-     * Returns the rows of the decisive steps, which are the failing one and those that have lost a write. The nearest
-     * other steps join them as far as they fit into half of the room. The other half shows how the trace begins.
-     * Returns no rows if the decisive steps are in sight anyway, or if there is no room.
-     *
-     * @param room how many rows of the window are left below the head
-     */
-    private List<String> excerptIfOutOfSight(int room) {
-        List<Block> steps = stepsUpToFailure();
-        List<Block> decisive = steps.stream().filter(block -> block.rank() == Selection.DECISIVE).toList();
-        int roomBelowCaption = room - 1;
-        if (steps.size() <= 1 || roomBelowCaption <= 0 || decisive.stream().allMatch(block -> isInSight(block, room))) {
-            return List.of();
-        }
-
-        List<Block> excerpt = new ArrayList<>(decisive);
-        for (Block block : steps.reversed().stream().sorted(Comparator.comparingInt(Block::rank)).toList()) {
-            boolean fits = TraceTable.rowsOf(excerpt).size() + block.rows().size() <= room / 2;
-            if (fits && !excerpt.contains(block) && !isInSight(block, room / 2 - CAPTION_ROWS)) {
-                excerpt.add(block);
-            }
-        }
-        excerpt.sort(Comparator.comparingInt(steps::indexOf));
-        return TraceTable.rowsOf(excerpt).stream().limit(roomBelowCaption).toList();
-    }
-
-    private boolean isInSight(Block block, int room) {
-        return rowsAbove(block) + block.rows().size() <= room;
     }
 
     private int rowsAbove(Block block) {

@@ -12,16 +12,13 @@ import bench.report.explain.trace.Trace.Step;
  */
 public record TraceTable(List<Block> blocks, List<String> appendix) {
 
+    static final TraceTable EMPTY = new TraceTable(List.of(), List.of());
+
     /** The rows of one step, or of a note such as {@code 12 steps left out}, which has no step. */
     public record Block(Optional<Step> step, List<String> rows) {
 
         static Block note(List<String> rows) {
             return new Block(Optional.empty(), rows);
-        }
-
-        /** Returns the rank of the block's step. A note has none. */
-        int rank() {
-            return step.orElseThrow().rank();
         }
 
         boolean isFailure() {

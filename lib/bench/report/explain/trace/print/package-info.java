@@ -8,6 +8,7 @@
  * <li>If steps or code are left out, a {@code TraceFile} has the whole trace.
  * </ul>
  *
- * <p>{@code ExplanationLayout} applies these rules, and {@code LastScreen} makes the output end with the cause.
+ * <p>{@code ExplanationLayout} applies these rules, and {@code LastScreen} makes the output end with the cause. In a
+ * window that opens at the top, a {@code FirstScreen} with the nearest steps and their code stands above a long trace.
  */
 package bench.report.explain.trace.print;
