@@ -88,6 +88,7 @@ class StoredFormatsTest {
                     power-loss,          invalid
                     simulator-6,         invalid invalid valid
                     workload-file,       invalid
+                    provenance,          invalid invalid
                     """)
     void runsAreListedAndServedAndCanBeCleaned(String format, String verdicts) throws IOException {
         runs(format);
@@ -168,6 +169,14 @@ class StoredFormatsTest {
         StoredRun run = runs("simulator-6").get(1);
         JsonNode why = JsonMapper.shared().readTree(run.folder().resolve("why.json"));
         assertTrue(reportOf(run).contains("\"sentence\":" + why.required("sentence")), "the answer is in the page");
+    }
+
+    @Test
+    void aShrunkRunKeepsItsLevelAndItsWholeRun() throws IOException {
+        List<StoredRun> runs = runs("provenance");
+        String page = reportOf(runs.getFirst());
+        assertTrue(page.contains("maelstrom hint 3c"), "the hint names the level");
+        assertTrue(page.contains("\"wholeRun\":\"" + runs.getLast().place()), "the link is in the page");
     }
 
     @Test

@@ -128,7 +128,7 @@ public final class PrintedInvestigation {
             RunReport replay = investigation.explainWithoutStoring(run).replay();
             new RunSection(context, replay).errors(replay.findings(), Extent.UNABRIDGED).print(out);
         } else if (!cause.isValid()) {
-            Investigation.Why why = interruptibly(run, monitored -> monitored.explainWhy(run));
+            Investigation.Why why = interruptibly(run, monitored -> monitored.explainWhy(run, stored));
             printWhy(why, stored.isPresent());
             storedReport = Optional.of(why.saved().counterexample().replay());
         }

@@ -21,6 +21,7 @@ import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.Testbed;
 import bench.run.budget.EarlyStops;
+import bench.run.storage.Provenance;
 import bench.run.monitor.InvariantChecker;
 import bench.run.result.RunResult;
 
@@ -57,7 +58,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
     /** Returns the first request of a test. It tries no host yet. */
     public Request request(BuiltProgram program, TestOptions options) {
         HostChooser hosts = new HostChooser(program, options, sim.jvms(), sim.programs());
-        return new Request(program, hosts, options, Set.of(), Optional.empty(), EarlyStops.NONE);
+        return new Request(program, hosts, options, Set.of(), Optional.empty(), EarlyStops.NONE, Provenance.NONE);
     }
 
     public Context context() {

@@ -1,9 +1,9 @@
 package bench.report;
 
 import module java.base;
-import bench.base.os.Platform;
 import bench.base.shell.Arguments;
 import bench.check.Status;
+import bench.finding.Finding;
 import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 import bench.report.cost.Cost;
@@ -14,12 +14,15 @@ import bench.report.explain.ExplanationFile;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.Figures;
+import bench.run.result.Judge;
+import bench.run.storage.Provenance;
 import bench.run.storage.Store;
 import bench.run.storage.Store.StoredCommand;
 import bench.scenario.CommandReader;
 
 /**
- * Summarizes a stored run as one row in a list of runs, and finds earlier runs to compare its cost with.
+ * Summarizes a stored run for a list of runs. It also finds the other runs of its test, and earlier runs to compare its
+ * cost with.
  *
  * <p>A file of the run may be damaged, or still being written. Its part of the summary then stays empty, and the field
  * {@code trouble} names the file.
@@ -43,6 +46,7 @@ public final class RunSummary {
     private final Optional<StoredCommand> command;
 
     private final Optional<Subject> subject;
+    private final Provenance provenance;
 
     /**
      * What a run has tested.
@@ -117,6 +121,7 @@ public final class RunSummary {
         this.run = run;
         this.command = readOrFallback("test.edn", () -> StoredCommand.read(run.folder()), Optional.empty());
         this.subject = readOrFallback("test.edn", () -> command.map(Subject::of), Optional.empty());
+        this.provenance = readOrFallback("test.edn", () -> Provenance.read(run.folder()), Provenance.NONE);
     }
 
     /**
@@ -178,31 +183,103 @@ public final class RunSummary {
         return Status.of(results.child("workload")) == Status.VALID;
     }
 
-    /** Returns the summary as the fields of a JSON object. A field that is not known is null. */
-    public Map<Keyword, Object> toMap(Path store, List<Level> levels) {
-        EdnMap results = results();
-        Figures metrics = readOrFallback("results.edn", () -> Figures.of(results), Figures.NONE);
-        String headline = readOrFallback(ExplanationFile.NAME, () -> headline(results), null);
-        String trouble = readErrors.isEmpty() ? null : String.join("; ", readErrors); // after all files are read
+    public StoredRun run() {
+        return run;
+    }
 
-        Optional<Level> level = subject.flatMap(tested -> Level.of(tested.options(), levels));
-        Optional<Path> script = subject.map(Subject::script);
+    /** Returns the level that the user has attempted. Without a provenance, only an official run has recorded it. */
+    public Optional<String> attemptedLevel() {
+        return provenance.level().or(() -> ProfileFile.readLevel(run.folder()));
+    }
+
+    /** Returns the stored runs that the same test has made, including this one, oldest first. */
+    public List<RunSummary> runsOfTest() {
+        Stream<RunSummary> others =
+                run.since(firstRun())
+                        .filter(other -> !other.equals(run))
+                        .map(RunSummary::new)
+                        .filter(other -> other.firstRun().equals(firstRun()));
+        return Stream.concat(Stream.of(this), others).sorted(Comparator.comparing(each -> each.run.name())).toList();
+    }
+
+    /** Returns the name of the test's first run. All runs of the test share that name, even after its deletion. */
+    public String firstRun() {
+        return provenance.firstRun().orElse(run.name());
+    }
+
+    /** Returns the fields that a web page needs to name the run, and to link to it. None has an absolute path. */
+    public Map<Keyword, Object> toBriefMap() {
         return Keyword.map(
-                "folder", Platform.relative(store, run.folder()),
+                "folder", run.place(),
                 "began", beginTime(),
                 "workload", run.workload(),
-                "level", level.map(Level::name).orElse(null),
-                "test", subject.isPresent() ? describeOptions(command.orElseThrow()) : null,
-                "file", script.map(Path::toString).orElse(null),
-                "script", script.map(file -> shortName(file, store.getParent())).orElse(null),
+                "script", subject.map(tested -> shortName(tested.script())).orElse(null),
                 "engine", engine().orElse(null),
                 "verdict", verdict(),
-                "story", headline,
-                "messages", metrics.msgsPerOp(),
-                "median", metrics.medianMillis(),
-                "max", metrics.maxMillis(),
-                "hasReport", run.has(Store.REPORT),
-                "trouble", trouble);
+                "kind", kind(),
+                "firstRun", placeOf(firstRun()),
+                "wholeRun", provenance.wholeRun().map(this::placeOf).orElse(null));
+    }
+
+    /** Returns the summary as the fields of a JSON object. A field that is not known is null. */
+    public Map<Keyword, Object> toMap(List<Level> levels) {
+        EdnMap results = results();
+        // A scenario has too few operations for its rates and latencies to describe the node.
+        Figures metrics =
+                isScenario() ? Figures.NONE : readOrFallback("results.edn", () -> Figures.of(results), Figures.NONE);
+        String headline = readOrFallback(ExplanationFile.NAME, () -> headline(results), null);
+        Optional<TestOptions> options = readOrFallback("test.edn", this::optionsOfTest, Optional.empty());
+        String test = options.isPresent() ? readOrFallback(Store.SCENARIO, this::describeTest, null) : null;
+        String trouble = readErrors.isEmpty() ? null : String.join("; ", readErrors); // after all files are read
+
+        Optional<Level> level = options.flatMap(tested -> Level.of(tested, levels));
+        Map<Keyword, Object> fields = toBriefMap();
+        fields.putAll(
+                Keyword.map(
+                        "level", level.map(Level::name).orElse(null),
+                        "test", test,
+                        "file", subject.map(tested -> tested.script().toString()).orElse(null),
+                        "story", headline,
+                        "messages", metrics.msgsPerOp(),
+                        "median", metrics.medianMillis(),
+                        "max", metrics.maxMillis(),
+                        "missesOnlyLimits", Judge.exceedsOnlyLimits(results),
+                        "hasReport", run.has(Store.REPORT),
+                        "trouble", trouble));
+        return fields;
+    }
+
+    private String placeOf(String nameOfRun) {
+        return run.workload() + "/" + nameOfRun;
+    }
+
+    private boolean isScenario() {
+        return command.isPresent() && new Arguments(command.get().command()).hasScenario();
+    }
+
+    /** Returns what the run is: {@code official}, {@code shrunk}, any other {@code scenario}, or {@code other}. */
+    private String kind() {
+        boolean isPlainScenario = isScenario() && provenance.role() != Provenance.Role.SHRUNK;
+        return isPlainScenario ? "scenario" : Finding.nameOf(provenance.role());
+    }
+
+    /** Returns the identity of the test that has made the run. A shrunk run, for example, has other options itself. */
+    private Optional<TestOptions> optionsOfTest() {
+        if (provenance.test().isEmpty()) {
+            return subject.map(Subject::options);
+        }
+        return subject.map(_ -> CommandReader.optionsIn(provenance.test()).identity());
+    }
+
+    /** Returns a text that is equal for two runs if their tests have the same options, or play the same scenario. */
+    private String describeTest() throws IOException {
+        if (!provenance.test().isEmpty()) {
+            return describeOptions(provenance.test());
+        }
+        if (isScenario()) { // its command names the copy in the run's own folder
+            return "scenario %08x".formatted(Files.readString(run.folder().resolve(Store.SCENARIO)).hashCode());
+        }
+        return describeOptions(command.orElseThrow().command());
     }
 
     /** Returns when the run began, in local time, or null if its folder is not named after a time. */
@@ -219,19 +296,23 @@ public final class RunSummary {
     }
 
     /** Returns the options of a command, without those that differ between runs of the same test. */
-    private static String describeOptions(StoredCommand stored) {
+    private static String describeOptions(List<String> command) {
         Arguments shared =
-                new Arguments(stored.command())
-                        .without("--seed", "--sim-version", "--require", "--invariants", "--bin");
+                new Arguments(command).without("--seed", "--sim-version", "--require", "--invariants", "--bin");
         return shared.options().stream()
                 .skip(1) // the name of the command
                 .collect(Collectors.joining(" "));
     }
 
     /** Returns a script's path relative to the folder that has the store, or only its name if it is elsewhere. */
-    private static String shortName(Path script, Path projectFolder) {
-        Path shown = script.startsWith(projectFolder) ? projectFolder.relativize(script) : script.getFileName();
-        return shown.toString();
+    private String shortName(Path script) {
+        // A run's folder is PROJECT/store/WORKLOAD/TIME.
+        Path projectFolder = run.folder().toAbsolutePath().resolve("../../..").normalize();
+        if (!script.startsWith(projectFolder)) {
+            return Objects.toString(script.getFileName(), "");
+        }
+        // The script may be a command with further paths in it, such as that of an interpreter and its program.
+        return projectFolder.relativize(script).toString().replace(" " + projectFolder + File.separator, " ");
     }
 
     /** Returns the first error in one line, or else the warning of a valid run, or null if there is neither. */

@@ -50,14 +50,25 @@ public record StoredRun(Path folder) {
         return newestFirst(folders(folder.getParent()).filter(other -> other.compareTo(limit) < 0));
     }
 
+    /** The runs of the same workload from the one with this name on, in any order. */
+    Stream<StoredRun> since(String name) {
+        return FileTree.children(folder.getParent())
+                .filter(other -> other.getFileName().toString().compareTo(name) >= 0)
+                .filter(StoredRun::isVisibleFolder).map(StoredRun::new);
+    }
+
     private static List<StoredRun> newestFirst(Stream<Path> folders) {
         return folders.map(StoredRun::new).sorted(Comparator.comparing(StoredRun::name).reversed()).toList();
     }
 
-    /** Neither links nor hidden folders, in which the real Maelstrom works. None if nobody may look into this one. */
+    /** None if nobody may look into this one. */
     private static Stream<Path> folders(Path folder) {
-        return FileTree.children(folder).filter(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
-                .filter(file -> !file.getFileName().toString().startsWith("."));
+        return FileTree.children(folder).filter(StoredRun::isVisibleFolder);
+    }
+
+    /** Neither a link nor a hidden folder, in which the real Maelstrom works. */
+    private static boolean isVisibleFolder(Path file) {
+        return Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) && !file.getFileName().toString().startsWith(".");
     }
 
     public String workload() {
@@ -67,6 +78,11 @@ public record StoredRun(Path folder) {
     /** The name of the folder: when the run began. */
     public String name() {
         return folder.getFileName().toString();
+    }
+
+    /** The path of the folder inside its store, such as {@code echo/20250101T120000.000}. */
+    public String place() {
+        return workload() + "/" + name();
     }
 
     public boolean has(String file) {

@@ -263,7 +263,7 @@ public record RunSection(Context context, RunReport report) {
             return Optional.empty();
         }
         String median = millis.get(0.5) + " ms" + limit(Judge.MEDIAN, " ms");
-        String max = millis.get(1) + " ms" + limit("max-latency", " ms");
+        String max = millis.get(1) + " ms" + limit(Judge.MAX_LATENCY, " ms");
         String format = "reads could be stale for: median %s, 95 %% %s ms, at most %s";
         return Optional.of(format.formatted(median, millis.get(0.95), max));
     }

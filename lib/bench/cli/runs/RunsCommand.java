@@ -17,8 +17,8 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /**
- * {@code maelstrom runs}: lists the stored runs as a table, as CSV or as JSON. It is the same list that
- * {@code maelstrom serve} shows in a browser.
+ * {@code maelstrom runs}: lists the stored runs as a table, as CSV or as JSON. Each run has a row, whereas
+ * {@code maelstrom serve} puts the runs of one test into one row.
  */
 @Command(name = "runs", description = "Lists the runs in store/ with their verdicts and metrics, newest first.")
 public final class RunsCommand extends Subcommand {
@@ -36,7 +36,8 @@ public final class RunsCommand extends Subcommand {
                     "median",
                     "max",
                     "story",
-                    "folder");
+                    "folder",
+                    "kind");
 
     /** The columns that only CSV and JSON have, because they are too wide for a terminal. */
     private static final Set<String> WIDE_COLUMNS = Set.of("story", "folder");
@@ -56,7 +57,7 @@ public final class RunsCommand extends Subcommand {
         Path store = context().absoluteFolder().resolve("store");
         List<RunSummary.Level> levels = ServeCommand.levels();
         List<Map<Keyword, Object>> runs =
-                StoredRun.allIn(store).stream().map(run -> new RunSummary(run).toMap(store, levels)).toList();
+                StoredRun.allIn(store).stream().map(run -> new RunSummary(run).toMap(levels)).toList();
 
         if (json) {
             context().out().println(Json.print(runs));

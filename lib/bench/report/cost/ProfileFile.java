@@ -65,6 +65,11 @@ public final class ProfileFile {
                 .map(ProfileFile::toProfile);
     }
 
+    /** Returns the level whose official run is in this folder; empty for any other run. */
+    public static Optional<String> readLevel(Path folder) {
+        return readJson(folder).flatMap(json -> json.path(LEVEL_FIELD).stringValueOpt());
+    }
+
     private static Profile toProfile(JsonNode json) {
         return JSON.treeToValue(json, Profile.class);
     }

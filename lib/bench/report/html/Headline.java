@@ -22,7 +22,12 @@ public record Headline(String workload, Optional<StoredCommand> command, EdnMap 
     private static final double MILLIS_PER_SECOND = 1000;
 
     /** A metric in the head of the page. */
-    public record Fact(String name, String value) {}
+    public record Fact(String name, String value, boolean missesLimit) {
+
+        public Fact(String name, String value) {
+            this(name, value, /* missesLimit= */ false);
+        }
+    }
 
     public Status ending() {
         return results.isEmpty() ? Status.BROKEN : Status.of(results);
@@ -51,26 +56,56 @@ public record Headline(String workload, Optional<StoredCommand> command, EdnMap 
             facts.add(new Fact("operations", Figures.OperationCounts.of(results.child("stats")).describe()));
         }
         results.get(RunReport.WARNING, String.class).ifPresent(warning -> facts.add(new Fact("warning", warning)));
-        Figures figures = Figures.of(results);
-        if (hasRates() && figures.msgsPerOp() != null) {
-            facts.add(new Fact("messages", Figures.digits(figures.msgsPerOp()) + " server messages per operation"));
+        if (hasRates()) {
+            facts.addAll(ratesWithoutLimits());
         }
-        if (hasRates() && figures.medianMillis() != null && figures.maxMillis() != null) {
-            facts.add(
-                    new Fact(
-                            "reads could be stale for",
-                            "median " + span(figures.medianMillis()) + ", at most " + span(figures.maxMillis())));
-        }
-        EdnMap limits = results.child(Judge.LIMITS);
-        for (String name : limits.names()) {
-            EdnMap limit = limits.child(name);
-            if (!limit.isEmpty()) {
-                String reached = limitStop().map(LimitStop::describeRate).orElse(Figures.digits(limit, "reached"));
-                facts.add(new Fact("limit of " + name, Figures.digits(limit, "limit") + ", reached " + reached));
-            }
-        }
+        limit(Judge.MSGS_PER_OP, "server messages per operation", "").ifPresent(facts::add);
+        limit(Judge.MEDIAN, "median stable latency", " ms").ifPresent(facts::add);
+        limit(Judge.MAX_LATENCY, "largest stable latency", " ms").ifPresent(facts::add);
         findings.otherNotes().forEach(note -> facts.add(new Fact("note", note.title())));
         return facts;
+    }
+
+    /** Returns the messages and the latencies, unless they are shown beside their limits. */
+    private List<Fact> ratesWithoutLimits() {
+        List<Fact> facts = new ArrayList<>();
+        List<String> limited = results.child(Judge.LIMITS).names();
+        Figures figures = Figures.of(results);
+        if (figures.msgsPerOp() != null && !limited.contains(Judge.MSGS_PER_OP)) {
+            facts.add(new Fact("messages", Figures.digits(figures.msgsPerOp()) + " server messages per operation"));
+        }
+        boolean hasLatencies = figures.medianMillis() != null && figures.maxMillis() != null;
+        if (hasLatencies && !limited.containsAll(List.of(Judge.MEDIAN, Judge.MAX_LATENCY))) {
+            String latencies = "median " + span(figures.medianMillis()) + ", at most " + span(figures.maxMillis());
+            facts.add(new Fact("reads could be stale for", latencies));
+        }
+        return facts;
+    }
+
+    /**
+     * Returns a metric beside its limit, if the run has that limit. A run without rates shows only a missed one.
+     *
+     * @param key  the limit's name in {@code results.edn}
+     * @param unit what follows each number
+     */
+    private Optional<Fact> limit(String key, String name, String unit) {
+        EdnMap entry = results.child(Judge.LIMITS).child(key);
+        Optional<Double> limit = entry.get("limit", Number.class).map(Number::doubleValue);
+        if (limit.isEmpty()) {
+            return Optional.empty();
+        }
+        Double reached = entry.get("reached", Number.class).map(Number::doubleValue).orElse(null);
+        boolean isMissed = Judge.misses(limit.get(), reached);
+        if (!hasRates() && !isMissed) {
+            return Optional.empty();
+        }
+
+        String value = reached == null ? "unknown" : Figures.digits(reached) + unit;
+        if (limitStop().isPresent()) {
+            value = Figures.digits(limitStop().get().messagesPerOperation()) + " until the run was stopped";
+        }
+        String relation = isMissed ? ", misses the limit of " : ", limit ";
+        return Optional.of(new Fact(name, value + relation + Figures.digits(limit.get()) + unit, isMissed));
     }
 
     private static String span(double millis) {

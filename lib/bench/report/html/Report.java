@@ -67,9 +67,10 @@ public final class Report {
     public Path write(Optional<Path> build) throws IOException {
         String head = Json.write(head()).replace("<", "\\u003c"); // so that no text can end its script element
         String[] aroundJournal = PageTemplate.ofReport(build).split(Pattern.quote("{{journal}}"), 2);
+        String beforeJournal = RunIdentity.insert(folder, aroundJournal[0].replace("{{head}}", head));
         Path file = folder.resolve(Store.REPORT);
         try (OutputStream out = Files.newOutputStream(file)) {
-            out.write(aroundJournal[0].replace("{{head}}", head).getBytes(StandardCharsets.UTF_8));
+            out.write(beforeJournal.getBytes(StandardCharsets.UTF_8));
             out.write(Base64.getEncoder().encode(journal.gzip()));
             out.write(aroundJournal[1].getBytes(StandardCharsets.UTF_8));
         }
@@ -81,7 +82,8 @@ public final class Report {
         Map<String, Object> head = new LinkedHashMap<>();
         head.put("title", headline.workload());
         head.put("ending", headline.ending().toString());
-        head.put("facts", headline.facts().stream().map(fact -> List.of(fact.name(), fact.value())).toList());
+        head.put("facts", headline.facts().stream()
+                .map(fact -> List.of(fact.name(), fact.value(), fact.missesLimit())).toList());
         head.put("stories", ExplanationFile.toMaps(headline.findings().problems()));
         head.put("remarks", headline.findings().remarksOnFirstError());
         head.put("why", ExplanationFile.readWhy(folder).orElse(null));

@@ -1,6 +1,7 @@
 package bench.report.html;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.base.os.Platform;
 import bench.history.format.JournalFile;
 import bench.history.format.Json;
@@ -102,7 +103,7 @@ public final class StoreServer implements AutoCloseable {
                 .map(name -> run.folder().resolve(name).toFile())
                 .<Object>map(file -> List.of(file.length(), file.lastModified())).toList();
         return summaries.compute(run.folder(), (_, known) -> known != null && known.files().equals(files) ? known
-                : new Summary(files, new RunSummary(run).toMap(store, levels))).content();
+                : new Summary(files, new RunSummary(run).toMap(levels))).content();
     }
 
     private void sendMessages(HttpExchange exchange, String run) throws IOException {
@@ -145,21 +146,38 @@ public final class StoreServer implements AutoCloseable {
         }
     }
 
+    /** Lists a folder without its hidden files, which are the bench's own bookkeeping. */
     private String folderPage(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return PageTemplate.assemble("folder.html").replace("{{title}}", escape(Platform.relative(store, folder)))
-                    .replace("{{files}}", files.sorted().map(file -> "<p>" + link(file) + "</p>")
-                            .collect(Collectors.joining("\n")));
+        List<Path> files;
+        try (Stream<Path> all = Files.list(folder)) {
+            files = all.filter(file -> !file.getFileName().toString().startsWith(".")).sorted().toList();
         }
+        List<String> lines = new ArrayList<>();
+        if (folder.endsWith(Store.NODE_LOGS) && FileTree.size(folder) == 0) {
+            lines.add("The nodes printed nothing to stderr in this run, so there are no logs.");
+        } else if (files.isEmpty()) {
+            lines.add("This folder is empty.");
+        }
+        for (Path file : files) {
+            String name = file.getFileName().toString();
+            boolean isEmptyFile = Files.isRegularFile(file) && file.toFile().length() == 0;
+            lines.add(isEmptyFile ? escape(name) + " (empty)" : link(file, name));
+        }
+
+        Path parent = folder.getParent();
+        boolean isParentListed = parent.startsWith(store) && !parent.equals(store); // the store has the page of runs
+        return PageTemplate.assemble("folder.html")
+                .replace("{{parent}}", isParentListed ? link(parent, "Up to " + Platform.relative(store, parent)) : "")
+                .replace("{{title}}", escape(Platform.relative(store, folder)))
+                .replace("{{files}}", lines.stream().map("<p>%s</p>"::formatted).collect(Collectors.joining("\n")));
     }
 
-    private String link(Path file) {
-        String name = escape(file.getFileName().toString());
+    private String link(Path file, String text) {
         try {
             URI address = new URI(null, null, "/" + Platform.relative(store, file), null);
-            return "<a href=\"" + escape(address.getRawPath()) + "\">" + name + "</a>";
+            return "<a href=\"" + escape(address.getRawPath()) + "\">" + escape(text) + "</a>";
         } catch (URISyntaxException e) {
-            return name; // no address has this name
+            return escape(text); // no address has this name
         }
     }
 

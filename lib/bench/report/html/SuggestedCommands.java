@@ -6,6 +6,8 @@ import bench.base.os.UserShell;
 import bench.check.Status;
 import bench.history.format.Keyword;
 import bench.program.ShellWords;
+import bench.report.RunSummary;
+import bench.report.StoredRun;
 import bench.report.explain.ExplanationFile;
 import bench.run.result.Judge;
 import bench.run.storage.Store.StoredCommand;
@@ -25,6 +27,7 @@ final class SuggestedCommands {
     /** Matches a relative path that needs no {@code ./}, because it cannot be taken for an option or anything else. */
     private static final Pattern UNAMBIGUOUS_PATH = Pattern.compile("\\w.*", Pattern.DOTALL);
 
+    private final Path runFolder;
     private final Headline headline;
     private final StoredCommand stored;
 
@@ -35,6 +38,7 @@ final class SuggestedCommands {
     private final boolean hasAnswerOfWhy;
 
     private SuggestedCommands(Path runFolder, Headline headline, StoredCommand stored) {
+        this.runFolder = runFolder;
         this.headline = headline;
         this.stored = stored;
         this.hasAnswerOfWhy = Files.exists(runFolder.resolve(ExplanationFile.WHY_FILE));
@@ -60,7 +64,7 @@ final class SuggestedCommands {
 
         List<Map<Keyword, Object>> steps = new ArrayList<>();
         if (headline.ending() != Status.VALID) {
-            steps.add(step("A hint for this level", "maelstrom hint"));
+            steps.add(hint());
         }
         if (canAskWhy && !hasAnswerOfWhy) {
             steps.add(step("Find the step that caused it", "maelstrom why " + arguments));
@@ -69,6 +73,15 @@ final class SuggestedCommands {
         steps.add(
                 step(describeRepetition(isSimulated), "maelstrom test --engine " + stored.engine() + " " + arguments));
         return steps;
+    }
+
+    /** Names the run's level if it has one, because the user may have tried another level since. */
+    private Map<Keyword, Object> hint() {
+        Optional<String> level = new RunSummary(new StoredRun(runFolder)).attemptedLevel();
+        if (level.isEmpty()) {
+            return step("A hint for your last test", "maelstrom hint");
+        }
+        return step("A hint for this level", "maelstrom hint " + UserShell.POSIX.quote(level.get()));
     }
 
     /** Says what the stored command does. Only the simulator can repeat a run, and {@code test} never stops one. */

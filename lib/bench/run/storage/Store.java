@@ -28,9 +28,10 @@ public final class Store {
 
     public static final String JOURNAL = "journal.jsonl";
     public static final String REPORT = "report.html";
+    public static final String NODE_LOGS = "node-logs";
     private static final String HISTORY = "history.edn";
     private static final String RESULTS = "results.edn";
-    private static final String SCENARIO = "test.scenario";
+    public static final String SCENARIO = "test.scenario";
     static final String WORKLOAD = "workload";
     private static final String DISPOSABLE = ".disposable-";
 
@@ -46,7 +47,7 @@ public final class Store {
     public static Store create(Path parent, String workload) {
         try {
             Store store = new Store(newFolder(parent, workload));
-            Files.createDirectory(store.folder.resolve("node-logs"));
+            Files.createDirectory(store.folder.resolve(NODE_LOGS));
             store.link("../current");
             return store;
         } catch (IOException e) {
@@ -161,7 +162,7 @@ public final class Store {
 
     /** The log file of a node in the folder of a run. It is inside that folder even if the node has an odd name. */
     public static Path nodeLog(Path folder, String node) {
-        return folder.resolve("node-logs").resolve(node.replaceAll("[/\\\\]", "_") + ".log");
+        return folder.resolve(NODE_LOGS).resolve(node.replaceAll("[/\\\\]", "_") + ".log");
     }
 
     /** Opens a file for UTF-8. Unlike {@link Files#newBufferedWriter}, it writes a node's lone surrogate as "?". */
@@ -182,9 +183,11 @@ public final class Store {
     }
 
     /** Writes {@code test.edn}. Its version is that of all files in the folder. */
-    public void writeTest(StoredCommand test) {
-        write(StoredCommand.FILE, Edn.write(Keyword.map(Version.FIELD, (long) Version.FILES,
-                "engine", test.engine(), "command", test.command())) + "\n");
+    public void writeTest(StoredCommand test, Provenance provenance) {
+        Map<Keyword, Object> fields = Keyword.map(Version.FIELD, (long) Version.FILES,
+                "engine", test.engine(), "command", test.command());
+        fields.putAll(provenance.toMap());
+        write(StoredCommand.FILE, Edn.write(fields) + "\n");
     }
 
     /** Copies a folder with the sources of a workload file, so that the run can be repeated when that file is gone. */

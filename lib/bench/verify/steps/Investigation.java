@@ -9,6 +9,7 @@ import bench.engine.sim.Player;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.report.RunReport;
+import bench.report.StoredRun;
 import bench.report.explain.Explanation;
 import bench.report.explain.trace.print.TraceFile;
 import bench.run.TestOptions;
@@ -100,14 +101,16 @@ public final class Investigation {
 
     /** Simulates, explains and stores the run that the plan's options describe. */
     public RunReport storeRun() throws IOException, InterruptedException {
-        RunReport report = runs.explainer.explain(runs.simulate(spec.options())).storeResults();
+        RunReport report = runs.explainer.explain(runs.simulateOfficial()).storeResults();
         runs.writeHtmlReport(report);
         return report;
     }
 
     /** Returns the counterexample of a test, with a stored replay. The caller writes the HTML report. */
     Counterexample explainInStore(RecordedRun failed) throws IOException, InterruptedException {
-        return explain(failed, shrinkIf(Counterexample.shouldShrink(spec, failed.result()), failed), runs::simulate);
+        Shrinking shrinking = shrinkIf(Counterexample.shouldShrink(spec, failed.result()), failed);
+        Optional<StoredRun> wholeRun = failed.result().store().map(store -> new StoredRun(store.folder()));
+        return explain(failed, shrinking, inStore(shrinking, wholeRun));
     }
 
     /** Explains a failing run as it is, and leaves no files. */
@@ -136,12 +139,18 @@ public final class Investigation {
     /**
      * Shrinks a failing run, finds the step after which it is bound to fail, and stores both. A run that is a scenario
      * already is not shrunk, because the user asks about exactly that run.
+     *
+     * @param stored the stored run that the failing run repeats, if any. The new run becomes a part of its test
      */
-    public Why explainWhy(RecordedRun failed) throws IOException, InterruptedException {
-        Counterexample counterexample = explain(failed, shrinkIf(!failed.test().hasPlan(), failed), runs::simulate);
+    public Why explainWhy(RecordedRun failed, Optional<StoredRun> stored) throws IOException, InterruptedException {
+        stored.ifPresent(runs::continueTestOf);
+        Shrinking shrinking = shrinkIf(!failed.test().hasPlan(), failed);
+        Counterexample counterexample = explain(failed, shrinking, inStore(shrinking, stored));
         DecisiveStep step = findDecisiveStep(replayedScenario(counterexample, failed), failed.result());
         step.write(counterexample.replay().folder()); // the HTML report reads this file
-        return new Why(saveWithReplay(counterexample, failed), step);
+        SavedScenario saved = saveWithReplay(counterexample, failed);
+        runs.linkHtmlReports();
+        return new Why(saved, step);
     }
 
     /** Tries all runs of the scenario in which at most this many messages are lost or late, within the given time. */
@@ -187,6 +196,14 @@ public final class Investigation {
         // A stale read is no race: without stalls, requests reach the store in another order, and it may answer with
         // the newest value by chance.
         return new Counterexample(original, shrinking, report, report.failsByStaleRead() ? Optional.empty() : race);
+    }
+
+    /** Returns a replayer that stores its run, which records whether it is shrunk, and from which stored run. */
+    private Replayer inStore(Shrinking shrinking, Optional<StoredRun> wholeRun) {
+        if (shrinking.result().isEmpty()) {
+            return runs::simulate;
+        }
+        return request -> runs.simulateShrunk(request, wholeRun);
     }
 
     private Counterexample explainInScratchFolder(RecordedRun failed, Shrinking shrinking)

@@ -81,6 +81,7 @@ public final class PlanRunner {
             search.cancelEarlySearch();
             runs.awaitHtmlReports();
         }
+        runs.linkHtmlReports();
         TestResult verdict = finalResult(state);
         return state.with(verdict).endStep(Outcome.of(verdict));
     }

@@ -18,9 +18,16 @@ import bench.finding.Finding;
 import bench.history.Event;
 import bench.report.RunExplainer;
 import bench.report.RunReport;
+import bench.report.RunSummary;
+import bench.report.StoredRun;
 import bench.report.explain.Explanations;
+import bench.report.html.RunIdentity;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import bench.run.storage.Provenance;
+import bench.run.storage.Provenance.Role;
+import bench.scenario.CommandWriter;
 import bench.search.pool.SimulationPool;
 import bench.verify.Counterexample;
 import bench.verify.SearchResult;
@@ -57,6 +64,15 @@ public final class TestRuns {
     private final long beginNanos = System.nanoTime();
     private final Set<Finding> reportedFallbacks = new LinkedHashSet<>();
 
+    /** The level that stored runs record as that of their test. */
+    private Optional<String> recordedLevel;
+
+    /** The name of the test's first stored run, which later runs record so that they are shown together with it. */
+    private Optional<String> firstRun = Optional.empty();
+
+    /** The last stored run, unless that is the first. */
+    private Optional<StoredRun> laterRun = Optional.empty();
+
     /** The actions that wait until the nodes of a run have started. The thread of that run may take them. */
     private final Queue<Runnable> waitingForStart = new ConcurrentLinkedQueue<>();
 
@@ -71,6 +87,14 @@ public final class TestRuns {
         this.listener = listener;
         this.parity = parity;
         this.explainer = new RunExplainer(engines.sim(), plan.request(), plan.spec().level());
+        this.recordedLevel = plan.spec().level();
+    }
+
+    /** Makes the runs that follow a part of the test that has stored this run. */
+    void continueTestOf(StoredRun earlier) {
+        RunSummary summary = new RunSummary(earlier);
+        recordedLevel = summary.attemptedLevel();
+        firstRun = Optional.of(summary.firstRun());
     }
 
     // ---- making runs ----
@@ -106,7 +130,38 @@ public final class TestRuns {
     }
 
     RunResult simulate(Request request) throws IOException, InterruptedException {
-        return runInStore(engines.sim(), request);
+        return runInStore(engines.sim(), request.with(provenance(Role.OTHER, Optional.empty())));
+    }
+
+    /** Simulates and stores the run that has exactly the test's options. */
+    RunResult simulateOfficial() throws IOException, InterruptedException {
+        Request request = requestWith(plan.spec().options());
+        return runInStore(engines.sim(), request.with(provenance(Role.OFFICIAL, Optional.empty())));
+    }
+
+    /**
+     * Simulates and stores the scenario that a failing run was shrunk to.
+     *
+     * @param wholeRun that failing run, if it is stored
+     */
+    RunResult simulateShrunk(Request request, Optional<StoredRun> wholeRun) throws IOException, InterruptedException {
+        return runInStore(engines.sim(), request.with(provenance(Role.SHRUNK, wholeRun.map(StoredRun::name))));
+    }
+
+    /** Returns what the next stored run records about this test. */
+    private Provenance provenance(Role role, Optional<String> wholeRun) {
+        TestOptions options = plan.request().options().reset(TestOption.SEED);
+        boolean needsCommand = role != Role.OFFICIAL && !options.hasPlan();
+        List<String> command = needsCommand ? CommandWriter.write(options, List.of(), List.of()) : List.of();
+        return new Provenance(role, recordedLevel, command, firstRun, wholeRun);
+    }
+
+    private void noteStored(StoredRun run) {
+        if (firstRun.isEmpty()) {
+            firstRun = Optional.of(run.name());
+        } else {
+            laterRun = Optional.of(run);
+        }
     }
 
     /** Makes and explains the quiet run in a temporary folder, so that it leaves no files. */
@@ -123,7 +178,7 @@ public final class TestRuns {
     }
 
     /**
-     * Makes one run, explains and stores it, and shows it to the user.
+     * Makes one official run, explains and stores it, and shows it to the user.
      *
      * @param onVerdict gets the run as soon as it has been checked, before the slower explanation
      * @return empty if the {@link ParityGate} does not admit the run, which is then deleted and not shown
@@ -132,7 +187,7 @@ public final class TestRuns {
             throws IOException, InterruptedException {
         listener.on(new TestEvent.RunBegan(engine, request));
         prepareFor(engine, request);
-        RunResult run = runInStore(engine, request);
+        RunResult run = runInStore(engine, request.with(provenance(Role.OFFICIAL, Optional.empty())));
 
         if (engine.isRepeatable()) {
             run = parity.adjustVerdict(run);
@@ -159,6 +214,7 @@ public final class TestRuns {
 
     private RunResult runInStore(Engine engine, Request request) throws IOException, InterruptedException {
         RunResult run = engine.run(request, context.absoluteFolder(), new RunObserver(request.isLogged()));
+        run.store().ifPresent(store -> noteStored(new StoredRun(store.folder())));
         listener.on(new TestEvent.Idle());
         reportFallbacks(engine, request);
 
@@ -254,6 +310,18 @@ public final class TestRuns {
         if (pendingHtmlReport.isPresent()) {
             pendingHtmlReport.get().await().ifPresent(this::reportFinding);
             pendingHtmlReport = Optional.empty();
+        }
+    }
+
+    /** Lets the HTML reports of the test link to each other. All of them must have been written. */
+    void linkHtmlReports() {
+        if (laterRun.isEmpty()) {
+            return;
+        }
+        try {
+            RunIdentity.updateAll(laterRun.get());
+        } catch (IOException e) {
+            reportFinding(Finding.of(Code.NOT_STORED).with("error", e));
         }
     }
 

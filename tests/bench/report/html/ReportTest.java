@@ -181,6 +181,19 @@ class ReportTest {
     }
 
     @Test
+    void aLimitHasItsUnitAndSaysWhetherItIsMissed() {
+        EdnMap limits = EdnMap.of(Edn.read("""
+                {:valid? false, :msgs-per-op {:limit 30.0, :reached 0.87}, :median {:limit 400.0, :reached 462.0},
+                 :max-latency {:limit 600.0, :reached nil}}"""));
+        EdnMap results = ReportSample.results().with("limits", limits.map());
+        assertEquals(List.of(new Headline.Fact("operations", "all 4 answered"),
+                new Headline.Fact("server messages per operation", "0.87, limit 30"),
+                new Headline.Fact("median stable latency", "462 ms, misses the limit of 400 ms", true),
+                new Headline.Fact("largest stable latency", "unknown, misses the limit of 600 ms", true)),
+                new Headline("broadcast", Optional.empty(), results, Explanations.NONE).facts());
+    }
+
+    @Test
     void aShrunkRunHasNoRatesAndNoLatencies() {
         StoredCommand test = new StoredCommand("sim", List.of("test", "--scenario", "a.scenario", "--bin", "a.py"));
         assertEquals(List.of(new Headline.Fact("operations", "all 4 answered")),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.io.AtomicFile;
+import bench.base.io.FileTree;
 import bench.check.Status;
 import bench.report.ClassroomTable;
 import bench.report.RunSummary;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.logging.LogEntry;
@@ -44,6 +46,7 @@ class RunsBrowserTest {
                         CommandReader.optionsIn(List.of("-w", "broadcast", "--max-msgs-per-op", "30")), 7.75, "")));
         browser = Chromium.start();
         browser.manage().timeouts().scriptTimeout(PATIENCE).pageLoadTimeout(PATIENCE);
+        browser.manage().window().setSize(new Dimension(1366, 768));
         browser.get(server.address().toString());
         waitFor("#none", "No runs yet");
     }
@@ -85,6 +88,150 @@ class RunsBrowserTest {
         return browser.findElement(By.cssSelector(selector)).getText();
     }
 
+    private void tick(String endOfFolder) {
+        browser.findElement(By.cssSelector("[data-run$='" + endOfFolder + "']")).click();
+    }
+
+    private List<String> texts(String selector) {
+        return browser.findElements(By.cssSelector(selector)).stream().map(WebElement::getText).toList();
+    }
+
+    private void waitUntil(String condition) {
+        browser.executeAsyncScript("""
+                const done = arguments[0];
+                (function look() {
+                  if (%s) { done(); } else { setTimeout(look, 50); }
+                })();""".formatted(condition));
+    }
+
+    /** Waits until the page has all its tables, and returns its ticks, its rows, its comparison and its position. */
+    private Object place() {
+        waitFor("#types", "gossip");
+        return browser.executeScript("""
+                const ticks = [...document.querySelectorAll("input:checked")].map(box => box.dataset.run);
+                return [ticks, byId("runs").rows.length, byId("figures").innerText, scrollY];""");
+    }
+
+    private void click(String link) {
+        browser.findElement(By.linkText(link)).click();
+    }
+
+    @Test
+    void reloadBackAndABookmarkReturnToTheSamePlace() throws IOException {
+        for (int minute = 10; minute < 40; minute++) {
+            run("10" + minute + "00", "mine.java", minute, "");
+        }
+        waitFor("#older", "(20)");
+        browser.findElement(By.id("older")).click();
+        tick("101000.000");
+        tick("101500.000");
+        waitFor("#figures", "+50 %");
+        browser.executeScript("scrollTo(0, 500)");
+        waitUntil("location.hash.endsWith('y=500')");
+        Object place = place();
+        String bookmark = browser.getCurrentUrl();
+
+        browser.navigate().refresh();
+        assertEquals(place, place());
+
+        browser.executeScript("document.querySelector('#runs td:last-child a').click()"); // without scrolling to it
+        waitUntil("document.querySelector('a[href$=\"results.edn\"]')");
+        browser.navigate().back();
+        assertEquals(place, place());
+
+        browser.get("about:blank");
+        browser.get(bookmark);
+        assertEquals(place, place());
+
+        FileTree.delete(folder.resolve("store/broadcast/20260101T101000.000"));
+        browser.navigate().refresh();
+        waitFor("#deleted", "no longer");
+        assertEquals(1, browser.findElements(By.cssSelector("input:checked")).size());
+    }
+
+    @Test
+    void aTestIsOneRowWhoseReportsLinkToEachOther() throws IOException {
+        Path script = Shell.home().resolve("lib/examples/flooding.java");
+        assertEquals(1, MaelstromCommand.run(folder, "challenge", "3c", script.toString(), "--seed", "4").status());
+        waitFor("#runs", "✗shrunk run");
+        assertEquals(List.of("whole run", "shrunk run"), texts("#runs nav a"));
+        assertEquals(1, browser.findElements(By.cssSelector("#runs tbody tr")).size());
+        assertEquals("", text("#answer"), "it is one failure, and no before and after");
+
+        click("whole run");
+        String whole = browser.getTitle();
+        assertTrue(whole.matches("✗ invalid flooding.java · level 3c · whole run · [-0-9]+ [:0-9]+"), whole);
+        assertTrue(text("#steps").contains("maelstrom hint 3c"), text("#steps"));
+        click("logs (empty)");
+        assertTrue(text("body").contains("printed nothing"), text("body"));
+        browser.navigate().back();
+        click("all runs");
+        waitFor("#runs", "flooding.java");
+
+        browser.get(folder.resolve("store/latest/report.html").toUri().toString());
+        String shrunk = browser.getTitle();
+        assertTrue(shrunk.contains("flooding.java · level 3c · shrunk run"), shrunk);
+        assertTrue(text("#steps").contains("maelstrom hint 3c"), text("#steps"));
+        assertEquals(List.of("whole run", "logs (empty)", "files"), texts("#related a"));
+        click("whole run");
+        assertEquals(whole, browser.getTitle());
+        click("shrunk run");
+        assertEquals(shrunk, browser.getTitle());
+    }
+
+    @Test
+    void aScenarioIsMarkedAndHasNoRates() throws IOException {
+        StoredFiles.copy("runs/trace-without-flow/broadcast", folder.resolve("store/broadcast"));
+        waitFor("#runs", "flooding.java");
+        waitFor("#pair-note", "too few operations");
+        assertEquals("✗scenario", text("#runs nav"));
+        assertEquals("no rates", text("#runs .no-rates"));
+        assertEquals("", text("#figures") + text("#types"));
+    }
+
+    @Test
+    void differentTestsStandSideBySideWithoutAChange() throws IOException {
+        run("100000", "mine.java", 20, "");
+        run("100100", "other.java", 10, "7 is lost");
+        run("100200", "mine.java", 15, "", "--node-count", "7");
+        waitUntil("byId('runs').tBodies[0].rows.length === 3");
+        assertEquals("", text("#answer"));
+
+        for (String other : List.of("100100.000", "100200.000")) {
+            tick(other);
+            tick("100000.000");
+            assertEquals("Two different tests", text("#headline"));
+            assertEquals(3, texts("#figures thead th").size(), "no column has a change");
+            browser.findElement(By.id("newest")).click();
+        }
+    }
+
+    @Test
+    void theTableOfAnotherRunDoesNotStayWhileTheServerCounts() throws IOException {
+        run("100000", "first.java", 20, "");
+        run("100100", "second.java", 10, "");
+        waitFor("#headline", "second.java");
+        waitUntil("byId('runs').tBodies[0].rows.length === 2");
+        waitFor("#types", "gossip");
+        Object isHidden = browser.executeScript("""
+                countsByRun.clear();
+                document.querySelector("[data-run$='100000.000']").click();
+                return byId("types").hidden;""");
+        assertEquals(true, isHidden);
+        waitFor("#types", "gossip");
+    }
+
+    @Test
+    void aRunThatMissesALimitHasItsMarkBeyondThatLimit() throws IOException {
+        run("100000", "mine.java", 20, "");
+        run("100100", "mine.java", 45, "too many");
+        AtomicFile.write(folder.resolve("store/broadcast/20260101T100100.000/results.edn"), """
+                {:valid? false, :limits {:valid? false}, :net {:servers {:msgs-per-op 45}}}""");
+        waitFor("#levels", "45 messages per operation");
+        int cross = browser.findElement(By.cssSelector(".trend .cross")).getRect().getY();
+        assertTrue(cross < browser.findElement(By.cssSelector(".trend path.limit")).getRect().getY());
+    }
+
     @Test
     void runsAppearByThemselvesAndTellWhetherTheLastChangeHelped() throws IOException {
         run("100000", "mine.java", 20, "");
@@ -106,8 +253,10 @@ class RunsBrowserTest {
         assertTrue(text("#runs").contains(HOSTILE), text("#runs"));
         assertEquals(List.of(), browser.findElements(By.tagName("img")), "texts of nodes stay texts");
 
-        browser.findElement(By.cssSelector("[data-run$='100000.000']")).click();
-        browser.findElement(By.cssSelector("[data-run$='100200.000']")).click();
+        run("100230", "mine.java", 1, "7 is lost");
+        waitFor("#runs", "7 is lost");
+        tick("100000.000");
+        tick("100230.000");
         waitFor("#figures", "−95 %");
         waitFor("#figures", "✗ invalid");
         assertEquals("It is invalid now. The run before was valid.", text("#answer"));
@@ -144,8 +293,7 @@ class RunsBrowserTest {
         run("100400", "own.java", 5, "", "--node-count", "7");
         run("100500", "last.java", 6, "", "--node-count", "7");
         waitFor("#runs", "last.java");
-        assertEquals(List.of("3a", "3d", "broadcast"), browser.findElements(By.cssSelector(".level h3")).stream()
-                .map(WebElement::getText).toList());
+        assertEquals(List.of("3a", "3d", "broadcast"), texts(".level h3"));
     }
 
     @Test
@@ -161,9 +309,8 @@ class RunsBrowserTest {
         run("100100", "ada/mine.java", 1, "7 is lost");
         run("100200", "bob/mine.java", 9, "");
         run("100300", "bob/other.java", 8, "");
-        waitFor("#runs", "bob/other.java");
-        assertEquals(List.of("3d", "3d, ada"), browser.findElements(By.cssSelector(".level h3")).stream()
-                .map(WebElement::getText).toList(), "the class and everybody else have separate trends");
+        waitFor("#runs", "other.java");
+        assertEquals(List.of("3d", "3d, ada"), texts(".level h3"), "the class and everybody else have separate trends");
         assertTrue(text("#levels").contains("20 messages per operation"), "a run that lost a value has no figure");
         new ClassroomTable(levels, List.of(new ClassroomTable.Person(HOSTILE, Map.of("1", Status.VALID, "2",
                 Status.INVALID), Map.of(),

@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -130,6 +131,22 @@ class StoreServerTest {
         HttpResponse<String> results = get("latest/results.edn");
         assertEquals("{:valid? true}", results.body());
         assertEquals("text/plain; charset=utf-8", results.headers().firstValue("Content-Type").orElseThrow());
+    }
+
+    @Test
+    void aFolderLeadsToItsParentAndSaysWhenThereAreNoLogs() throws Exception {
+        Path run = store.resolve("echo/20260102T000000.000");
+        Files.writeString(run.resolve(".written"), "echo/20260102T000000.000");
+        Files.createDirectory(run.resolve("node-logs"));
+        String files = get("echo/20260102T000000.000").body();
+        assertTrue(files.contains("href=\"/echo\"") && files.contains("results.edn"), files);
+        assertFalse(files.contains(".written"), files);
+
+        String logs = "echo/20260102T000000.000/node-logs/";
+        assertTrue(get(logs).body().contains("href=\"/echo/20260102T000000.000\""));
+        assertTrue(get(logs).body().contains("printed nothing"));
+        Files.writeString(run.resolve("node-logs/n0.log"), "hello");
+        assertFalse(get(logs).body().contains("printed nothing"));
     }
 
     @Test

@@ -1,15 +1,48 @@
 "use strict";
 
-// The heading of a report, and the title of its tab.
-
-const BADGES = {valid: "✓ valid", invalid: "✗ invalid", unknown: "? unknown", broken: "✗ aborted"};
+// The heading of a report, and the title of its tab: which run this is, its metrics, and links to related pages.
 
 function showHeading(head) {
-  document.title = `${BADGES[head.ending]} ${head.title}`;
-  byId("title").textContent = head.title;
-  const badge = byId("verdict-badge");
-  badge.textContent = BADGES[head.ending];
-  badge.className = `badge ${head.ending}`;
-  byId("facts").append(...head.facts.flatMap(([name, value]) =>
-      [element("div", {}, element("dt", {}, name), element("dd", {}, value))]));
+  const identity = JSON.parse(byId("identity").textContent); // from RunIdentity.java
+  const run = identity.runs.find(({folder}) => folder === identity.folder);
+  const name = run.script ?? head.title;
+  const details = [
+    identity.level === null ? null : `level ${identity.level}`,
+    identity.level === null && run.script !== null ? head.title : null,
+    isSingleOfficialRun(identity.runs) ? null : roleOf(run, identity.runs),
+    run.began,
+  ].filter(detail => detail !== null);
+
+  const fileName = name.split("/").at(-1); // a tab has room for only a few words
+  document.title = visible([`${VERDICTS[head.ending]} ${fileName}`, ...details].join(" · "));
+  byId("verdict-badge").textContent = VERDICTS[head.ending];
+  byId("verdict-badge").className = `badge ${head.ending}`;
+  byId("title").textContent = visible(name);
+  byId("subtitle").textContent = visible(details.join(" · "));
+  byId("related").append(...linksToOtherRuns(run, identity.runs), ...linksToFiles(identity.hasLogs));
+  byId("facts").append(...head.facts.map(factElement));
+}
+
+function linksToOtherRuns(run, runsOfTest) {
+  // The page is at store/WORKLOAD/TIME, unless it was opened through the link store/latest.
+  const isBelowWorkload = decodeURIComponent(location.pathname.split("/").at(-3) ?? "") === run.workload;
+  const store = isBelowWorkload ? "../.." : "..";
+  return runsOfTest.filter(other => other !== run).map(other => {
+    const link = element("a", {href: `${store}/${encodePath(other.folder)}/report.html`}, roleOf(other, runsOfTest));
+    return element("span", {}, verdictSign(other), " ", link);
+  });
+}
+
+function linksToFiles(hasLogs) {
+  const links = [
+    element("a", {href: "node-logs/"}, hasLogs ? "logs" : "logs (empty)"),
+    element("a", {href: "./"}, "files"),
+  ];
+  const isServed = location.protocol !== "file:";
+  return isServed ? [...links, element("a", {href: "/"}, "all runs")] : links;
+}
+
+function factElement([name, value, missesLimit]) {
+  return element("div", {class: missesLimit ? "missed" : null},
+      element("dt", {}, name), element("dd", {}, missesLimit ? `✗ ${value}` : value));
 }

@@ -39,7 +39,7 @@ function personOf(run, table) {
 function personRow({name, endings, failed, story, run, waiting = []}, levels) {
   const passed = Object.values(endings).filter(ending => ending === "valid").length;
   const why = [failed, shorten(story, 200)].filter(text => text !== "").join(": ");
-  const address = run === null ? null : `/${run.split("/").map(encodeURIComponent).join("/")}/report.html`;
+  const address = run === null ? null : `/${encodePath(run)}/report.html`;
   const state = level => endings[level] ?? (waiting.includes(level) ? "waiting" : "");
   return element("tr", {},
       element("th", {scope: "row", title: visible(name)}, name),

@@ -1,6 +1,6 @@
 "use strict";
 
-// For each level, lines over its runs: messages an operation, median and largest latency. With them stand fly.io's
+// For each level, lines over its tests: messages an operation, median and largest latency. With them stand fly.io's
 // limits, and the best figure that was published. The scale is logarithmic, so that a third less is the same step down
 // at 30 messages as at 3.
 
@@ -8,21 +8,14 @@ const MOST_POINTS = 50;
 const DASHES = ["", "7 3", "2 3", "9 3 2 3"];
 const TREND = {width: 320, height: 72, edge: 7};
 
-const MEASURES = [
-  {name: "messages", words: "messages per operation", write: figure},
-  {name: "median", words: "median latency", write: latency},
-  {name: "max", words: "largest latency", write: latency},
-];
-
-function latency(millis) {
-  return millis < 10_000 ? `${figure(millis)} ms` : `${figure(millis / 1000)} s`;
-}
-
 /**
  * Shows the tests that have figures of several runs: first the levels in their order, and then the other tests, with
  * the latest on top. In a class, each person has trends of their own.
  */
-function showTrends({levels, runs, table}) {
+function showTrends(tests, {levels, table}) {
+  // Each point is an official run, with the verdict of its whole test.
+  const runs = tests.filter(test => test.official !== undefined).map(({official, verdict}) =>
+      ({...official, verdict, isCorrect: official.verdict === "valid" || official.missesOnlyLimits}));
   const testOf = run => run.level ?? run.test;
   const position = ([test]) => {
     const index = levels.findIndex(level => level.name === test);
@@ -56,7 +49,7 @@ function levelForPlainTest(test, workload) {
  */
 function trends(level, runs) {
   const pointsOf = ({name}) => runs.filter(run => run[name] !== null).slice(0, MOST_POINTS).reverse();
-  const valuesOf = measure => pointsOf(measure).filter(run => run.verdict === "valid").map(run => run[measure.name]);
+  const valuesOf = measure => pointsOf(measure).filter(run => run.isCorrect).map(run => run[measure.name]);
   const hasChart = measure => valuesOf(measure).length > 1 && valuesOf(measure).some(value => value > 0);
   const charts = MEASURES.map(measure => {
     if (!hasChart(measure)) {
@@ -89,13 +82,10 @@ function stroke(position) {
   return {stroke: `var(--type-${position % 8 + 1})`, "stroke-dasharray": DASHES[position % DASHES.length]};
 }
 
-/**
- * One chart. A node that loses values needs few messages, so only valid runs have a figure, and the others a cross at
- * the bottom.
- */
+/** One chart. Each run has a mark at its value, but only those with correct answers count for the lines. */
 function trend({name, words, write}, runs, scripts, marks) {
-  const values = runs.map(run => run.verdict === "valid" ? run[name] : null);
-  const last = values.findLast(value => value !== null);
+  const values = runs.map(run => run[name]);
+  const last = runs.findLast(run => run.isCorrect)[name];
   const {width, height, edge} = TREND;
   const x = d3.scalePoint(d3.range(runs.length), [edge, width - edge]);
   const [least, most] = d3.extent([...values, ...marks.map(({value}) => value)].filter(value => value > 0));
@@ -104,23 +94,23 @@ function trend({name, words, write}, runs, scripts, marks) {
   const picture = svg("svg", {viewBox: `0 0 ${width} ${height}`, role: "img", "aria-label": `${words} over the runs`},
       ...marks.map(mark => svg("path", {d: `M0,${y(mark.value)}H${width}`, class: mark.words.split(" ")[0]})),
       ...scripts.map((file, position) => {
-        const own = d3.range(runs.length).filter(i => runs[i].file === file && runs[i].verdict === "valid");
+        const own = d3.range(runs.length).filter(i => runs[i].file === file && runs[i].isCorrect);
         return svg("path", {d: d3.line(i => x(i), i => y(values[i]))(own) ?? "", ...stroke(position)});
       }),
       ...runs.map((run, i) => point(run, x(i), y(values[i]), `var(--type-${scripts.indexOf(run.file) % 8 + 1})`,
-          values[i] === null ? "" : `${write(values[i])}, `)));
+          write(values[i]))));
   return element("figure", {class: "trend"},
-      element("figcaption", {}, element("strong", {}, last === undefined ? "–" : write(last)), ` ${words}`,
+      element("figcaption", {}, element("strong", {}, write(last)), ` ${words}`,
           element("div", {}, ...marks.flatMap(mark => [" ", element("span", {class: mark.words.split(" ")[0]},
               `${mark.words} ${write(mark.value)}${mark.note ?? ""}`)]))),
       picture);
 }
 
-/** A dot for a valid run, a cross for any other. */
+/** A dot for a valid test, a cross for any other. */
 function point(run, x, y, colour, value) {
   return svg("g", {}, run.verdict === "valid" ? svg("circle", {cx: x, cy: y, r: 3.5, fill: colour})
       : svg("path", {d: `M${x - 4},${y - 4}l8,8m0,-8l-8,8`, class: "cross"}),
-  svg("title", {}, `${value}${run.script}, ${timeOf(run)}, ${run.verdict}`));
+  svg("title", {}, visible(`${value}, ${run.script}, ${timeOf(run)}, ${run.verdict}`)));
 }
 
 function svg(name, attributes, ...children) {
