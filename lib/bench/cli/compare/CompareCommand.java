@@ -90,13 +90,17 @@ public final class CompareCommand extends Subcommand {
     /** Invalid if the two disagree on a node. */
     @Override
     public Integer call() throws IOException, InterruptedException {
+        List<Subject> subjects = subjects();
+        for (Subject subject : subjects) {
+            TestCommand.parse(subject.test().all()); // refuses a workload file before anybody installs upstream for it
+        }
         require(cli.engines.haveMaelstrom(), "maelstrom compare needs upstream Maelstrom, which is not "
                 + "installed; maelstrom install fetches it");
         require(engine == null || new OfTheBench().contains(engine), "--engine", engine,
                 "Must be sim or live, to be compared with upstream Maelstrom");
         requireRange("--runs", runs == null ? 1 : runs, 1, MOST_RUNS);
         ComparisonTable done = new ComparisonTable(Optional.ofNullable(resume));
-        for (Subject subject : subjects()) {
+        for (Subject subject : subjects) {
             if (!done.has(subject.name(), subject.options())) {
                 Comparison comparison = compare(subject);
                 done.add(comparison);
