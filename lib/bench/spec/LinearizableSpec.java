@@ -5,6 +5,7 @@ package bench.spec;
  * order of the calls in which each takes effect between its beginning and its end, and gets the model's reply.
  *
  * <p>If every request has a component {@code key}, each key is an object of its own, and the state is that of one key.
+ * Otherwise no request may have a component of that name.
  *
  * <p>The model does not judge errors, because a correct node may refuse any request. So an answer that matters belongs
  * in the reply, as in {@code AcquireOk(boolean granted)}. A node may also refuse all requests as a follower, with

@@ -41,6 +41,7 @@ final class LoadedSpec {
 
         if (hasModel()) {
             requireComparableStates();
+            messages.requireAllOrNoKeys();
         } else if (!overridesCheck() || !classes.callsRequire()) {
             throw mistake("it checks nothing. Write a check that calls require, or implement LinearizableSpec");
         }
@@ -135,12 +136,30 @@ final class LoadedSpec {
     Optional<Failure> check(List<Call> calls, List<Call> finals) {
         return guarded(() -> {
             try {
-                spec.check(calls, finals);
+                spec.check(calls, finalRequests.isEmpty() ? new MissingFinals() : finals);
                 return Optional.empty();
             } catch (FailedCheck failed) {
                 return Optional.of(new Failure(failed.getMessage(), classes.linesIn(failed), failed.proof()));
             }
         });
+    }
+
+    /** Stands for the finals of a workload without final requests. A loop over an empty list would check nothing. */
+    private final class MissingFinals extends AbstractList<Call> {
+
+        @Override
+        public int size() {
+            throw noFinals();
+        }
+
+        @Override
+        public Call get(int index) {
+            throw noFinals();
+        }
+
+        private WorkloadException noFinals() {
+            return mistake("check() reads its finals, but finalRequests() returns none");
+        }
     }
 
     boolean hasModel() {

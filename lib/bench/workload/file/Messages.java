@@ -81,11 +81,26 @@ final class Messages {
         return pairsByType.keySet();
     }
 
-    /** Whether every kind of request has a component {@code key}. */
+    /** Whether any kind of request has a component {@code key}. With a model, all have one then. */
     boolean haveKeys() {
-        Predicate<RecordComponent> isKey = component -> component.getName().equals("key");
-        return pairsByType.values().stream()
-                .allMatch(pair -> Stream.of(pair.request.getRecordComponents()).anyMatch(isKey));
+        return pairsByType.values().stream().anyMatch(Messages::hasKey);
+    }
+
+    /**
+     * Refuses requests of which only some have a key. A model's state could then be that of one key or of all, and the
+     * wrong guess would fail a correct node.
+     */
+    void requireAllOrNoKeys() {
+        Optional<Pair> keyless = pairsByType.values().stream().filter(pair -> !hasKey(pair)).findFirst();
+        if (haveKeys() && keyless.isPresent()) {
+            String advice = "Give it one, or if the model's state is that of all keys, rename that component";
+            String name = keyless.get().request.getSimpleName();
+            throw classes.mistake("%s has no component key, unlike other requests. %s".formatted(name, advice));
+        }
+    }
+
+    private static boolean hasKey(Pair pair) {
+        return Stream.of(pair.request.getRecordComponents()).anyMatch(component -> component.getName().equals("key"));
     }
 
     Class<? extends Record> replyClassOf(Record request) {

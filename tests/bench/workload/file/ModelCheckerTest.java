@@ -106,7 +106,7 @@ class ModelCheckerTest {
         assertEquals(Status.VALID, check(QUEUE).valid());
 
         String withKeylessRequest = QUEUE.replace("record PushOk", "record Size() {} record SizeOk() {} record PushOk");
-        assertEquals(Status.INVALID, check(withKeylessRequest).valid(), "all keys are then one queue");
+        assertMistake(withKeylessRequest, "Size has no component key");
     }
 
     @Test

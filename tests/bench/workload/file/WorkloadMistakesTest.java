@@ -47,6 +47,7 @@ class WorkloadMistakesTest {
                     class SumWorkload        | class Other                        | needs a class SumWorkload
                     void check(              | void verify(                       | it checks nothing
                     require(                 | List.of(                           | it checks nothing
+                    List.of(new Read())      | List.of()                          | finalRequests() returns none
                     List.of(read)            | List.of(calls.get(1000))           | java:16: java.lang.ArrayIndex
                     """)
     void aMistakeIsNamed(String old, String now, String reason) throws IOException {
