@@ -1,9 +1,11 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.report.StoredRun;
 import bench.report.html.RunIdentity;
+import bench.run.storage.OwnedRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,11 +37,30 @@ class RunIdentityTest {
     private List<StoredRun> runsAfter(String command) {
         Stream<String> words = Stream.of(command.split(" "));
         String[] arguments =
-                words.map(word -> word.endsWith(".java") ? Shell.home().resolve(word).toString() : word)
+                words.map(word -> word.startsWith("lib/") ? Shell.home().resolve(word).toString() : word)
                         .toArray(String[]::new);
         Shell.Result result = MaelstromCommand.run(folder, arguments);
         assertEquals(1, result.status(), result::toString);
         return StoredRun.allIn(folder.resolve("store")).reversed();
+    }
+
+    @Test
+    @Tag("slow")
+    void aFailureOfTheSearchBelongsToAValidOfficialRunButIsNotShrunkFromIt() throws IOException {
+        // The node gives up after 25 seconds, and no partition of the official run lasts that long.
+        String retry = Files.readString(Shell.home().resolve("lib/examples/retry.java"));
+        String impatient =
+                retry.replace("while (true)", "for (int i = 0; i < 50; i++)")
+                        .replace("../Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString());
+        Files.writeString(folder.resolve("node.java"), impatient);
+
+        List<StoredRun> runs = runsAfter("challenge 3c node.java --search-seed 1");
+        assertEquals(2, runs.size());
+        for (StoredRun run : runs) {
+            assertEquals("3c: official valid, shrunk invalid", describe(run));
+            assertTrue(identityOf(run).at("/runs/1/wholeRun").isNull());
+            assertTrue(OwnedRun.ifOwned(run.folder()).isPresent(), "clean may still delete it");
+        }
     }
 
     @Test
