@@ -259,7 +259,7 @@ class WatchCommandTest {
             terminal.press("End");
             terminal.await("Press w for all steps");
             terminal.press("w");
-            terminal.await("⇒ ok 0");
+            terminal.await("init ⇒ ok");
             assertTrue(linesBelow(terminal) > below + 100);
             terminal.press("End");
             assertShows(terminal, "Repeat", "trace.txt");
