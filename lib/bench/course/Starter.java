@@ -47,9 +47,8 @@ public record Starter(Path file, WorkloadPage page, Path helper, boolean isRaft)
     }
 
     /**
-     * Whether a file is the starter of a workload, with nothing added or removed. White space, the encoding and the
-     * wording of comments do not count, because editors, releases and the file's place change them. Any other
-     * difference counts as work, even a new comment: it may be an attempt that was commented out.
+     * Whether a file has exactly the code of a workload's starter, so that a test could only find its TODO. White
+     * space, the encoding and lines of comments do not count: editors and releases change them, and people sign files.
      */
     public static boolean isUntouched(Path file, WorkloadPage page) throws IOException {
         Path anyHelper = Path.of("Maelstrom.java");
@@ -61,12 +60,12 @@ public record Starter(Path file, WorkloadPage page, Path helper, boolean isRaft)
         return skeleton(handedIn).equals(skeleton(starter.get()));
     }
 
-    /** Returns a script without its white space, and with one mark in place of each line that is a comment. */
+    /** Returns a script without its white space and its lines of comments. */
     private static String skeleton(String script) {
         return script.lines()
                 .map(String::strip)
-                .filter(line -> !line.equals(GO_BUILD_TAG))
-                .map(line -> COMMENT_LINE.matcher(line).matches() ? "\n" : line.replaceAll("\\s", ""))
+                .filter(line -> !COMMENT_LINE.matcher(line).matches())
+                .map(line -> line.replaceAll("\\s", ""))
                 .collect(Collectors.joining());
     }
 

@@ -58,6 +58,9 @@ class NotStartedTest {
         assertTrue(isUntouched(extension, "\uFEFF" + starter.strip().replace("\n", " \t\r\n")));
         assertTrue(isUntouched(extension, starter.replace("    ", "\t").replace("lib/Maelstrom", "../Maelstrom")));
 
+        String signature = (extension.equals("py") ? "#" : "//") + " Name: Student 7\n";
+        assertTrue(isUntouched(extension, signature + starter));
+
         Path todays = folder.resolve("todays." + extension);
         new Starter(todays, KAFKA, folder.resolve("elsewhere/Maelstrom.java")).write();
         assertTrue(Starter.isUntouched(todays, KAFKA));
@@ -65,12 +68,11 @@ class NotStartedTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"java", "go", "py", "js"})
-    void codeOrANewCommentInAnyLineIsWork(String extension) throws IOException {
+    void codeInAnyLineIsWork(String extension) throws IOException {
         List<String> lines = stored(extension).lines().toList();
-        String comment = extension.equals("py") ? "# " : "// ";
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
-            for (String edit : List.of("next = 1", "next = 1; " + line, line + "\n" + comment + "next = 1")) {
+            for (String edit : List.of("next = 1", "next = 1; " + line)) {
                 List<String> edited = new ArrayList<>(lines);
                 edited.set(i, edit);
                 assertFalse(isUntouched(extension, String.join("\n", edited)), edit);
