@@ -50,7 +50,7 @@ public final class SearchOptions {
     private boolean checkDeterminism;
 
     @Option(names = "--seeds", paramLabel = "FROM..TO", description = OURS + "Runs these seeds until one fails (sim).%n"
-            + "It uses all cores, and stores only a failing run. With --scenario, each seed drops or delays a "
+            + "It uses all cores, and stores only a failing run. In a scenario, each seed drops or delays a "
             + "different message between nodes.")
     private String seeds;
 

@@ -19,18 +19,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code maelstrom why}: takes the options of {@code test} and finds the moment when the run went wrong. */
-@Command(name = "why", sortOptions = false, customSynopsis = "maelstrom why [--bin FILE [OPTIONS]]",
+@Command(name = "why", sortOptions = false, customSynopsis = "maelstrom why [--bin FILE] [OPTIONS]",
         description = {"Finds the step at which a failing run went wrong.",
             "It shrinks the run, tries many random continuations from each moment, and names the step after which they "
-                    + "fail. Without options, it takes the last failing run in store/."})
+                    + "fail. Without --bin, it takes the last failing run in store/."})
 public final class WhyCommand extends Subcommand {
+
+    /** The options that say only how to explain a run, and not which. They also apply to the last failing run. */
+    private static final Set<String> OPTIONS_FOR_ANY_RUN =
+            Set.of("--shrink-time", "--debug", "--open", "--json", "--junit");
 
     @Mixin
     private TestFlags flags;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (!typed().all().isEmpty()) {
+        boolean choosesRun = !flags.args.isEmpty() || !OPTIONS_FOR_ANY_RUN.containsAll(flags.parsedNames());
+        if (choosesRun) {
             return explain(flags, typed(), Optional.empty());
         }
         return explainStoredRun(lastFailure(context().resolve("store")));
@@ -38,18 +43,19 @@ public final class WhyCommand extends Subcommand {
 
     /**
      * Explains a stored run by repeating its command. A run that was stopped at its limit on messages is explained from
-     * its stored profile instead: the command would make the whole run, which can take minutes and shows nothing new.
+     * its stored profile instead, unless an option asks for more: the whole run can take minutes.
      */
     private int explainStoredRun(StoredRun failed) throws IOException, InterruptedException {
         Optional<Profile> profile = ProfileFile.read(failed.folder());
         boolean wasStoppedAtLimit = LimitStop.inResults(failed.readableResults()).isPresent();
-        if (wasStoppedAtLimit && profile.isPresent()) {
+        if (wasStoppedAtLimit && profile.isPresent() && typed().options().isEmpty()) {
             PrintedInvestigation.printStoppedRun(context().out(), failed.findings(), profile.get());
             return Status.INVALID.status();
         }
 
         List<String> command = StoredCommand.read(failed.folder()).orElseThrow().command();
-        Arguments arguments = new Arguments(command.subList(1, command.size())); // without the subcommand
+        Arguments stored = new Arguments(command.subList(1, command.size())); // without the subcommand
+        Arguments arguments = stored.with(typed().options());
         TestFlags storedFlags = TestFlags.parseFile("the last failing run", arguments.all(), context());
         return explain(storedFlags, arguments, Optional.of(failed));
     }
