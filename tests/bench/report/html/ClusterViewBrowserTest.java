@@ -307,6 +307,17 @@ class ClusterViewBrowserTest {
         assertEquals(atStep, shown());
     }
 
+    @Test
+    void aWholeRunOpensAtItsFailingStepInAllPicturesAndBackReturnsThere() {
+        runAndOpen(PARTITIONED, "lib/examples/flooding.java");
+        assertEverythingIsAt("page.stepper.failureTime");
+        Object opening = shown();
+
+        element("#sequence em.fault").click();
+        go(-1);
+        assertEquals(opening, shown());
+    }
+
     private static void assertEverythingIsAt(String timeInScript) {
         assertEquals(List.of(true, true, true), script("""
                 const isThere = time => Math.abs(time - %s) < 1e3;

@@ -89,15 +89,19 @@ class Page {
     this.showOpeningMoment(head);
   }
 
-  /** Opens on the spread of a value if the cluster view comes first, and otherwise on the failure, if any. */
+  /**
+   * Opens on the spread of a value if the cluster view comes first, and otherwise on the failure, if any. If the page
+   * shows steps, all pictures open at the chosen step.
+   */
   showOpeningMoment(head) {
-    if (opensOnCluster(head) && this.knowledge.isSet) {
+    const opensOnSpread = opensOnCluster(head) && this.knowledge.isSet;
+    if (opensOnSpread) {
       const slowValue = head.stories.find(isMissedLimit)?.value;
       this.followValue(slowValue ?? this.knowledge.typicalValue ?? this.knowledge.values[0]);
     } else {
       this.openAtFailure();
     }
-    if (this.hasOnlySteps) {
+    if (this.stepper !== null && (this.hasOnlySteps || !opensOnSpread)) {
       this.showStep(this.stepper.index);
     }
   }
