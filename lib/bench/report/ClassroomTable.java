@@ -69,9 +69,7 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
 
         /** Returns what went wrong, which levels are not started, and which files do not count. */
         public String explanationWithNotes() {
-            return Stream.of(explanation, noteOnStarters(), noteOnCopies())
-                    .filter(sentence -> !sentence.isEmpty())
-                    .collect(Collectors.joining(" "));
+            return joinSentences(explanation, noteOnStarters(), noteOnCopies());
         }
 
         /** Returns the number of passed levels. */
@@ -264,12 +262,17 @@ public record ClassroomTable(List<String> levels, List<Person> people) {
         AtomicFile.write(store.resolve(FILE), Json.write(table) + "\n");
     }
 
+    private static String joinSentences(String... sentences) {
+        return Stream.of(sentences).filter(sentence -> !sentence.isEmpty()).collect(Collectors.joining(" "));
+    }
+
+    /** Returns a person's row. It needs no note on starters, because the page has a sign for each level. */
     private static Map<Keyword, Object> fieldsForPage(Person person, Path store) {
         return Keyword.map(
                 "name", person.name(),
                 "endings", person.outcomesByLevel(),
                 "failed", person.firstFailedLevel(),
-                "story", person.explanationWithNotes(),
+                "story", joinSentences(person.explanation(), person.noteOnCopies()),
                 "run", person.failingRunFolder().map(folder -> Platform.relative(store, folder)).orElse(null),
                 "waiting", person.pendingLevels());
     }

@@ -4,9 +4,9 @@
 // passed levels cost.
 
 const MARKS = {valid: "✓", invalid: "✗", unknown: "?", broken: "✗", refused: "✗", waiting: "…",
-  "not started": "-"};
+  "not started": "○"};
 const SIGNS = [["valid", "✓", "passed"], ["invalid", "✗", "fails"], ["unknown", "?", "no verdict"],
-  ["waiting", "…", "not tested yet"], ["", "-", "not started"], ["", "·", "no program"]];
+  ["waiting", "…", "not tested yet"], ["", "○", "not started"], ["", "·", "no program"]];
 
 /** @param table null if nobody has judged a class here */
 function showPeople(table) {
