@@ -45,7 +45,8 @@ public final class StoreServer implements AutoCloseable {
         this.host = host;
         this.levels = levels;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByName(host), port), 0);
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor()); // a large journal keeps nobody waiting
+        // Virtual threads are not preempted, so counting one large journal per core would block all other requests.
+        server.setExecutor(Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory()));
         server.createContext("/", this::answer);
         server.start();
     }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -121,6 +122,28 @@ class StoreServerTest {
         assertEquals("{\"gossip\":2,\"hello\":1}", messages.path("types").toString());
         assertEquals(3, messages.path("operations").asInt());
         assertTrue(get("messages.json?broadcast/20260101T000000.000").body().contains("no journal.jsonl"));
+    }
+
+    /** Virtual threads are not preempted, so a few long counts would block all other requests. */
+    @Test
+    @Timeout(60)
+    void messagesAreCountedOnAPlatformThread() throws Exception {
+        ReportSample.writeRelay(store.resolve("echo/20260102T000000.000"));
+        URI messages = server.address().resolve("/messages.json?echo/20260102T000000.000");
+        CompletableFuture<?> answer = CompletableFuture.completedFuture(null);
+        while (!isPlatformThreadIn("messagesByType")) {
+            if (answer.isDone()) {
+                answer = CLIENT.sendAsync(HttpRequest.newBuilder(messages).build(),
+                        HttpResponse.BodyHandlers.discarding());
+            }
+            Thread.sleep(1);
+        }
+        answer.join();
+    }
+
+    private static boolean isPlatformThreadIn(String method) {
+        return Thread.getAllStackTraces().values().stream().flatMap(Stream::of)
+                .anyMatch(frame -> frame.getMethodName().equals(method));
     }
 
     @Test
