@@ -89,6 +89,7 @@ class StoredFormatsTest {
                     simulator-6,         invalid invalid valid
                     workload-file,       invalid
                     provenance,          invalid invalid
+                    test-verdict,        valid
                     """)
     void runsAreListedAndServedAndCanBeCleaned(String format, String verdicts) throws IOException {
         runs(format);
@@ -177,6 +178,12 @@ class StoredFormatsTest {
         String page = reportOf(runs.getFirst());
         assertTrue(page.contains("maelstrom hint 3c"), "the hint names the level");
         assertTrue(page.contains("\"wholeRun\":\"" + runs.getLast().place()), "the link is in the page");
+    }
+
+    @Test
+    void aRunKeepsTheVerdictOfItsTest() throws IOException {
+        runs("test-verdict");
+        assertEquals("invalid", servedIndex().at("/runs/0/testVerdict").asString());
     }
 
     @Test

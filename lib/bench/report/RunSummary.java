@@ -18,6 +18,7 @@ import bench.run.result.Judge;
 import bench.run.storage.Provenance;
 import bench.run.storage.Store;
 import bench.run.storage.Store.StoredCommand;
+import bench.run.storage.TestVerdict;
 import bench.scenario.CommandReader;
 
 /**
@@ -209,6 +210,7 @@ public final class RunSummary {
 
     /** Returns the fields that a web page needs to name the run, and to link to it. None has an absolute path. */
     public Map<Keyword, Object> toBriefMap() {
+        Optional<TestVerdict> ofTest = testVerdict();
         return Keyword.map(
                 "folder", run.place(),
                 "began", beginTime(),
@@ -216,6 +218,8 @@ public final class RunSummary {
                 "script", subject.map(tested -> shortName(tested.script())).orElse(null),
                 "engine", engine().orElse(null),
                 "verdict", verdict(),
+                "testVerdict", ofTest.map(TestVerdict::name).orElse(null),
+                "testError", ofTest.flatMap(TestVerdict::error).orElse(null),
                 "kind", kind(),
                 "firstRun", placeOf(firstRun()),
                 "wholeRun", provenance.wholeRun().map(this::placeOf).orElse(null));
@@ -223,6 +227,7 @@ public final class RunSummary {
 
     /** Returns the summary as the fields of a JSON object. A field that is not known is null. */
     public Map<Keyword, Object> toMap(List<Level> levels) {
+        Map<Keyword, Object> fields = toBriefMap();
         EdnMap results = results();
         // A scenario has too few operations for its rates and latencies to describe the node.
         Figures metrics =
@@ -233,7 +238,6 @@ public final class RunSummary {
         String trouble = readErrors.isEmpty() ? null : String.join("; ", readErrors); // after all files are read
 
         Optional<Level> level = options.flatMap(tested -> Level.of(tested, levels));
-        Map<Keyword, Object> fields = toBriefMap();
         fields.putAll(
                 Keyword.map(
                         "level", level.map(Level::name).orElse(null),
@@ -249,6 +253,12 @@ public final class RunSummary {
         return fields;
     }
 
+    /** Returns the verdict of the run's test, if it is stored. A damaged file must not pass the test. */
+    private Optional<TestVerdict> testVerdict() {
+        Optional<TestVerdict> unfinished = Optional.of(TestVerdict.UNFINISHED);
+        return readOrFallback(TestVerdict.FILE, () -> TestVerdict.read(run.folder()), unfinished);
+    }
+
     private String placeOf(String nameOfRun) {
         return run.workload() + "/" + nameOfRun;
     }
@@ -257,7 +267,7 @@ public final class RunSummary {
         return command.isPresent() && new Arguments(command.get().command()).hasScenario();
     }
 
-    /** Returns what the run is: {@code official}, {@code shrunk}, any other {@code scenario}, or {@code other}. */
+    /** Returns what the run is: its role in lower case, or {@code scenario} for a scenario that is not shrunk. */
     private String kind() {
         boolean isPlainScenario = isScenario() && provenance.role() != Provenance.Role.SHRUNK;
         return isPlainScenario ? "scenario" : Finding.nameOf(provenance.role());

@@ -10,10 +10,11 @@ import bench.report.StoredRun;
 import bench.run.storage.Store;
 
 /**
- * Tells the heading of a report which run it shows, and which other runs its test has stored.
+ * Tells the heading of a report which run it shows, which other runs its test has stored, and how the test has ended.
  *
  * <p>A page that is opened from a file cannot look into the store, and the page of a whole run is written before there
- * is a shrunk run to link to. So this data has an element of its own, which {@link #updateAll} replaces later.
+ * is a shrunk run to link to, or a verdict of the test. So this data has an element of its own, which {@link
+ * #updateAll} replaces later.
  */
 public final class RunIdentity {
 
@@ -41,7 +42,12 @@ public final class RunIdentity {
 
     private static Map<Keyword, Object> of(StoredRun run) {
         RunSummary summary = new RunSummary(run);
-        List<Map<Keyword, Object>> runsOfTest = summary.runsOfTest().stream().map(RunSummary::toBriefMap).toList();
+        List<Map<Keyword, Object>> runsOfTest = new ArrayList<>();
+        for (RunSummary each : summary.runsOfTest()) {
+            Map<Keyword, Object> fields = each.toBriefMap();
+            fields.put(Keyword.of("hasReport"), each.run().equals(run) || each.run().has(Store.REPORT));
+            runsOfTest.add(fields);
+        }
         boolean hasLogs = FileTree.size(run.folder().resolve(Store.NODE_LOGS)) > 0;
         return Keyword.map(
                 "folder",

@@ -13,6 +13,7 @@ import bench.report.cost.Profile;
 import bench.report.cost.Sample;
 import bench.report.explain.Run;
 import bench.run.storage.Store;
+import bench.run.storage.TestVerdict;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
@@ -100,7 +101,7 @@ public final class StoreServer implements AutoCloseable {
     }
 
     private Map<Keyword, Object> summary(StoredRun run) {
-        List<Object> files = Stream.of("results.edn", "stories.edn", "test.edn", Store.REPORT)
+        List<Object> files = Stream.of("results.edn", "stories.edn", "test.edn", TestVerdict.FILE, Store.REPORT)
                 .map(name -> run.folder().resolve(name).toFile())
                 .<Object>map(file -> List.of(file.length(), file.lastModified())).toList();
         return summaries.compute(run.folder(), (_, known) -> known != null && known.files().equals(files) ? known

@@ -69,7 +69,8 @@ public final class OwnedRun {
                     "consume-counts.edn");
 
     /** The files that later commands of the bench write or change. Their content is not checked. */
-    private static final PathMatcher WRITTEN_LATER = glob(Store.REPORT, ".best-of-*", ".disposable-*", MANIFEST);
+    private static final PathMatcher WRITTEN_LATER =
+            glob(Store.REPORT, TestVerdict.FILE, ".best-of-*", ".disposable-*", MANIFEST);
 
     private final Path folder;
 

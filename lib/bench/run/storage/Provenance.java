@@ -30,6 +30,8 @@ public record Provenance(
     public enum Role {
         /** The run has exactly the test's options. */
         OFFICIAL,
+        /** The run is the test's quiet run, which is stored only if it has failed. */
+        QUIET,
         /** The run is the replay of a shrunk failure. */
         SHRUNK,
         /** The bench has chosen the run for another reason, for example to replay a failure as it is. */

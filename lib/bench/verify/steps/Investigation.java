@@ -149,7 +149,7 @@ public final class Investigation {
         DecisiveStep step = findDecisiveStep(replayedScenario(counterexample, failed), failed.result());
         step.write(counterexample.replay().folder()); // the HTML report reads this file
         SavedScenario saved = saveWithReplay(counterexample, failed);
-        runs.linkHtmlReports();
+        runs.updateHtmlReports();
         return new Why(saved, step);
     }
 

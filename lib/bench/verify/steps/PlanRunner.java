@@ -52,6 +52,7 @@ public final class PlanRunner {
      * {@linkplain Outcome#needsRestart needs a restart}.
      */
     public StepResult run() throws IOException, InterruptedException {
+        runs.beginTest();
         runs.listener.on(new TestEvent.Built(plan));
         plan.omissions(Finding.Kind.FALLBACK).forEach(runs::reportFallbackWhenRelevant);
         runs.reportFallbacks(plan.steps().getFirst().engine(), plan.request());
@@ -81,8 +82,8 @@ public final class PlanRunner {
             search.cancelEarlySearch();
             runs.awaitHtmlReports();
         }
-        runs.linkHtmlReports();
         TestResult verdict = finalResult(state);
+        runs.storeVerdict(verdict);
         return state.with(verdict).endStep(Outcome.of(verdict));
     }
 

@@ -20,6 +20,7 @@ import bench.report.RunExplainer;
 import bench.report.RunReport;
 import bench.report.RunSummary;
 import bench.report.StoredRun;
+import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.html.RunIdentity;
 import bench.run.TestOption;
@@ -27,6 +28,8 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.run.storage.Provenance;
 import bench.run.storage.Provenance.Role;
+import bench.run.storage.Store;
+import bench.run.storage.TestVerdict;
 import bench.scenario.CommandWriter;
 import bench.search.pool.SimulationPool;
 import bench.verify.Counterexample;
@@ -70,8 +73,11 @@ public final class TestRuns {
     /** The name of the test's first stored run, which later runs record so that they are shown together with it. */
     private Optional<String> firstRun = Optional.empty();
 
-    /** The last stored run, unless that is the first. */
-    private Optional<StoredRun> laterRun = Optional.empty();
+    /** The runs that have been stored so far, oldest first. */
+    private final List<Store> stored = new ArrayList<>();
+
+    /** Whether {@link #storeVerdict} follows the runs. Otherwise each run has only a verdict of its own. */
+    private boolean awaitsVerdict;
 
     /** The actions that wait until the nodes of a run have started. The thread of that run may take them. */
     private final Queue<Runnable> waitingForStart = new ConcurrentLinkedQueue<>();
@@ -88,6 +94,19 @@ public final class TestRuns {
         this.parity = parity;
         this.explainer = new RunExplainer(engines.sim(), plan.request(), plan.spec().level());
         this.recordedLevel = plan.spec().level();
+    }
+
+    /** Marks the runs that are stored from now on as those of an unfinished test, until {@link #storeVerdict}. */
+    void beginTest() {
+        awaitsVerdict = true;
+    }
+
+    /** Ends the test: writes its verdict into its stored runs, and into their HTML reports. */
+    void storeVerdict(TestResult result) {
+        Optional<String> error = result.findings().errors().stream().findFirst().map(Explanation::oneLineSummary);
+        TestVerdict verdict = new TestVerdict(Optional.of(result.ending()), error);
+        stored.forEach(verdict::writeTo);
+        updateHtmlReports();
     }
 
     /** Makes the runs that follow a part of the test that has stored this run. */
@@ -156,11 +175,13 @@ public final class TestRuns {
         return new Provenance(role, recordedLevel, command, firstRun, wholeRun);
     }
 
-    private void noteStored(StoredRun run) {
+    private void noteStored(Store run) {
+        stored.add(run);
         if (firstRun.isEmpty()) {
-            firstRun = Optional.of(run.name());
-        } else {
-            laterRun = Optional.of(run);
+            firstRun = Optional.of(new StoredRun(run.folder()).name());
+        }
+        if (awaitsVerdict) {
+            TestVerdict.UNFINISHED.writeTo(run);
         }
     }
 
@@ -187,7 +208,9 @@ public final class TestRuns {
             throws IOException, InterruptedException {
         listener.on(new TestEvent.RunBegan(engine, request));
         prepareFor(engine, request);
-        RunResult run = runInStore(engine, request.with(provenance(Role.OFFICIAL, Optional.empty())));
+        boolean isAddedQuietRun = request.options().isQuietRun() && !plan.spec().options().isQuietRun();
+        Role role = isAddedQuietRun ? Role.QUIET : Role.OFFICIAL;
+        RunResult run = runInStore(engine, request.with(provenance(role, Optional.empty())));
 
         if (engine.isRepeatable()) {
             run = parity.adjustVerdict(run);
@@ -214,7 +237,7 @@ public final class TestRuns {
 
     private RunResult runInStore(Engine engine, Request request) throws IOException, InterruptedException {
         RunResult run = engine.run(request, context.absoluteFolder(), new RunObserver(request.isLogged()));
-        run.store().ifPresent(store -> noteStored(new StoredRun(store.folder())));
+        run.store().ifPresent(this::noteStored);
         listener.on(new TestEvent.Idle());
         reportFallbacks(engine, request);
 
@@ -313,15 +336,18 @@ public final class TestRuns {
         }
     }
 
-    /** Lets the HTML reports of the test link to each other. All of them must have been written. */
-    void linkHtmlReports() {
-        if (laterRun.isEmpty()) {
+    /** Lets the test's HTML reports show its verdict, and link to each other. All of them must have been written. */
+    void updateHtmlReports() {
+        if (stored.isEmpty()) {
             return;
         }
         try {
-            RunIdentity.updateAll(laterRun.get());
+            RunIdentity.updateAll(new StoredRun(stored.getLast().folder()));
         } catch (IOException e) {
-            reportFinding(Finding.of(Code.NOT_STORED).with("error", e));
+            boolean hasFailedBefore = stored.stream().anyMatch(run -> run.trouble().isPresent());
+            if (!hasFailedBefore) {
+                reportFinding(Finding.of(Code.NOT_STORED).with("error", e));
+            }
         }
     }
 

@@ -37,7 +37,7 @@ class RunIdentityTest {
     private List<StoredRun> runsAfter(String command) {
         Stream<String> words = Stream.of(command.split(" "));
         String[] arguments =
-                words.map(word -> word.startsWith("lib/") ? Shell.home().resolve(word).toString() : word)
+                words.map(word -> word.contains("/") ? Shell.home().resolve(word).toString() : word)
                         .toArray(String[]::new);
         Shell.Result result = MaelstromCommand.run(folder, arguments);
         assertEquals(1, result.status(), result::toString);
@@ -58,9 +58,18 @@ class RunIdentityTest {
         assertEquals(2, runs.size());
         for (StoredRun run : runs) {
             assertEquals("3c: official valid, shrunk invalid", describe(run));
+            assertEquals("invalid", identityOf(run).at("/runs/0/testVerdict").asString());
             assertTrue(identityOf(run).at("/runs/1/wholeRun").isNull());
             assertTrue(OwnedRun.ifOwned(run.folder()).isPresent(), "clean may still delete it");
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void aFailingQuietRunFailsItsTestAndIsNoOfficialRun() throws IOException {
+        StoredRun quiet = runsAfter("challenge 3b tests/broken/broadcast_before_its_topology.java --seed 1").getFirst();
+        assertTrue(describe(quiet).startsWith("3b: quiet invalid"), describe(quiet));
+        assertEquals("invalid", identityOf(quiet).at("/runs/0/testVerdict").asString());
     }
 
     @Test

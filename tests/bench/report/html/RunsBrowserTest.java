@@ -1,17 +1,26 @@
 //DEPS org.seleniumhq.selenium:selenium-chrome-driver:4.55.0
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.io.AtomicFile;
 import bench.base.io.FileTree;
 import bench.check.Status;
+import bench.engine.EngineKind;
 import bench.report.ClassroomTable;
 import bench.report.RunSummary;
+import bench.report.StoredRun;
 import bench.report.html.StoreServer;
+import bench.run.TestOptions;
 import bench.run.result.Figures;
 import bench.scenario.CommandReader;
+import bench.verify.TestEvent;
+import bench.verify.TestListener;
+import bench.verify.TestService;
+import bench.verify.TestSpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -162,9 +171,6 @@ class RunsBrowserTest {
         String whole = browser.getTitle();
         assertTrue(whole.matches("✗ invalid flooding.java · level 3c · whole run · [-0-9]+ [:0-9]+"), whole);
         assertTrue(text("#steps").contains("maelstrom hint 3c"), text("#steps"));
-        click("logs (empty)");
-        assertTrue(text("body").contains("printed nothing"), text("body"));
-        browser.navigate().back();
         click("all runs");
         waitFor("#runs", "flooding.java");
 
@@ -172,11 +178,75 @@ class RunsBrowserTest {
         String shrunk = browser.getTitle();
         assertTrue(shrunk.contains("flooding.java · level 3c · shrunk run"), shrunk);
         assertTrue(text("#steps").contains("maelstrom hint 3c"), text("#steps"));
-        assertEquals(List.of("whole run", "logs (empty)", "files"), texts("#related a"));
+        assertEquals(List.of("whole run", "files"), texts("#related a"));
         click("whole run");
         assertEquals(whole, browser.getTitle());
         click("shrunk run");
         assertEquals(shrunk, browser.getTitle());
+    }
+
+    /** Tests echo.java with a short search. */
+    private void testEcho(TestListener listener) throws IOException, InterruptedException {
+        TestOptions options = TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).seed(1).build();
+        TestSpec spec = TestSpec.of(Shell.home().resolve("echo.java").toString(), options);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Context context = Contexts.of(Shell.in(folder), out, out, 1, Context.NodeLimits.DEFAULT);
+        new TestService(context).run(spec.withEngine(EngineKind.SIM).withRandomizedRuns(2), listener);
+    }
+
+    @Test
+    void aValidOfficialRunPassesNoTestWhoseSearchHasNotEnded() throws Exception {
+        TestListener cancelsAfterOfficialRun = event -> {
+            if (event instanceof TestEvent.Searching && Files.exists(folder.resolve("store/latest/results.edn"))) {
+                throw new CancellationException();
+            }
+        };
+        assertThrows(CancellationException.class, () -> testEcho(cancelsAfterOfficialRun));
+        assertVerdictOfRowAndReport("… unfinished");
+
+        testEcho(TestListener.NONE);
+        assertVerdictOfRowAndReport("✓ valid");
+    }
+
+    @Test
+    void aTestThatFailsWithoutAFailingRunIsInvalid() throws IOException {
+        StoredFiles.copy("runs/test-verdict", folder.resolve("store"));
+        waitFor("#runs", "✗ invalid The nodes have a data race.");
+    }
+
+    private void assertVerdictOfRowAndReport(String verdict) {
+        browser.get(server.address().toString());
+        waitFor("#runs", "echo.java");
+        assertEquals(verdict, text("#runs .outcome .verdict"));
+        browser.findElement(By.cssSelector("#runs a")).click();
+        assertEquals(verdict, text("#verdict-badge"));
+        assertTrue(browser.getTitle().startsWith(verdict), browser::getTitle);
+    }
+
+    @Test
+    void repeatedRunsAreNumbered() {
+        String echo = Shell.home().resolve("echo.java").toString();
+        MaelstromCommand.run(folder, "test", "--bin", echo, "--engine", "sim", "--time-limit", "1", "--seed", "1",
+                "--test-count", "2");
+        waitFor("#runs", "✓ valid");
+        assertEquals(List.of("official run 1", "official run 2"), texts("#runs nav a"));
+    }
+
+    @Test
+    void aHeadingHasNoLinkToAMissingReportOrToMissingLogs() throws IOException {
+        Path store = StoredFiles.copy("runs/provenance", folder.resolve("store"));
+        Path report = StoredRun.allIn(store).getFirst().report(Contexts.installation());
+        browser.get(report.toUri().toString());
+        assertTrue(text("#related").contains("whole run"), text("#related"));
+        assertEquals(List.of("files"), texts("#related a"));
+    }
+
+    @Test
+    void levelsThatAreNotStartedHaveASignAndAreNoFailure() throws IOException {
+        new ClassroomTable(List.of("1", "2"), List.of(new ClassroomTable.Person("ada", Map.of(), Map.of(), "", "",
+                Optional.empty(), Set.of(), List.of("1"), List.of()))).write(folder);
+        waitFor("#people", "ada");
+        assertEquals("ada 0 ○ ·", text("#people tbody"));
     }
 
     @Test

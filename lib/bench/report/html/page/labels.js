@@ -6,10 +6,18 @@ const VERDICTS = {
   valid: "✓ valid", invalid: "✗ invalid", unknown: "? unknown", broken: "✗ aborted", unfinished: "… unfinished",
 };
 
-const KINDS_OF_RUNS = {official: "official run", shrunk: "shrunk run", scenario: "scenario", other: "other run"};
+const KINDS_OF_RUNS = {
+  official: "official run", quiet: "quiet run", shrunk: "shrunk run", scenario: "scenario", other: "other run",
+};
 
-/** Says what a run is among the runs of its test, such as "shrunk run" or "official run on jepsen". */
+/** Says what a run is among the runs of its test, such as "official run on jepsen" or "official run 2". */
 function roleOf(run, runsOfTest) {
+  const role = unnumberedRoleOf(run, runsOfTest);
+  const alike = runsOfTest.filter(other => unnumberedRoleOf(other, runsOfTest) === role);
+  return alike.length === 1 ? role : `${role} ${alike.indexOf(run) + 1}`;
+}
+
+function unnumberedRoleOf(run, runsOfTest) {
   const wasShrunk = runsOfTest.some(other => other.wholeRun === run.folder);
   const role = wasShrunk ? "whole run" : KINDS_OF_RUNS[run.kind];
   const hasSeveralEngines = runsOfTest.some(other => other.engine !== run.engine);

@@ -29,10 +29,16 @@ class Test {
     /** The only run whose rates describe the node; undefined if the test is a scenario, or has failed before it. */
     this.official = runs.findLast(run => run.kind === "official");
 
-    const isCounterexample = run => run.kind !== "official" && !["valid", "unfinished"].includes(run.verdict);
-    /** The run that explains the verdict. A counterexample fails a test even if its official run is valid. */
-    this.deciding = runs.findLast(isCounterexample) ?? this.official ?? runs.at(-1);
-    this.verdict = this.deciding.verdict;
+    // Older releases stored no verdict of the test. A counterexample fails it even if its official run is valid.
+    const withVerdict = runs.findLast(run => run.testVerdict !== null);
+    const isCounterexample = run => run.kind !== "official" && isFailure(run.verdict);
+    const mainRun = this.official ?? runs.at(-1);
+    this.verdict = withVerdict?.testVerdict ?? (runs.findLast(isCounterexample) ?? mainRun).verdict;
+    this.error = withVerdict?.testError ?? null;
+
+    const failingRun = runs.findLast(run => isFailure(run.verdict) && run.verdict === this.verdict);
+    /** The run that explains the verdict best. */
+    this.deciding = failingRun ?? mainRun;
   }
 
   /** Whether another test had the same options, script and engine, so that a difference is due to an edit. */
@@ -47,13 +53,17 @@ class Test {
 
   /** The first error or the warning in one line; empty if there is neither. */
   get story() {
-    return shorten(this.deciding.story ?? "", MAX_STORY_LENGTH);
+    return shorten(this.error ?? this.deciding.story ?? "", MAX_STORY_LENGTH);
   }
 
   /** Names the files of its runs that cannot be read; empty if there are none. */
   get trouble() {
     return this.runs.flatMap(run => run.trouble ?? []).join("; ");
   }
+}
+
+function isFailure(verdict) {
+  return !["valid", "unfinished"].includes(verdict);
 }
 
 function latency(millis) {

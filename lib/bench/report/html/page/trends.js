@@ -14,7 +14,8 @@ const TREND = {width: 320, height: 72, edge: 7};
  */
 function showTrends(tests, {levels, table}) {
   // Each point is an official run, with the verdict of its whole test.
-  const runs = tests.filter(test => test.official !== undefined).map(({official, verdict}) =>
+  const ended = tests.filter(test => test.verdict !== "unfinished");
+  const runs = ended.filter(test => test.official !== undefined).map(({official, verdict}) =>
       ({...official, verdict, isCorrect: official.verdict === "valid" || official.missesOnlyLimits}));
   const testOf = run => run.level ?? run.test;
   const position = ([test]) => {
