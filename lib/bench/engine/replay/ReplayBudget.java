@@ -50,6 +50,15 @@ public final class ReplayBudget {
     /** A message that a node sends costs this many times as much as in a plain run, because its stack is recorded. */
     private static final int OUTPUT_COST_FACTOR = 3;
 
+    /** Copies of state may use this fraction of the budget. */
+    private static final double COPY_FRACTION = 0.5;
+
+    /** This fraction is kept for the copies of each node that is still to be replayed: enough for its first turns. */
+    private static final double FRACTION_PER_LATER_NODE = 0.0125;
+
+    /** In a large cluster, the first and most important node still gets this fraction for its copies. */
+    private static final double MIN_COPY_FRACTION = 0.125;
+
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final long maxNanos;
@@ -57,6 +66,7 @@ public final class ReplayBudget {
     private volatile long spentNanos;
     private Runnable whenExhausted = () -> {};
     private boolean hasRefusedCopy;
+    private double copyFraction = COPY_FRACTION;
 
     /** @param costs the costs of starting a node, and of its messages */
     public ReplayBudget(Duration work, CostModel costs) {
@@ -72,6 +82,11 @@ public final class ReplayBudget {
     /** Sets the action that stops the replay. It runs once, perhaps on a node's thread in the middle of a turn. */
     void whenExhausted(Runnable action) {
         whenExhausted = action;
+    }
+
+    /** Keeps some work for the nodes after the current one, so that the idle turns of the first nodes cannot use it. */
+    void reserveFor(int laterNodes) {
+        copyFraction = Math.max(MIN_COPY_FRACTION, COPY_FRACTION - laterNodes * FRACTION_PER_LATER_NODE);
     }
 
     /** Charges a node's start, or a message that it receives or sends. Its other steps cost next to nothing. */
@@ -121,7 +136,7 @@ public final class ReplayBudget {
      * leaves the other half for the lines, and for the state around the most important turns.
      */
     boolean admitCopy() {
-        boolean isRunningShort = spentNanos > maxNanos / 2;
+        boolean isRunningShort = spentNanos > copyFraction * maxNanos;
         if (isRunningShort) {
             hasRefusedCopy = true;
         }

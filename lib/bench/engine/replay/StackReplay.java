@@ -76,11 +76,14 @@ public final class StackReplay {
     public static boolean replayAndCompare(
             ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks, Optional<String> loopingTurn) {
         boolean allMatch = true;
+        int laterNodes = plan.nodes().size();
         try (NodeDisks disks = NodeDisks.temporary()) {
             for (String id : plan.nodes()) {
                 if (plan.budget().isExhausted()) {
                     break;
                 }
+                laterNodes--;
+                plan.budget().reserveFor(laterNodes);
                 boolean matches = new StackReplay(id, plan, options, player, disks, stacks).replayNode(loopingTurn);
                 allMatch = allMatch && matches;
             }

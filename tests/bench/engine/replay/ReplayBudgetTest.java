@@ -51,6 +51,36 @@ class ReplayBudgetTest {
             }
             """;
 
+    /** It sends batches to its neighbours, and also forgets the values that have joined a batch during its rpc. */
+    private static final String FORGETFUL_GOSSIP =
+            """
+            //DEPS tools.jackson.core:jackson-databind:3.3.1
+            //SOURCES %s
+            record Topology(Map<String, List<String>> topology) {} record TopologyOk() {}
+            record Broadcast(long message) {} record BroadcastOk() {}
+            record Read() {} record ReadOk(Set<Long> messages) {}
+            record Batch(Set<Long> values) {} record BatchOk() {}
+            final Set<Long> values = new TreeSet<>();
+            final Map<String, Set<Long>> outbox = new TreeMap<>();
+            void add(long value) {
+                if (values.add(value)) outbox.values().forEach(batch -> batch.add(value));
+            }
+            void main() { Maelstrom.serve(node -> {
+                node.on(Topology.class, request -> {
+                    request.topology().get(node.id()).forEach(peer -> outbox.put(peer, new TreeSet<>()));
+                    return new TopologyOk();
+                });
+                node.on(Broadcast.class, request -> { add(request.message()); return new BroadcastOk(); });
+                node.on(Batch.class, batch -> { batch.values().forEach(this::add); return new BatchOk(); });
+                node.on(Read.class, _ -> new ReadOk(values));
+                node.every(100, () -> outbox.forEach((peer, batch) -> {
+                    if (batch.isEmpty()) return;
+                    node.rpc(peer, new Batch(batch), BatchOk.class);
+                    batch.clear();
+                }));
+            }); }
+            """;
+
     @TempDir private Path folder;
 
     private JsonResult run(String source, int requestsBeforeLast) throws IOException {
@@ -115,5 +145,14 @@ class ReplayBudgetTest {
         JsonResult result = run(script("for (int i = 0; i < 100; i++) numbers.set(i, (int) ++sum);"), 20);
         assertFalse(result.codes().contains("no-source-lines"), result.toString());
         assertFalse(steps(result).getLast().path("lines").isEmpty(), result.toString());
+    }
+
+    @Test
+    void theIdleTimersOfTheFirstNodesLeaveWorkForTheLastOnes() throws IOException {
+        Path helper = Shell.home().resolve("lib/Maelstrom.java");
+        Files.writeString(folder.resolve("node.java"), FORGETFUL_GOSSIP.formatted(helper));
+        Shell.Result result = MaelstromCommand.run(folder, "challenge", "3d", "node.java", "--seed", "1");
+        assertEquals(1, result.status(), result::toString);
+        assertTrue(result.out().contains("without having been sent to"), result::toString);
     }
 }
