@@ -125,7 +125,22 @@ public final class WorkshopFolder {
             if (isMissingOrStale) {
                 AtomicFile.write(copy, Files.readAllBytes(jar));
             }
+            deleteOtherVersions(copy);
         }
+    }
+
+    /** Deletes the other versions of a library beside this jar. An IDE loads all jars there, and either might win. */
+    private static void deleteOtherVersions(Path jar) throws IOException {
+        for (Path other : FileTree.children(jar.getParent()).toList()) {
+            if (!other.equals(jar) && libraryOf(other).equals(libraryOf(jar))) {
+                Files.delete(other);
+            }
+        }
+    }
+
+    /** Returns the name of a jar without its version: {@code jackson-core.jar} for {@code jackson-core-3.3.1.jar}. */
+    private static String libraryOf(Path jar) {
+        return jar.getFileName().toString().replaceFirst("-\\d.*\\.jar$", ".jar");
     }
 
     /**

@@ -88,6 +88,17 @@ class InitTest {
         }
     }
 
+    @Test
+    void aSecondInitDeletesEarlierVersionsOfItsLibrariesAndNoOtherJar() throws IOException {
+        Path jars = init("java").resolve(".ide/jars");
+        Path earlier = Files.createFile(jars.resolve("jackson-core-3.0.0.jar"));
+        Path own = Files.createFile(jars.resolve("jackson-core-extras-1.0.jar"));
+        List<String> expected = files(jars, ".jar").stream().filter(jar -> !jar.equals(earlier.toString())).toList();
+        init("java");
+        assertEquals(Set.copyOf(expected), Set.copyOf(files(jars, ".jar")));
+        assertTrue(Files.exists(own));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"go", "py", "js"})
     void anotherLanguageGetsSixStartersAndNoJava(String language) throws IOException {
