@@ -69,7 +69,8 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
             } catch (FileLockInterruptionException | ClosedByInterruptException e) {
                 throw new CancellationException("interrupted");
             } catch (IOException e) {
-                throw new BuildException("cannot use the cache folder " + folder + ": " + e.getMessage());
+                String places = folder + " or in " + System.getProperty("java.io.tmpdir");
+                throw new InstallException("maelstrom: a build cannot write in " + places + ": " + e.getMessage());
             }
         }
     }

@@ -93,9 +93,25 @@ class BadSurroundingsTest {
         });
     }
 
+    @Tag("slow")
+    @Test
+    void aFullTemporaryFolderAbortsTheFirstBuild() throws IOException {
+        String neverBuilt = "// " + UUID.randomUUID() + "\nvoid main() {}\n";
+        Files.writeString(folder.resolve("node.java"), neverBuilt);
+        onASmallDisk(disk -> {
+            Files.write(disk.resolve("large"), new byte[1 << 20]);
+            Shell shell = Shell.in(folder).with("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + disk);
+            Shell.Result result = MaelstromCommand.alone(shell, "challenge", "1", "node.java");
+            assertEquals(255, result.status(), result::toString);
+            assertTrue(result.err().contains(" or in " + disk + ": "), result::toString);
+        });
+    }
+
     private void assertAbortedWithTemporaryFolder(Path temporary, String reason) {
+        String script = Shell.home().resolve("lib/examples/write_ahead.java").toString();
+        assertEquals(0, MaelstromCommand.run(folder, "build", script).status()); // a build would be aborted earlier
         JsonResult result = JsonResult.run(Shell.in(folder).with("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + temporary),
-                "challenge", "8", Shell.home().resolve("lib/examples/write_ahead.java").toString(), "--once");
+                "challenge", "8", script, "--once");
         assertEquals(255, result.status(), result::toString);
         assertEquals(255, result.json().path("exit-status").asInt(), result::toString);
         assertTrue(result.output().err().contains(temporary + " cannot be written (" + reason), result::toString);
