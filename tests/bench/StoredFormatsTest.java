@@ -9,6 +9,7 @@ import bench.cli.compare.Comparison;
 import bench.cli.compare.ComparisonTable;
 import bench.course.ProgressFiles;
 import bench.report.StoredRun;
+import bench.report.cost.Profile;
 import bench.report.cost.ProfileFile;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
@@ -89,6 +90,7 @@ class StoredFormatsTest {
                     simulator-6,         invalid invalid valid
                     workload-file,       invalid
                     provenance,          invalid invalid
+                    repeats-after-loss,  valid
                     test-verdict,        valid
                     """)
     void runsAreListedAndServedAndCanBeCleaned(String format, String verdicts) throws IOException {
@@ -103,6 +105,12 @@ class StoredFormatsTest {
 
         outputOf(0, "clean", "--keep", "0");
         assertEquals(List.of(), StoredRun.allIn(folder.resolve("store")));
+    }
+
+    @Test
+    void aProfileKeepsItsRepeatsAfterALoss() throws IOException {
+        Profile profile = ProfileFile.read(runs("repeats-after-loss").getFirst().folder()).orElseThrow();
+        assertEquals(1, profile.messages().stream().mapToLong(Profile.Row::afterLoss).sum());
     }
 
     @Test
