@@ -10,7 +10,6 @@ import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.io.JsonStringEncoder;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
-import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
@@ -35,7 +34,6 @@ public final class Json {
     /** Has no limit on nesting: a node's value may be at the reader's limit, and is written inside other values. */
     static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder().streamReadConstraints(ANY_DEPTH)
             .streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build())
-            .recyclerPool(JsonRecyclerPools.threadLocalPool()) // the shared pool costs as much as a short message
             .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build());
 
     // Unlike the mapper, these two look up their serializer and deserializer only once.
