@@ -63,9 +63,12 @@ class Address {
     }
   }
 
-  /** Writes a waiting change at once, because the user's next action may be to reload. */
+  /**
+   * Writes any change at once, because the user's next action may be to reload. A change may have no timer yet: a
+   * browser reports a scroll only with its next frame.
+   */
   flush() {
-    if (this.timer !== null) {
+    if (this.urlOfView() !== location.href || scrollY !== history.state?.scrollY) {
       this.replaceEntry();
     }
   }
