@@ -23,6 +23,12 @@ final class SampleExtrapolator {
     private static final Comparator<SourceLine> SOURCE_ORDER =
             Comparator.comparing(SourceLine::file).thenComparingInt(SourceLine::line);
 
+    /** Nodes are similar if their numbers of received messages differ by at most this factor, as those in a grid do. */
+    private static final int MAX_LOAD_RATIO = 2;
+
+    /** The nodes that a sample stands for must get this part of the messages. The others can shift a share by 0.2. */
+    private static final double MIN_SIMILAR_FRACTION = 0.8;
+
     private final Sample sample;
     private final Flows allFlows;
     private final RunIndex index;
@@ -137,11 +143,39 @@ final class SampleExtrapolator {
     }
 
     private Share share(Map<Long, Boolean> propertyById, List<Flow> flows) {
+        Set<String> receivers = typicalReceivers(flows);
         List<Boolean> observations =
                 propertyById.keySet().stream()
                         .filter(id -> flowOf(id).filter(flows::contains).isPresent())
+                        .filter(id -> receivers.contains(index.message(id).dest()))
                         .map(propertyById::get)
                         .toList();
         return new Share(Collections.frequency(observations, true), observations.size());
+    }
+
+    /**
+     * Returns the receivers whose messages may stand for all messages of these flows, because most of those go to nodes
+     * with a similar load. A sample has only a few nodes, and a hub says nothing about its leaves.
+     */
+    private Set<String> typicalReceivers(List<Flow> flows) {
+        Map<String, Long> loadByReceiver =
+                flows.stream()
+                        .flatMap(flow -> allFlows.messagesOf(flow).stream())
+                        .collect(Collectors.groupingBy(LinkedMessage::dest, Collectors.counting()));
+        return loadByReceiver.keySet().stream()
+                .filter(receiver -> isTypical(loadByReceiver.get(receiver), loadByReceiver.values()))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isTypical(long load, Collection<Long> allLoads) {
+        long total = 0;
+        long atSimilarNodes = 0;
+        for (long other : allLoads) {
+            total += other;
+            if (Math.max(load, other) <= MAX_LOAD_RATIO * Math.min(load, other)) {
+                atSimilarNodes += other;
+            }
+        }
+        return atSimilarNodes >= MIN_SIMILAR_FRACTION * total;
     }
 }

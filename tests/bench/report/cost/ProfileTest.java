@@ -126,6 +126,31 @@ class ProfileTest {
                         .formatted(forwardLine, sampleSize(forwarded, "useless")));
     }
 
+    /** Half of the copies change nothing. A sample would say none or all, depending on the node that it is from. */
+    @Test
+    void neitherAHubNorALeafIsASampleOfBoth() throws IOException {
+        writeNode(
+                """
+                boolean isHub = node.id().equals("n0");
+                List<String> neighbours = isHub ? node.peers() : List.of("n0");
+                node.on(Broadcast.class, request -> {
+                    seen.add(request.message());
+                    node.peers().forEach(peer -> node.send(peer, new Copy(Set.of(request.message()))));
+                    return new BroadcastOk();
+                });
+                node.hear(Copy.class, (copy, _) -> seen.addAll(copy.values()));
+                record Beat() {}
+                int[] beats = {0};
+                node.hear(Beat.class, (_, _) -> beats[0] += isHub ? 0 : 1);
+                node.every(100, () -> neighbours.forEach(each -> node.send(each, new Beat())));
+                """);
+
+        JsonResult result = run(INVALID, TEST + " --max-msgs-per-op 1");
+
+        assertEquals(0, sampleSize(rowSentAt(result, lineOf("new Beat()")), "useless"));
+        assertEquals(0, shareOfSample(rowSentAt(result, lineOf("new Copy(")), "useless"), "all nodes get copies alike");
+    }
+
     @Test
     void aSlowValueShowsWhereItWaited() throws IOException {
         writeNode(
