@@ -56,8 +56,13 @@ class RunsBrowserTest {
         browser = Chromium.start();
         browser.manage().timeouts().scriptTimeout(PATIENCE).pageLoadTimeout(PATIENCE);
         browser.manage().window().setSize(new Dimension(1366, 768));
-        browser.get(server.address().toString());
+        loadPage();
         waitFor("#none", "No runs yet");
+    }
+
+    /** Call this after writing into the store in several steps. An open page may have drawn one of the earlier ones. */
+    private void loadPage() {
+        browser.get(server.address().toString());
     }
 
     @AfterEach
@@ -68,9 +73,9 @@ class RunsBrowserTest {
         }
     }
 
-    /** Adds a run of a script, which ends at a time of the first day of 2026. */
+    /** Adds a run of a script in one step. The run ends at a time of the first day of 2026. */
     private void run(String time, String script, double messages, String story, String... options) throws IOException {
-        Path made = Files.createDirectories(folder.resolve("store/broadcast/20260101T" + time + ".000"));
+        Path made = Files.createDirectory(folder.resolve("next-run"));
         JsonMapper json = JsonMapper.shared();
         ReportSample.write(made, story);
         List<String> command = new ArrayList<>(List.of("test", "-w", "broadcast", "--bin", folder + "/" + script));
@@ -82,6 +87,8 @@ class RunsBrowserTest {
         Files.writeString(made.resolve("results.edn"), """
                 {:valid? %s, :net {:servers {:msgs-per-op %s}}, :workload {:stable-latencies {0.5 277, 1 497}}}
                 """.formatted(story.isEmpty(), messages));
+        Path runs = Files.createDirectories(folder.resolve("store/broadcast"));
+        Files.move(made, runs.resolve("20260101T" + time + ".000"));
     }
 
     private void waitFor(String selector, String text) {
@@ -162,6 +169,7 @@ class RunsBrowserTest {
     void aTestIsOneRowWhoseReportsLinkToEachOther() throws IOException {
         Path script = Shell.home().resolve("lib/examples/flooding.java");
         assertEquals(1, MaelstromCommand.run(folder, "challenge", "3c", script.toString(), "--seed", "4").status());
+        loadPage();
         waitFor("#runs", "✗shrunk run");
         assertEquals(List.of("whole run", "shrunk run"), texts("#runs nav a"));
         assertEquals(1, browser.findElements(By.cssSelector("#runs tbody tr")).size());
@@ -215,7 +223,7 @@ class RunsBrowserTest {
     }
 
     private void assertVerdictOfRowAndReport(String verdict) {
-        browser.get(server.address().toString());
+        loadPage();
         waitFor("#runs", "echo.java");
         assertEquals(verdict, text("#runs .outcome .verdict"));
         browser.findElement(By.cssSelector("#runs a")).click();
@@ -228,6 +236,7 @@ class RunsBrowserTest {
         String echo = Shell.home().resolve("echo.java").toString();
         MaelstromCommand.run(folder, "test", "--bin", echo, "--engine", "sim", "--time-limit", "1", "--seed", "1",
                 "--test-count", "2");
+        loadPage();
         waitFor("#runs", "✓ valid");
         assertEquals(List.of("official run 1", "official run 2"), texts("#runs nav a"));
     }
@@ -252,6 +261,7 @@ class RunsBrowserTest {
     @Test
     void aScenarioIsMarkedAndHasNoRates() throws IOException {
         StoredFiles.copy("runs/trace-without-flow/broadcast", folder.resolve("store/broadcast"));
+        loadPage();
         waitFor("#runs", "flooding.java");
         waitFor("#pair-note", "too few operations");
         assertEquals("✗scenario", text("#runs nav"));
