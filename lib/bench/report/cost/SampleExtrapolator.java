@@ -143,10 +143,15 @@ final class SampleExtrapolator {
     }
 
     private Share share(Map<Long, Boolean> propertyById, List<Flow> flows) {
+        List<Long> sampledIds =
+                propertyById.keySet().stream().filter(id -> flowOf(id).filter(flows::contains).isPresent()).toList();
+        if (sampledIds.isEmpty()) {
+            return new Share(0, 0); // saves a pass over all messages of these flows
+        }
+
         Set<String> receivers = typicalReceivers(flows);
         List<Boolean> observations =
-                propertyById.keySet().stream()
-                        .filter(id -> flowOf(id).filter(flows::contains).isPresent())
+                sampledIds.stream()
                         .filter(id -> receivers.contains(index.message(id).dest()))
                         .map(propertyById::get)
                         .toList();

@@ -126,7 +126,7 @@ class ProfileTest {
                         .formatted(forwardLine, sampleSize(forwarded, "useless")));
     }
 
-    /** Half of the copies change nothing. A sample would say none or all, depending on the node that it is from. */
+    /** Half of the beats change nothing. A sample would say none or all, depending on the node that it is from. */
     @Test
     void neitherAHubNorALeafIsASampleOfBoth() throws IOException {
         writeNode(
