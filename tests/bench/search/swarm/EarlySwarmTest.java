@@ -14,10 +14,25 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class EarlySwarmTest {
 
-    /** Echoes, as long as no other node has the lock in this file. Maelstrom never starts another one. */
+    /**
+     * Echoes, as long as no other node has the lock in a file. Maelstrom never starts another one.
+     *
+     * <p>Whether two runs really overlap is up to the operating system. So the node counts its starts, and the tenth,
+     * which belongs to a randomized run, always finds the lock taken. Earlier starts leave the lock alone, so that the
+     * search cannot restart before the tenth. Later ones fail if the search does not make one run at a time.
+     */
     private static final String LOCKING =
-            "import fcntl\nlock = open('%s', 'w')\n"
-                    + "fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)\n"
+            """
+            import fcntl
+            with open('%1$s/starts', 'ab', buffering=0) as starts:
+                starts.write(b'.')
+                start = starts.tell()
+            if start == 10:
+                raise BlockingIOError('another node has the lock')
+            if start > 10:
+                lock = open('%1$s/lock', 'w')
+                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            """
                     + Python.ECHO;
 
     @TempDir private Path folder;
@@ -59,8 +74,8 @@ class EarlySwarmTest {
     }
 
     @Test
-    void runsThatDisturbEachOtherConvictNobody() throws IOException {
-        Files.writeString(folder.resolve("locking.py"), LOCKING.formatted(folder.resolve("lock")));
+    void aRunThatFailsOnlyBesideOthersRestartsTheSearch() throws IOException {
+        Files.writeString(folder.resolve("locking.py"), LOCKING.formatted(folder));
         Shell.Result result =
                 MaelstromCommand.run(
                         Shell.in(folder),
@@ -78,6 +93,7 @@ class EarlySwarmTest {
                         "--other-runs",
                         "20");
         assertEquals(0, result.status(), result.out() + result.err());
-        assertTrue(result.out().contains("in parallel"), result.out());
+        long restarts = result.out().lines().filter(line -> line.contains("in parallel")).count();
+        assertEquals(1, restarts, result.out());
     }
 }
