@@ -237,15 +237,26 @@ class DocsTest {
         assertEquals(0, result.status(), result::toString);
     }
 
+    /** Types a line only after the reply to the last one. A request that waits for a slow start would get too old. */
     @Test
     void theLinesToTypeOnTheHelpersPageGetTheirReplies() throws IOException {
-        String typed =
+        List<String> typed =
                 Files.readAllLines(MANUAL.resolve("helper.md")).stream()
                         .filter(line -> line.startsWith("    {\"src\""))
                         .map(line -> line.strip() + "\n")
-                        .collect(Collectors.joining());
-        Shell.Result result = Shell.in(Shell.home()).run(typed, "lib/bin/jbang", "echo.java");
-        assertEquals(Set.of("init_ok", "echo_ok"), matches("\"type\":\"(\\w+)\"", result.out()), result::toString);
+                        .toList();
+        ProcessBuilder jbang = new ProcessBuilder("lib/bin/jbang", "echo.java").directory(Shell.home().toFile());
+        Process node = jbang.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        node.onExit().orTimeout(5, TimeUnit.MINUTES).whenComplete((_, _) -> node.destroy());
+
+        List<String> replies = new ArrayList<>();
+        try (Writer keyboard = node.outputWriter()) {
+            for (String line : typed) {
+                keyboard.append(line).flush();
+                replies.add(node.inputReader().readLine());
+            }
+        }
+        assertEquals(Set.of("init_ok", "echo_ok"), matches("\"type\":\"(\\w+)\"", replies.toString()));
     }
 
     @Test
