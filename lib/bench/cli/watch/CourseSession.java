@@ -9,6 +9,7 @@ import bench.check.Status;
 import bench.cli.course.HintPrinter;
 import bench.cli.course.Levels;
 import bench.cli.course.NewCommand;
+import bench.cli.options.SearchOptions;
 import bench.cli.print.Page;
 import bench.cli.print.ResultPage;
 import bench.cli.print.progress.TestUpdate;
@@ -74,6 +75,9 @@ final class CourseSession implements WatchLoop.Session {
     /** All tests use one seed, so that two results differ only because of the edit between them. */
     private final long seed;
 
+    /** How many randomized runs a test makes; empty if the plan of its search decides. */
+    private final OptionalInt randomizedRuns;
+
     /** @param requestedLevel the level to begin with; empty to continue where the learner has stopped */
     CourseSession(
             WatchLoop loop,
@@ -95,7 +99,9 @@ final class CourseSession implements WatchLoop.Session {
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
 
         Challenge firstLevel = requestedLevel.or(this::lastTriedLevel).orElse(Catalogue.levels().getFirst());
-        this.seed = firstLevel.test().seed();
+        SearchOptions search = new SearchOptions(); // watch has none of these options, so the environment decides
+        this.seed = search.seed(context).orElseGet(firstLevel.test()::seed);
+        this.randomizedRuns = search.randomizedRuns(context);
         state.enterLevel(Exercise.of(context, firstLevel));
     }
 
@@ -172,6 +178,9 @@ final class CourseSession implements WatchLoop.Session {
     /** Runs a test as a task of the loop, so that an error such as a missing file is reported as the test's error. */
     private FinishedTest runTest(Exercise tested, Set<RunFlag> testFlags) throws IOException, InterruptedException {
         TestSpec spec = tested.buildSpec(seed, testFlags);
+        if (randomizedRuns.isPresent()) {
+            spec = spec.withRandomizedRuns(randomizedRuns.getAsInt());
+        }
         ResultPage.Invocation invocation =
                 new ResultPage.Invocation(LocalDateTime.now(), tested.whyCommand().all(), Optional.empty());
         return runner.run(spec, invocation, update -> loop.report(() -> onUpdate(update)));

@@ -136,10 +136,13 @@ class RaftCourseTest {
             terminal.await("for 7c, Raft");
             Files.writeString(file, withoutMajorities());
             terminal.await("majority of votes");
+            terminal.await("fails\n"); // the headline comes before the page that scrolls
             terminal.press("End");
             terminal.await("messages imply");
             Files.writeString(file, solution());
             assertTrue(terminal.await("Press n for level 7d").contains("broke a rule of Raft"));
+            terminal.press("r");
+            terminal.await("also in 3 randomized runs");
             terminal.press("s");
             terminal.await("lib/examples/plain_raft.java:");
             terminal.await("yours     ours");

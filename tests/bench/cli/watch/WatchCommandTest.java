@@ -6,6 +6,7 @@ import module java.base;
 import bench.course.Lesson;
 import bench.report.StoredRun;
 import bench.run.storage.Store;
+import bench.scenario.SeedText;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +34,10 @@ class WatchCommandTest {
             terminal.press("h");
             terminal.await("Hint 1 of");
 
-            Files.writeString(file, correct.replace("new EchoOk(request.echo())", "{ while (true) { } }"));
+            Files.writeString(
+                    file,
+                    correct.replace(
+                            "new EchoOk(request.echo())", "{ while (true) { Arrays.sort(new int[100_000]); } }"));
             terminal.await("quiet run");
             Files.writeString(
                     file,
@@ -269,7 +273,8 @@ class WatchCommandTest {
     @Tag("slow")
     @Test
     void aLimitShowsDuringTheSearchAndASaveEndsThat() throws IOException {
-        try (Terminal terminal = watch("broadcast.java", "./maelstrom watch 3e")) {
+        String withWholeSearch = "MAELSTROM_OTHER_RUNS= ./maelstrom watch 3e";
+        try (Terminal terminal = watch("broadcast.java", withWholeSearch)) {
             terminal.await("edit it and save");
             saveSlowHub();
             assertShows(terminal, "a limit is exceeded; searching", "the limit is 1000 ms");
@@ -279,7 +284,9 @@ class WatchCommandTest {
             assertTrue(pass.contains("bytes per operation") && pass.contains("Question    "), pass);
             assertFalse(pass.contains("Unchecked") || pass.contains("more line"), pass);
             terminal.press("r");
-            assertFalse(terminal.await("Engine: sim").contains("[K"));
+            String details = terminal.await("Engine: sim");
+            assertFalse(details.contains("[K"), details);
+            assertTrue(details.contains("--seed " + SeedText.of(1)), "the variable CI fixes the seed: " + details);
             terminal.press("s");
             assertShows(terminal, "largest latency (ms)", "Our solution for level 3e");
             terminal.press("d");

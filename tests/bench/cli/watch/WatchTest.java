@@ -164,7 +164,7 @@ class WatchTest {
     void aRunInRealTimeEndsWhenAnotherBegins() throws IOException {
         Python.assumeInstalled();
         Path node = Files.copy(Shell.home().resolve("tests/good/gossip.py"), folder.resolve("gossip.py"));
-        try (Terminal terminal = watch("-w broadcast --bin 'python3 gossip.py' --time-limit 600")) {
+        try (Terminal terminal = watch("-w broadcast --bin 'python3 gossip.py' --engine live --time-limit 600")) {
             terminal.await("sending requests");
             Files.writeString(node, Files.readString(node) + "\n# another line\n");
             terminal.await("gossip.py saved");
@@ -191,7 +191,9 @@ class WatchTest {
 
     @Test
     void aNodeThatLoopsForEverDoesNotKeepTheNextVersionFromItsTurn() throws IOException {
-        save("Shout.java", "class Shout { static Object of(Object text) { while (true) { } } }\n");
+        // The bench counts a loop's iterations, so it would end an empty one before we see it.
+        String loop = "while (true) { java.util.Arrays.sort(new int[100_000]); }";
+        save("Shout.java", "class Shout { static Object of(Object text) { " + loop + " } }\n");
         try (Terminal terminal = watch("--bin my_echo.java --engine sim")) {
             terminal.await("official run");
             save("Shout.java", QUIET);
