@@ -151,10 +151,19 @@ record Shell(Path folder, Map<String, String> environment) {
         }
     }
 
-    /** Writes a fake program. */
+    /**
+     * Writes a fake program. A child process copies it into place: a process that another test starts meanwhile would
+     * inherit our open file, and Linux refuses to execute a file that is open for writing ("Text file busy").
+     */
     static Path program(Path file, String script) throws IOException {
         Files.createDirectories(file.getParent());
-        Files.writeString(file, "#!/bin/sh\n" + script + "\n");
+        Process cat = new ProcessBuilder("sh", "-c", "cat >\"$0\"", file.toString()).start();
+        try (Writer text = cat.outputWriter(StandardCharsets.UTF_8)) {
+            text.write("#!/bin/sh\n" + script + "\n");
+        }
+        if (cat.onExit().join().exitValue() != 0) {
+            throw new IOException(read(cat.errorReader()));
+        }
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 }

@@ -204,11 +204,22 @@ public final class JavaStandIn {
         }
     }
 
+    /**
+     * Writes a script without opening it in this JVM. A process that another thread starts meanwhile would inherit the
+     * open file for a moment, and Linux refuses to execute a file that is open for writing ("Text file busy").
+     */
+    private static void writeInChildProcess(Path script, String text) throws IOException {
+        Process shell =
+                new ProcessBuilder("/bin/sh", "-c", "printf %s \"$1\" >\"$0\"", script.toString(), text).start();
+        require(shell.onExit().join().exitValue() == 0, "the bench cannot write " + script);
+    }
+
     /** Creates a folder whose bin/java is a stand-in, and whose other files are links into a real JDK. Returns it. */
     private Path createFakeJdk(String name, String realHome, Path realJava) throws IOException {
         Path home = folder.resolve(name);
         Path bin = Files.createDirectories(home.resolve("bin"));
-        Path standIn = Files.writeString(bin.resolve("java"), STAND_IN.formatted(quoted(realJava), quoted(folder)));
+        Path standIn = bin.resolve("java");
+        writeInChildProcess(standIn, STAND_IN.formatted(quoted(realJava), quoted(folder)));
         Files.setPosixFilePermissions(standIn, PosixFilePermissions.fromString("rwx------"));
         require(Files.isExecutable(standIn), "the bench cannot try that: no program may run in " + folder.getParent());
 
