@@ -35,12 +35,12 @@ def beget():
 
 
 def answer(request):
-    """After five requests the habit shows."""
+    """After the first request the habit shows."""
     global answered
     answered += 1
     body = request["body"]
     right = {"type": body["type"] + "_ok", "echo": body.get("echo")}
-    match HABIT if answered > 5 else "none":
+    match HABIT if answered > 1 else "none":
         case "prints":
             print("got a request", flush=True)
             reply(request, right)
@@ -52,7 +52,7 @@ def answer(request):
             print("x" * 17_000_000, end="", flush=True)
             time.sleep(3600)
         case "rambles":
-            if answered == 6:  # these are more than 2 MB
+            if answered == 2:  # these are more than 2 MB
                 sys.stderr.write("\n" * 5_000 + ("y" * 10_000 + "\n") * 100 + "y" * 1_000_000)
             reply(request, right)
         case "begs":

@@ -59,10 +59,17 @@ class InterruptTest {
         }
         bench.destroy();
         assertEquals(143, bench.waitFor());
-        Thread.sleep(1_000); // the last ones are dying
-        List<ProcessHandle> left = ProcessHandle.allProcesses().filter(each -> hasInEnvironment(each, mark)).toList();
+        Instant deadline = Instant.now().plusSeconds(60); // a node that was not killed lives ten times as long
+        while (!processesWith(mark).isEmpty() && Instant.now().isBefore(deadline)) {
+            Thread.sleep(20);
+        }
+        List<ProcessHandle> left = processesWith(mark);
         left.forEach(ProcessHandle::destroyForcibly);
         assertEquals(List.of(), left);
+    }
+
+    private static List<ProcessHandle> processesWith(String mark) {
+        return ProcessHandle.allProcesses().filter(each -> hasInEnvironment(each, mark)).toList();
     }
 
     private static boolean hasInEnvironment(ProcessHandle process, String mark) {
@@ -159,16 +166,21 @@ class InterruptTest {
         }
     }
 
-    /** The nine runs are a piece that has not ended. Several workers might finish them all at once. */
+    /**
+     * The nine runs are a piece that has not ended. To leave time for Ctrl-C, there is only one worker, and each run
+     * starts processes.
+     */
     @Test
-    void aSoakCountsEachRunThatHasEnded() {
+    void aSoakCountsEachRunThatHasEnded() throws IOException {
+        Python.assumeSimulated();
+        Files.copy(Shell.home().resolve("tests/good/gossip.py"), folder.resolve("gossip.py"));
         try (Terminal terminal = Terminal.open(folder)) {
-            terminal.type("JDK_JAVA_OPTIONS=-XX:ActiveProcessorCount=1 ./maelstrom soak 3d --runs 9");
+            terminal.type("JDK_JAVA_OPTIONS=-XX:ActiveProcessorCount=1 ./maelstrom soak 3c --runs 9 --bin gossip.py");
             terminal.await(" of 9 runs");
             terminal.press("C-c");
             terminal.type("echo ended with $?");
             String screen = terminal.await("ended with 130");
-            Matcher row = Pattern.compile("\\| 3d [^|]+\\| +([1-8]) \\|").matcher(screen);
+            Matcher row = Pattern.compile("\\| 3c [^|]+\\| +([1-8]) \\|").matcher(screen);
             assertTrue(row.find(), screen);
             assertTrue(screen.contains("Interrupted after " + row.group(1) + " of 9 runs."), screen);
         }

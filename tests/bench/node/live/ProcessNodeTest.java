@@ -115,16 +115,15 @@ class ProcessNodeTest {
         start("echo $$ >&2; sh -c 'echo $$ >&2; read line; exit'; exit $?");
         await(() -> logged.size() == 2);
         node.pause();
-        assertEquals(Set.of("T"), states(logged));
+        await(() -> states(logged).equals(Set.of("T"))); // a process obeys a signal only when it gets a processor
         node.resume();
-        assertEquals(Set.of("S"), states(logged));
+        await(() -> states(logged).equals(Set.of("S")));
     }
 
     /** The states of these processes: T for stopped, S for waiting. */
-    private static Set<String> states(List<String> pids) throws IOException {
+    private static Set<String> states(List<String> pids) {
         Shell.assumeThereIs("ps");
-        String states = new String(new ProcessBuilder("ps", "-o", "state=", "-p", String.join(",", pids)).start()
-                .getInputStream().readAllBytes());
+        String states = Shell.in(Shell.home()).run("", "ps", "-o", "state=", "-p", String.join(",", pids)).out();
         return Arrays.stream(states.split("\\s+")).collect(Collectors.toSet());
     }
 
