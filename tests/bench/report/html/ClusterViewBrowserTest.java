@@ -69,15 +69,21 @@ class ClusterViewBrowserTest {
         assertEquals("Play", element("#play").getText());
         assertEquals(true, script("return page.player.timer === null"));
 
+        // The page records its frames by itself, so a slow test misses none of them.
+        script("""
+                window.played = new Promise(done => {
+                  const frames = [];
+                  (function look() {
+                    const isPlaying = page.player.timer !== null;
+                    const lit = [...document.querySelectorAll("#cluster .names .lit")].map(name => name.textContent);
+                    if (isPlaying || frames.length > 0) {
+                      frames.push([Math.floor(page.player.time), lit, page.diagram.cursor === page.player.time]);
+                    }
+                    if (!isPlaying && frames.length > 0) { done(frames); } else { requestAnimationFrame(look); }
+                  })();
+                });""");
         element("#play").sendKeys(Keys.SPACE);
-        List<?> frames = (List<?>) browser.executeAsyncScript("""
-                const done = arguments[0];
-                const frames = [];
-                (function look() {
-                  const lit = [...document.querySelectorAll("#cluster .names .lit")].map(name => name.textContent);
-                  frames.push([Math.floor(page.player.time), lit, page.diagram.cursor === page.player.time]);
-                  if (page.player.timer === null) { done(frames); } else { requestAnimationFrame(look); }
-                })();""");
+        List<?> frames = (List<?>) browser.executeAsyncScript("window.played.then(arguments[0]);");
 
         Set<Integer> counts = new HashSet<>();
         for (Object each : frames) {
