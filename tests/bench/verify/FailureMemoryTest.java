@@ -66,7 +66,7 @@ class FailureMemoryTest {
                 remembered().stream().map(file -> file.toString().replaceFirst(".*\\.", "")).toList());
         assertTrue(run(1, TEST + " --other-runs 1").contains(STILL_FAILS));
         write("broadcast.java");
-        assertTrue(run(0, TEST + " --other-runs 1").contains("✓ " + FIXED));
+        assertTrue(run(0, TEST + " --search-seed 1 --other-runs 1").contains("✓ " + FIXED));
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
     }
 

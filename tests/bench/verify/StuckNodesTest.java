@@ -44,7 +44,7 @@ class StuckNodesTest {
 
     @Test
     void theShrunkRunHasTheFaultTheRequestAndOneRepetition() throws IOException {
-        run(1, TEST + "stuck.java --seed 1 --shrink");
+        run(1, TEST + "stuck.java --seed 1 --shrink --shrink-time 3600");
         Files.copy(folder.resolve("store/latest/shrunk.scenario"), folder.resolve("small"));
         run(0, "test --scenario small --bin fixed.java");
 

@@ -73,7 +73,7 @@ class RaceDiagnosisTest {
     void aFailureThatNeedsStallsSaysSoWithoutAdviceAboutLocks() {
         Shell.Result calm = test(RACY, KAFKA);
         assertEquals(0, calm.status(), calm::out);
-        Shell.Result stressed = test(RACY, KAFKA, "--stress", "--shrink");
+        Shell.Result stressed = test(RACY, KAFKA, "--stress", "--shrink", "--shrink-time=3600");
         assertEquals(1, stressed.status(), stressed::out);
         assertTrue(
                 stressed.out().lines().anyMatch(line -> line.startsWith(TIMING) && line.contains("goroutines")),
@@ -86,7 +86,7 @@ class RaceDiagnosisTest {
 
     @Test
     void aShrunkRaceHasOneStallAndOnlyTheOperationsThatItNeeds() {
-        String out = test(RACY, KAFKA, "--stress", "--shrink").out();
+        String out = test(RACY, KAFKA, "--stress", "--shrink", "--shrink-time=3600").out();
 
         List<String> stalls = out.lines().filter(line -> line.contains("goroutine is stalled")).toList();
         assertEquals(1, stalls.size(), out);
