@@ -11,6 +11,7 @@ import bench.base.term.TerminalStream;
 import bench.scenario.ScenarioFile;
 import bench.search.seeds.Seeds;
 import bench.verify.TestSpec;
+import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -103,6 +104,20 @@ public final class SearchOptions {
                 + "debugger,\nas in: --bin 'python3 -m debugpy --listen 5678 --wait-for-client node.py'\n"
                 + (nodes == 1 ? "" : "Note: each of the " + nodes + " nodes is a process, and needs its own port: "
                         + "try --node-count 1\n");
+    }
+
+    /**
+     * Returns a function that gives a test the seed and the number of runs that the environment asks for. It is for
+     * commands that have none of these options.
+     */
+    public static UnaryOperator<TestSpec> ofEnvironment(Context context) {
+        SearchOptions none = new SearchOptions();
+        OptionalInt runs = none.randomizedRuns(context);
+        OptionalLong seed = none.seed(context);
+        return test -> {
+            TestSpec sized = runs.isPresent() ? test.withRandomizedRuns(runs.getAsInt()) : test;
+            return seed.isPresent() ? sized.withSeed(seed.getAsLong()) : sized;
+        };
     }
 
     /** How many runs follow a valid one; empty if the plan of the search decides. */

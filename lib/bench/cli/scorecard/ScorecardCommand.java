@@ -76,14 +76,7 @@ public final class ScorecardCommand extends Subcommand {
         if (!json) { // the metrics in JSON must describe a whole run
             test = test.allowingEarlyStop();
         }
-
-        SearchOptions search = new SearchOptions(); // a scorecard has none of them, so the environment decides
-        OptionalInt runs = search.randomizedRuns(context());
-        if (runs.isPresent()) {
-            test = test.withRandomizedRuns(runs.getAsInt());
-        }
-        OptionalLong seed = search.seed(context());
-        return seed.isPresent() ? test.withSeed(seed.getAsLong()) : test;
+        return SearchOptions.ofEnvironment(context()).apply(test);
     }
 
     private List<TestResult> ofRepository(Grader grader) throws IOException, InterruptedException {

@@ -75,8 +75,8 @@ final class CourseSession implements WatchLoop.Session {
     /** All tests use one seed, so that two results differ only because of the edit between them. */
     private final long seed;
 
-    /** How many randomized runs a test makes; empty if the plan of its search decides. */
-    private final OptionalInt randomizedRuns;
+    /** Gives a test the seed and the number of runs that the environment asks for, if it does. */
+    private final UnaryOperator<TestSpec> environment;
 
     /** @param requestedLevel the level to begin with; empty to continue where the learner has stopped */
     CourseSession(
@@ -99,9 +99,8 @@ final class CourseSession implements WatchLoop.Session {
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
 
         Challenge firstLevel = requestedLevel.or(this::lastTriedLevel).orElse(Catalogue.levels().getFirst());
-        SearchOptions search = new SearchOptions(); // watch has none of these options, so the environment decides
-        this.seed = search.seed(context).orElseGet(firstLevel.test()::seed);
-        this.randomizedRuns = search.randomizedRuns(context);
+        this.seed = firstLevel.test().seed();
+        this.environment = SearchOptions.ofEnvironment(context);
         state.enterLevel(Exercise.of(context, firstLevel));
     }
 
@@ -177,10 +176,7 @@ final class CourseSession implements WatchLoop.Session {
 
     /** Runs a test as a task of the loop, so that an error such as a missing file is reported as the test's error. */
     private FinishedTest runTest(Exercise tested, Set<RunFlag> testFlags) throws IOException, InterruptedException {
-        TestSpec spec = tested.buildSpec(seed, testFlags);
-        if (randomizedRuns.isPresent()) {
-            spec = spec.withRandomizedRuns(randomizedRuns.getAsInt());
-        }
+        TestSpec spec = environment.apply(tested.buildSpec(seed, testFlags));
         ResultPage.Invocation invocation =
                 new ResultPage.Invocation(LocalDateTime.now(), tested.whyCommand().all(), Optional.empty());
         return runner.run(spec, invocation, update -> loop.report(() -> onUpdate(update)));
