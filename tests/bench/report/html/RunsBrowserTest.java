@@ -353,7 +353,7 @@ class RunsBrowserTest {
         server.close();
         waitFor("#state", "The server does not answer.");
         List<String> errors = browser.manage().logs().get(LogType.BROWSER).getAll().stream().map(LogEntry::getMessage)
-                .filter(line -> !line.contains("net::ERR_")).toList();
+                .filter(line -> !line.contains("net::ERR_CONNECTION_")).toList();
         assertEquals(List.of(), errors);
     }
 

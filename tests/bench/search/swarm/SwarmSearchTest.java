@@ -270,9 +270,8 @@ void main() {
 
     @Test
     void whoNamesARunOrWantsOnlyOneGetsOne() {
-        List<String> once = List.of("--once", "--rate", "5"); // so that there is a broadcast with any seed
-        for (List<String> single : List.of(once, List.of("--seed", "1"))) {
-            JsonResult result = test("broadcast.java", single.toArray(String[]::new));
+        for (List<String> single : List.of(List.of("--once"), List.of("--seed", "1"))) {
+            JsonResult result = test(LUCKY, single.toArray(String[]::new));
             assertEquals(0, result.status(), result::toString);
             assertFalse(result.json().has("randomized-runs"), result::toString);
         }
