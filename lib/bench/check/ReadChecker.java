@@ -11,6 +11,8 @@ import bench.history.format.Json;
  */
 public final class ReadChecker {
 
+    public static final String REPEATED_ELEMENT = "repeated-element";
+
     private ReadChecker() {}
 
     /** A read of a counter whose total is outside the range from {@code lowest} to {@code highest}. */
@@ -52,34 +54,32 @@ public final class ReadChecker {
         return Optional.of(new Violation("impossible-total", List.of(), List.of(first.read), proof, others));
     }
 
-    /**
-     * Finds an element that occurs more often in a read of a set than clients added it. Sets only grow, so checking the
-     * last read of each process is enough.
-     */
+    /** Finds the first read of a set in which an element occurs more often than clients have added it. */
     public static Optional<Violation> findRepeatedElement(History history) {
         Map<Object, Integer> timesAdded = new HashMap<>();
-        Map<Integer, Op> lastReadByProcess = new TreeMap<>();
         for (Op op : history.clientOps().toList()) {
             boolean isAddition = op.f().equals("add") || op.f().equals("broadcast");
             if (op.isInvoke() && isAddition) {
                 timesAdded.merge(op.value(), 1, Integer::sum);
             } else if (isSuccessfulRead(op)) {
-                lastReadByProcess.put(op.process(), op);
+                Optional<Violation> repetition = findRepetitionIn(op, timesAdded);
+                if (repetition.isPresent()) {
+                    return repetition;
+                }
             }
         }
+        return Optional.empty();
+    }
 
-        for (Op read : lastReadByProcess.values()) {
-            Map<Object, Integer> timesSeen = new HashMap<>();
-            for (Object element : read.elements()) {
-                Integer added = timesAdded.get(element);
-                if (added == null) {
-                    continue; // UnwrittenValueChecker reports elements that nobody added
-                }
-                int seen = timesSeen.merge(element, 1, Integer::sum);
-                if (seen > added) {
-                    Violation.Proof proof = clients -> List.of(describeRepetition(clients, read, element, added));
-                    return Optional.of(new Violation("repeated-element", List.of(element), List.of(read), proof));
-                }
+    private static Optional<Violation> findRepetitionIn(Op read, Map<Object, Integer> timesAdded) {
+        Map<Object, Integer> timesSeen = HashMap.newHashMap(read.elements().size());
+        for (Object element : read.elements()) {
+            int seen = timesSeen.merge(element, 1, Integer::sum);
+            // UnwrittenValueChecker reports the elements that nobody has added.
+            if (seen > 1 && seen > timesAdded.getOrDefault(element, seen)) {
+                int added = timesAdded.get(element);
+                Violation.Proof proof = clients -> List.of(describeRepetition(clients, read, element, added));
+                return Optional.of(new Violation(REPEATED_ELEMENT, List.of(element), List.of(read), proof));
             }
         }
         return Optional.empty();
@@ -87,8 +87,8 @@ public final class ReadChecker {
 
     private static String describeRepetition(Violation.Clients clients, Op read, Object element, int added) {
         int seen = Collections.frequency(read.elements(), element);
-        return "%s read the value %s %s, but clients sent it %s."
-                .formatted(clients.at(read), Json.write(element), times(seen), times(added));
+        return "The value %s occurs %s in the read of %s, but clients sent it %s."
+                .formatted(Json.write(element), times(seen), clients.at(read), times(added));
     }
 
     private static String times(int count) {

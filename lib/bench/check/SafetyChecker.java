@@ -27,6 +27,25 @@ public interface SafetyChecker extends Journal {
     @Override
     default void record(long nanos, Event event) {}
 
+    /** Returns a checker that finds the violations of this one, followed by those of the other. */
+    default SafetyChecker and(SafetyChecker other) {
+        SafetyChecker first = this;
+        return new SafetyChecker() {
+            @Override
+            public void record(long nanos, Event event) {
+                first.record(nanos, event);
+                other.record(nanos, event);
+            }
+
+            @Override
+            public List<Violation> violations(History history, List<Violation> audited) {
+                List<Violation> all = new ArrayList<>(first.violations(history, audited));
+                all.addAll(other.violations(history, audited));
+                return all;
+            }
+        };
+    }
+
     /** Adapts a check that needs only the history, and finds at most one violation. */
     static SafetyChecker of(Function<History, Optional<Violation>> check) {
         return (history, _) -> check.apply(history).stream().toList();

@@ -36,6 +36,8 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
     public static final String FAILED_CHECK = "failed-check";
 
     public static final String BROKEN_INVARIANT = "broken-invariant";
+    /** The anomaly of a type of request, which is its value, that has got errors and never a success. */
+    public static final String ONLY_ERRORS = "only-errors";
 
     /** When an invariant was broken. Nothing that follows matters. */
     public sealed interface Moment {

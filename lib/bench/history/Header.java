@@ -45,6 +45,11 @@ public record Header(String type, String msgId, String inReplyTo, String code, S
         return type.equals("error");
     }
 
+    /** Whether this is an error that leaves open whether its request has taken effect. */
+    public boolean isIndefiniteError() {
+        return isError() && OpError.DEFINITE_CODES.stream().map(String::valueOf).noneMatch(code::equals);
+    }
+
     /** Whether this is the error with which a node reports that it has waited in vain. */
     public boolean isTimeoutError() {
         return code.equals(Integer.toString(OpError.TIMED_OUT));

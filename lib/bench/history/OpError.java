@@ -36,6 +36,9 @@ public sealed interface OpError {
 
     int TXN_CONFLICT = 30;
 
+    /** The codes which say that an operation certainly did not happen. Source: Maelstrom's list of errors. */
+    Set<Integer> DEFINITE_CODES = Set.of(1, 10, 11, 12, 14, 20, 21, 22, 30);
+
     /** The codes with which libraries report a missing or failed handler. A correct node may reply with any other. */
     Set<Integer> HANDLER_ERROR_CODES = Set.of(NOT_SUPPORTED, MALFORMED_REQUEST, CRASH);
 
@@ -50,12 +53,9 @@ public sealed interface OpError {
 
     /** The node replied with an error. */
     record Reply(int code, String text) implements OpError {
-        /** Whether the code says that the operation certainly did not happen. Source: Maelstrom's list of errors. */
+        /** Whether the code says that the operation certainly did not happen. */
         public boolean isDefinite() {
-            return switch (code) {
-                case 1, 10, 11, 12, 14, 20, 21, 22, 30 -> true;
-                default -> false;
-            };
+            return DEFINITE_CODES.contains(code);
         }
 
         /** Returns the body of the reply, as far as a history knows it: its type, code and text. */

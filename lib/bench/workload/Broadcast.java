@@ -36,7 +36,7 @@ public final class Broadcast extends SetWorkload {
 
     @Override
     public Checkers checkers() {
-        return super.checkers().withChecksBeyondFlyIo(Set.of("lost", "left-over"), Set.of());
+        return super.checkers().withChecksBeyondFlyIo(Set.of("lost", "left-over", "repeated-element"), Set.of());
     }
 
     /** The topologies that Maelstrom suggests to the nodes, which may ignore them. */

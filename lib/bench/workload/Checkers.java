@@ -14,7 +14,7 @@ import bench.history.History;
  *
  * @param official gives the verdict that upstream Maelstrom would give
  * @param safety finds the wrong replies that upstream Maelstrom accepts
- * @param oddReplyFinder finds a reply that deserves a warning, but never fails a test
+ * @param warningFinder finds the replies that deserve a warning, but never fail a test
  * @param upstreamCaveat says why upstream Maelstrom would give no verdict on a history, if it would give none
  * @param mayAlwaysFail the exceptions to the rule that each kind of operation must succeed at least once
  * @param expects the further properties that the bench may expect of this workload's nodes
@@ -24,7 +24,7 @@ import bench.history.History;
 public record Checkers(
         Checker official,
         SafetyChecker safety,
-        Function<History, Optional<Violation>> oddReplyFinder,
+        Function<History, List<Violation>> warningFinder,
         Function<History, Optional<Finding>> upstreamCaveat,
         Exemptions mayAlwaysFail,
         Set<Expectation> expects,
@@ -69,18 +69,17 @@ public record Checkers(
 
     /** Returns these two checkers, with no warnings, no exemptions, and no checks beyond fly.io's. */
     public static Checkers of(Checker official, SafetyChecker safety, Expectation... expects) {
-        Function<History, Optional<Violation>> noOddReply = _ -> Optional.empty();
+        Function<History, List<Violation>> noWarnings = _ -> List.of();
         Function<History, Optional<Finding>> noCaveat = _ -> Optional.empty();
-        return new Checkers(official, safety, noOddReply, noCaveat, Exemptions.NONE, Set.of(expects), Optional.empty());
+        return new Checkers(official, safety, noWarnings, noCaveat, Exemptions.NONE, Set.of(expects), Optional.empty());
     }
 
-    public Checkers withOddReply(Function<History, Optional<Violation>> oddReply) {
-        return new Checkers(official, safety, oddReply, upstreamCaveat, mayAlwaysFail, expects, checksBeyondFlyIo);
+    public Checkers withWarnings(Function<History, List<Violation>> finder) {
+        return new Checkers(official, safety, finder, upstreamCaveat, mayAlwaysFail, expects, checksBeyondFlyIo);
     }
 
     Checkers withUpstreamCaveat(Function<History, Optional<Finding>> upstreamCaveat) {
-        return new Checkers(
-                official, safety, oddReplyFinder, upstreamCaveat, mayAlwaysFail, expects, checksBeyondFlyIo);
+        return new Checkers(official, safety, warningFinder, upstreamCaveat, mayAlwaysFail, expects, checksBeyondFlyIo);
     }
 
     /** Returns a copy with {@link Exemptions} that depend on the history only in a scenario. */
@@ -89,12 +88,12 @@ public record Checkers(
     }
 
     public Checkers exempting(Exemptions exemptions) {
-        return new Checkers(official, safety, oddReplyFinder, upstreamCaveat, exemptions, expects, checksBeyondFlyIo);
+        return new Checkers(official, safety, warningFinder, upstreamCaveat, exemptions, expects, checksBeyondFlyIo);
     }
 
     /** Returns a copy with these {@link AddedChecks}. */
     Checkers withChecksBeyondFlyIo(Set<String> anomalies, Set<String> quietRequests) {
         Optional<AddedChecks> added = Optional.of(new AddedChecks(anomalies, quietRequests));
-        return new Checkers(official, safety, oddReplyFinder, upstreamCaveat, mayAlwaysFail, expects, added);
+        return new Checkers(official, safety, warningFinder, upstreamCaveat, mayAlwaysFail, expects, added);
     }
 }

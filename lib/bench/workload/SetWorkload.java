@@ -81,8 +81,8 @@ public abstract sealed class SetWorkload implements Workload permits Broadcast, 
 
     @Override
     public Checkers checkers() {
-        SafetyChecker safety = SafetyChecker.of(history -> UnwrittenValueChecker.unwritten(history, this::accesses));
-        return Checkers.of(new SetFull(addType), safety).withOddReply(ReadChecker::findRepeatedElement);
+        SafetyChecker unwritten = SafetyChecker.of(history -> UnwrittenValueChecker.unwritten(history, this::accesses));
+        return Checkers.of(new SetFull(addType), unwritten.and(SafetyChecker.of(ReadChecker::findRepeatedElement)));
     }
 
     @Override

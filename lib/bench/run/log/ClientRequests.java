@@ -57,6 +57,12 @@ public final class ClientRequests {
             return isServedByItsTask && !taskHasFurtherWork;
         }
 
+        /** Whether the request has ended with a success or a definite error. */
+        boolean isAnswered() {
+            boolean hasEnded = endNanos != Long.MAX_VALUE;
+            return hasEnded && (error == null || (error instanceof OpError.Reply reply && reply.isDefinite()));
+        }
+
         boolean wasWaitingAt(Occurrence exception) {
             return wasWaitingAt(exception, 0);
         }

@@ -29,7 +29,7 @@ public final class LostReplies implements Journal {
     private final ClientRequests requests = new ClientRequests();
     private final LastArrivals arrivals = new LastArrivals();
 
-    /** The arrivals of the requests that were answered with the error "crash" in the same turn. */
+    /** The arrivals of the requests that were answered with an indefinite error in the same turn. */
     private final Set<Cause> crashedAtOnce = new HashSet<>();
 
     @Override
@@ -42,14 +42,14 @@ public final class LostReplies implements Journal {
         }
     }
 
-    /** Notes a reply with the error "crash" that is sent in the same turn in which its request has arrived. */
+    /** Notes a reply with an indefinite error that is sent in the same turn in which its request has arrived. */
     private void noteCrashReply(long nanos, Event.Send reply) {
-        if (reply.request().isEmpty() || !reply.header().isError()) {
+        if (reply.request().isEmpty() || !reply.header().isIndefiniteError()) {
             return;
         }
         Cause cause = completeAttribution(nanos, reply.src(), reply.attribution()).cause();
         boolean isCausedByItsRequest = new Cause.Arrival(reply.request().getAsLong()).equals(cause);
-        if (isCausedByItsRequest && reply.header().code().equals(Integer.toString(OpError.CRASH))) {
+        if (isCausedByItsRequest) {
             crashedAtOnce.add(cause);
         }
     }
@@ -70,6 +70,12 @@ public final class LostReplies implements Journal {
     public boolean belongsTo(Occurrence exception, Op end) {
         Request owner = ownerOf(exception);
         return owner != null && owner == requests.failedRequestOf(end);
+    }
+
+    /** Whether the request to which an exception belongs has ended with a success or a definite error. */
+    public boolean wasAnswered(Occurrence exception) {
+        Request owner = ownerOf(exception);
+        return owner != null && owner.isAnswered();
     }
 
     /** Whether an exception that is logged right now belongs to a client's request that has only just arrived. */
@@ -101,9 +107,9 @@ public final class LostReplies implements Journal {
     // ---- the strict test, for the verdict ----
 
     /**
-     * Whether an exception explains why an operation has ended without a reply, or with the error "crash". An exception
-     * on another node than the client's counts only if the error reply quotes the exception's text, as when n1 forwards
-     * a write to n2, and passes n2's error on to the client.
+     * Whether an exception explains why an operation has ended without a reply, or with an indefinite error. An
+     * exception on another node than the client's counts only if the error reply quotes the exception's text, as when
+     * n1 forwards a write to n2, and passes n2's error on to the client.
      */
     public boolean explainsFailure(Occurrence exception, String text, Op end) {
         Request request = requests.failedRequestOf(end);
@@ -111,8 +117,8 @@ public final class LostReplies implements Journal {
             return false;
         }
         boolean isOnSameNode = request.node().equals(exception.node());
-        if (end.error() instanceof OpError.Reply(int code, String errorText)) {
-            return code == OpError.CRASH && (isOnSameNode || errorText.contains(text));
+        if (end.error() instanceof OpError.Reply reply) {
+            return !reply.isDefinite() && (isOnSameNode || reply.text().contains(text));
         }
         return end.error() instanceof OpError.Timeout && isOnSameNode;
     }

@@ -2,6 +2,7 @@ package bench.run.monitor;
 
 import module java.base;
 import bench.base.text.Times;
+import bench.check.ErrorSignature;
 import bench.check.Phrases;
 import bench.check.Violation;
 import bench.check.liveness.Coordination;
@@ -12,7 +13,9 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.history.Thrown;
 import bench.history.TimeoutMatcher;
+import bench.run.TestOptions;
 import bench.run.log.LostReplies;
+import bench.run.log.Occurrence;
 import bench.workload.Workload;
 import bench.workload.larger.Dimension;
 
@@ -27,6 +30,10 @@ import bench.workload.larger.Dimension;
  *   <li>When an operation fails, a suspect that explains the failure is a violation, unless its text says "timeout" or
  *       the like. If the journal shows nothing that could have timed out, that excuse comes with a warning.
  * </ol>
+ *
+ * <p>All of that applies to a run that tolerates failed requests. In any other run, the liveness checks look at failed
+ * requests, but allow a few. There, this class adds only the certain case: before any fault, a handler has thrown on
+ * the arrival of its request.
  */
 final class ExceptionChecker {
 
@@ -57,6 +64,8 @@ final class ExceptionChecker {
     private final LostReplies replies;
     private final WaitEvidence evidence;
 
+    private final boolean toleratesFailedRequests;
+
     /** Whether the workload's nodes usually need a leader, and so may throw for as long as they have none. */
     private final boolean hasElections;
 
@@ -65,15 +74,26 @@ final class ExceptionChecker {
     /** The suspects that may still make a waiting request fail, the oldest first. */
     private final List<Suspect> suspects = new ArrayList<>();
 
-    private Optional<Violation> violation = Optional.empty();
+    /** The first violation of each exception, by its {@linkplain #signatureOf signature}. */
+    private final Map<String, Violation> violationsBySignature = new LinkedHashMap<>();
+
+    /** The signatures of the exceptions that a node has printed on arrival, and has then answered all the same. */
+    private final Set<String> survivedSignatures = new HashSet<>();
 
     /** A supplier, because the exception's frames are on later lines of the log. */
     private Optional<Supplier<Finding>> warning = Optional.empty();
 
-    ExceptionChecker(LostReplies replies, Workload workload) {
+    ExceptionChecker(LostReplies replies, TestOptions options) {
         this.replies = replies;
         this.evidence = new WaitEvidence(replies.requests());
-        this.hasElections = workload.coordination() == Coordination.CONSENSUS && !takesWritesWhileIsolated(workload);
+        this.toleratesFailedRequests = options.rules().toleratesFailedRequests();
+        // The bench cannot know how the system of a workload file works.
+        this.hasElections =
+                options.hasWorkloadFile() || options.namedWorkload().filter(ExceptionChecker::needsLeader).isPresent();
+    }
+
+    private static boolean needsLeader(Workload workload) {
+        return workload.coordination() == Coordination.CONSENSUS && !takesWritesWhileIsolated(workload);
     }
 
     /** Whether an isolated node is expected to accept writes. Such a node cannot depend on a leader. */
@@ -147,10 +167,15 @@ final class ExceptionChecker {
     // ---- stage 2: an operation ends ----
 
     void noteEnd(EndedOperation operation) {
+        if (!toleratesFailedRequests) {
+            suspects.removeIf(suspect -> !suspect.isThrownOnArrival() || evidence.hasHadFault());
+        }
+        noteSurvivedExceptions();
+
         if (operation.end().isOk()) {
             nodesThatHaveServed.add(operation.node());
-        } else if (violation.isEmpty()) {
-            violation = findViolation(operation);
+        } else {
+            noteViolation(operation);
             if (warning.isEmpty()) {
                 warning = findWarning(operation);
             }
@@ -161,24 +186,45 @@ final class ExceptionChecker {
         suspects.removeIf(suspect -> suspect.exception().nanos() < oldestWaitingNanos);
     }
 
-    private Optional<Violation> findViolation(EndedOperation failed) {
-        Op end = failed.end();
-        if (end.error() instanceof OpError.Malformed) {
-            return Optional.of(failed.failedHandlerViolation(Phrases.because(end)));
+    /**
+     * Remembers the printed exceptions whose requests have been answered. The program catches such an exception, so it
+     * is not the reason if another of its requests times out under load.
+     */
+    private void noteSurvivedExceptions() {
+        for (Suspect suspect : suspects) {
+            Occurrence occurrence = suspect.exception().occurrence();
+            boolean mayBeCaught = suspect.isThrownOnArrival() && occurrence.effect() == Occurrence.Effect.PRINTED;
+            if (mayBeCaught && replies.wasAnswered(occurrence)) {
+                survivedSignatures.add(signatureOf(suspect.exception()));
+            }
         }
+    }
+
+    private static String signatureOf(NodeException exception) {
+        return exception.occurrence().effect() + exception.thrown().place() + ErrorSignature.of(exception.text());
+    }
+
+    private void noteViolation(EndedOperation failed) {
+        Op end = failed.end();
+        if (toleratesFailedRequests && end.error() instanceof OpError.Malformed) {
+            violationsBySignature.putIfAbsent(OpError.MALFORMED, failed.failedHandlerViolation(Phrases.because(end)));
+            return;
+        }
+
         for (Suspect suspect : suspects) {
             NodeException exception = suspect.exception();
             if (countsAgainst(suspect, end) && !isExcusedByWording(exception, end)) {
                 String because = ", because %s threw %s".formatted(exception.node(), Phrases.plain(exception.text()));
-                return Optional.of(failed.failedHandlerViolation(because));
+                violationsBySignature.putIfAbsent(signatureOf(exception), failed.failedHandlerViolation(because));
             }
         }
-        return Optional.empty();
     }
 
     private Optional<Supplier<Finding>> findWarning(EndedOperation failed) {
         for (Suspect suspect : suspects) {
-            if (!suspect.hadSignOfWaiting() && countsAgainst(suspect, failed.end())) {
+            boolean isExcused =
+                    countsAgainst(suspect, failed.end()) && isExcusedByWording(suspect.exception(), failed.end());
+            if (isExcused && !suspect.hadSignOfWaiting()) {
                 return Optional.of(() -> warningAbout(suspect.exception(), failed.requestType()));
             }
         }
@@ -191,7 +237,11 @@ final class ExceptionChecker {
         if (!replies.explainsFailure(exception.occurrence(), exception.text(), end)) {
             return false;
         }
-        return !suspect.isThrownOnArrival() || replies.belongsTo(exception.occurrence(), end);
+        if (suspect.isThrownOnArrival()) {
+            return replies.belongsTo(exception.occurrence(), end);
+        }
+        // After a wait, a node may choose any other error on purpose.
+        return end.error() instanceof OpError.Timeout || end.hasError(OpError.CRASH);
     }
 
     /** Whether an exception claims to be a timeout, and its handler has had the time to run into one. */
@@ -200,9 +250,9 @@ final class ExceptionChecker {
                 && !replies.isThrownBeforeAnyWait(exception.occurrence(), exception.text(), end);
     }
 
-    /** Whether the text of an exception speaks of a timeout, or that of an error reply which rewords the exception. */
+    /** Whether an exception speaks of a timeout, or an error reply does, by its code or in words of its own. */
     private static boolean mentionsTimeout(NodeException exception, Op end) {
-        if (TIMEOUT_WORDING.matches(exception.thrown())) {
+        if (TIMEOUT_WORDING.matches(exception.thrown()) || end.hasError(OpError.TIMED_OUT)) {
             return true;
         }
         if (end.error() instanceof OpError.Reply(_, String errorText)) {
@@ -224,7 +274,10 @@ final class ExceptionChecker {
 
     /** Returns the first violation so far. */
     Optional<Violation> violation() {
-        return violation;
+        return violationsBySignature.keySet().stream()
+                .filter(signature -> !survivedSignatures.contains(signature))
+                .findFirst()
+                .map(violationsBySignature::get);
     }
 
     /** Returns a warning about the first exception that has made a request fail without any sign of waiting. */

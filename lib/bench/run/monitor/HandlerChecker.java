@@ -2,7 +2,6 @@ package bench.run.monitor;
 
 import module java.base;
 import bench.check.Violation;
-import bench.finding.Finding;
 import bench.history.Attribution;
 import bench.history.Body;
 import bench.history.Event;
@@ -16,17 +15,19 @@ import bench.run.log.LogReader;
 import bench.run.log.LostReplies;
 import bench.run.log.Occurrence;
 import bench.run.log.Occurrence.Effect;
+import bench.run.result.RunResult;
 
 /**
  * Fails a run in which a bug in a handler has made a client's request fail.
  *
  * <p>This class reads the exceptions and the ends of operations from the journal, and passes them to two independent
- * checks. The {@link ExceptionChecker} is for runs that tolerate failed requests, which would otherwise hide a
- * malformed reply or an exception. The {@link ConcurrentModificationChecker} is for all runs.
+ * checks. The {@link ExceptionChecker} is for runs without faults, and for runs that tolerate failed requests. The
+ * {@link ConcurrentModificationChecker} is for all runs.
  */
 public final class HandlerChecker implements Journal {
 
     private final boolean checksHandlers;
+    private final boolean toleratesFailedRequests;
 
     private final LogReader reader = new LogReader();
     private final LostReplies replies = new LostReplies();
@@ -37,8 +38,9 @@ public final class HandlerChecker implements Journal {
     private final Map<String, Body> lastRequestByClient = new HashMap<>();
 
     public HandlerChecker(TestOptions options) {
-        this.checksHandlers = options.rules().toleratesFailedRequests();
-        this.exceptions = new ExceptionChecker(replies, options.newWorkload());
+        this.checksHandlers = options.rules().checksHandlers();
+        this.toleratesFailedRequests = options.rules().toleratesFailedRequests();
+        this.exceptions = new ExceptionChecker(replies, options);
     }
 
     /** Returns the journal that must get the events of the run. It does no more work than the run's rules need. */
@@ -98,16 +100,19 @@ public final class HandlerChecker implements Journal {
         races.noteEnd(ended);
     }
 
-    /** Returns the first violation so far. A data race comes before any other. */
-    public Optional<Violation> violation() {
-        return races.violation().or(exceptions::violation);
-    }
-
     /**
-     * Returns a warning about the first exception that has made a request fail, and that only its text excuses. It is
-     * meant for a run without a {@link #violation}.
+     * Returns the result with the first violation, or else with a warning about an exception that only its text
+     * excuses. A data race comes before any other violation.
      */
-    public Optional<Finding> warning() {
-        return exceptions.warning();
+    public RunResult complete(RunResult run) {
+        Optional<Violation> violation = races.violation().or(exceptions::violation);
+        boolean isBroken = run.failure().isPresent() && !run.wasCutShort();
+        if (violation.isEmpty() || isBroken) {
+            return exceptions.warning().map(run::with).orElse(run);
+        }
+
+        // If other checks look at failed requests, they say more about them, such as which reply was expected.
+        boolean isMainFailure = races.violation().isPresent() || toleratesFailedRequests || run.wasCutShort();
+        return isMainFailure ? run.failedBy(violation.get()) : run.alsoFailedBy(violation.get());
     }
 }

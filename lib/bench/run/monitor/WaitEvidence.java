@@ -55,7 +55,7 @@ final class WaitEvidence {
         if (isReply) {
             waitingNodesByMessageId.remove(send.request().getAsLong());
             waitingNodesByMessageId.put(send.id(), send.dest());
-        } else if (!Message.isClient(send.src()) && send.body().text().contains("\"msg_id\"")) {
+        } else if (!Message.isClient(send.src()) && !send.header().msgId().isEmpty()) {
             waitingNodesByMessageId.put(send.id(), send.src());
         }
     }

@@ -23,6 +23,7 @@ public final class CutShortChecker {
                     "G1b",
                     "intermediate-read",
                     // Replies that contradict themselves or each other.
+                    "contradictory-replies",
                     "repeated-element",
                     "duplicate-elements",
                     "duplicate-id",

@@ -1,6 +1,7 @@
 package bench.run.result;
 
 import module java.base;
+import bench.check.ReadChecker;
 import bench.check.Violation;
 import bench.check.linear.FailedCasChecker;
 import bench.check.liveness.LivenessChecker;
@@ -50,6 +51,9 @@ public enum StricterCheck {
             ServiceUseChecker.SERVICE_USED,
             ReplicaAudit.INVISIBLE_WRITE,
             FailedCasChecker.WRONG_CAS_FAILURE,
+            ContradictoryReplyChecker.CONTRADICTORY_REPLIES,
+            ReadChecker.REPEATED_ELEMENT,
+            "failed-handler",
             "unusable-reply",
             "left-over",
             "nothing-read",

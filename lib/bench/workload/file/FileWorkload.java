@@ -182,7 +182,7 @@ public final class FileWorkload implements Workload {
                         history.clientOps().anyMatch(op -> op.isOk() && !op.isFinal()) ? answered(history) : Set.of();
         return Checkers.of(new FileChecker(spec, settings), SafetyChecker.NONE)
                 .exempting(new Checkers.Exemptions(Set.of(), this::answered, exemptUnlessAllFail))
-                .withOddReply(this::findTypeWithOnlyErrors);
+                .withWarnings(this::findTypesWithOnlyErrors);
     }
 
     /** Returns the types of request that have been answered with an error. */
@@ -190,15 +190,20 @@ public final class FileWorkload implements Workload {
         return history.clientOps().filter(this::isAnswer).map(Op::f).collect(Collectors.toSet());
     }
 
-    private Optional<Violation> findTypeWithOnlyErrors(History history) {
-        Set<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).collect(Collectors.toSet());
-        Optional<Op> first = history.clientOps().filter(op -> isAnswer(op) && !succeeded.contains(op.f())).findFirst();
-        return first.map(op -> {
-            String claim = "No %s succeeded, and no check can tell whether the errors were right.".formatted(op.f());
-            Violation.Proof proof =
-                    clients ->
-                            List.of(claim, "The first came from %s%s.".formatted(clients.at(op), Phrases.because(op)));
-            return new Violation("only-errors", List.of(), List.of(op), proof);
-        });
+    private List<Violation> findTypesWithOnlyErrors(History history) {
+        Map<String, Op> firstErrorByType = new LinkedHashMap<>();
+        history.clientOps().filter(this::isAnswer).forEach(op -> firstErrorByType.putIfAbsent(op.f(), op));
+        history.clientOps().filter(Op::isOk).forEach(op -> firstErrorByType.remove(op.f()));
+        return firstErrorByType.values().stream().map(FileWorkload::onlyErrorsSince).toList();
+    }
+
+    private static Violation onlyErrorsSince(Op first) {
+        String claim = "No %s succeeded, and no check can tell whether the errors were right.".formatted(first.f());
+        Violation.Proof proof =
+                clients ->
+                        List.of(
+                                claim,
+                                "The first came from %s%s.".formatted(clients.at(first), Phrases.because(first)));
+        return new Violation(Violation.ONLY_ERRORS, List.of(first.f()), List.of(first), proof);
     }
 }

@@ -214,6 +214,7 @@ class RequirementCheckerTest {
                     3a, REFUSES_HALF,     failed-requests
                     1,  SILENT_LATER,     no-answers
                     3a, INVENTS,          left-over
+                    3a, REPEATS,          repeated-element
                     3b, N1_REFUSES,       failed-requests
                     3b, N1_IGNORES_READS, no-answers
                     3c, N1_GOES_DEAF,     deaf-node
@@ -254,7 +255,6 @@ class RequirementCheckerTest {
             textBlock =
                     """
                     1,  THROWS_RARELY,    error-reply
-                    3a, REPEATS,          repeated-element
                     4,  ABORTS_HALF,
                     5b, NONE,
                     6c, NONE,

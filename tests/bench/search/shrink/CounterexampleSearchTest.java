@@ -135,7 +135,7 @@ class CounterexampleSearchTest {
                                         "liveness"),
                                 1),
                         player);
-        assertEquals(List.of(anomaly), large.result().cause().anomalies());
+        assertEquals(anomaly, large.result().cause().anomalies().getFirst());
         assertOnlyFailedBy(player, large, shrink(large, player).orElseThrow());
     }
 
