@@ -7,12 +7,15 @@ import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.IdEntropyEstimator;
+import bench.search.swarm.Replacement;
+import bench.search.swarm.RunFinding;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
+import bench.search.swarm.WarningObserver;
 
 // Gives each correct node its quiet run, and a whole search with each of the first seeds, one by default.
-// No run may fail, or warn of an exception that only its wording excuses. For each that does, this prints the command
-// that repeats it, and exits with 1.
+// No run may fail, no kind of run may stay without a verdict, and no randomized run may draw a warning that the
+// official run lacks. For each run that does, this prints the command that repeats it, and exits with 1.
 //
 //     lib/bin/jbang tests/tools/Run.java Acquittals [--seeds N] [--plain] [runs] [folders and files ...]
 //
@@ -30,8 +33,11 @@ int seeds;
 OptionalInt runs;
 boolean isPlain;
 
-/** @param failedRuns the quiet runs, and with --plain the official runs, that have failed */
-record Results(List<RunResult> failedRuns, List<SwarmResult> searches) { }
+/**
+ * @param failedRuns  the quiet runs, and with --plain the official runs, that have failed
+ * @param newWarnings the warnings of the searches that an official run does not draw
+ */
+record Results(List<RunResult> failedRuns, List<SwarmResult> searches, List<RunFinding> newWarnings) { }
 
 void main(String... args) throws Exception {
     ToolArguments arguments = new ToolArguments(args);
@@ -56,9 +62,11 @@ Results searchWithEachSeed(NodeAtLevel node) throws IOException, InterruptedExce
     BuiltNode built = build(node);
     List<RunResult> singleRuns = new ArrayList<>();
     List<SwarmResult> searches = new ArrayList<>();
+    List<RunFinding> newWarnings = new ArrayList<>();
     for (TestOptions test : isPlain ? plainTests(node) : List.of(node.test())) {
         for (int seed = 1; seed <= seeds; seed++) {
             searches.add(search(built, test.withSeed(seed)));
+            newWarnings.addAll(newWarnings(searches.getLast(), built, test.withSeed(seed)));
         }
         if (test.without().isEmpty()) {
             singleRuns.add(built.run(test.quietRun()));
@@ -67,7 +75,20 @@ Results searchWithEachSeed(NodeAtLevel node) throws IOException, InterruptedExce
             singleRuns.add(built.run(test));
         }
     }
-    return new Results(singleRuns.stream().filter(run -> run.ending().isFailure()).toList(), searches);
+    return new Results(singleRuns.stream().filter(run -> run.ending().isFailure()).toList(), searches, newWarnings);
+}
+
+/** Returns the warnings of a search, without those that the official run has, too. */
+List<RunFinding> newWarnings(SwarmResult search, BuiltNode built, TestOptions official) {
+    List<RunFinding> warnings = new ArrayList<>(search.runFindings());
+    warnings.removeIf(RunFinding::isNote);
+    if (!warnings.isEmpty()) {
+        WarningObserver observer = new WarningObserver(official);
+        for (RunFinding known : observer.warningsOf(built.player().play(official, observer))) {
+            warnings.removeIf(warning -> warning.finding().isAboutSameAs(known.finding()));
+        }
+    }
+    return warnings;
 }
 
 /** A node for a single-node level is not designed for more nodes, and gets more clients instead. */
@@ -91,8 +112,8 @@ synchronized BuiltNode build(NodeAtLevel node) throws IOException {
 boolean report(NodeAtLevel node, Results all) throws IOException {
     List<SwarmResult> results = all.searches();
     long failed = results.stream()
-            .filter(result -> result.showsBug() || result.validRuns() == 0
-                    || !isPlain && result.runWithToleratedException().isPresent()).count();
+            .filter(result -> result.showsBug() || result.validRuns() == 0 || !result.undecidedKinds().isEmpty())
+            .count();
     IO.println("| %s | %s | %d | %d/%d |".formatted(node.file(), node.level(),
             results.stream().mapToInt(SwarmResult::endedRuns).sum(), failed, results.size()));
     for (SwarmResult result : results) {
@@ -101,7 +122,10 @@ boolean report(NodeAtLevel node, Results all) throws IOException {
     for (RunResult run : all.failedRuns()) {
         printFailure(node, run);
     }
-    return failed == 0 && all.failedRuns().isEmpty();
+    for (RunFinding warning : all.newWarnings()) {
+        printCommand("warning " + warning.finding().code(), node, warning.shownBy());
+    }
+    return failed == 0 && all.failedRuns().isEmpty() && all.newWarnings().isEmpty();
 }
 
 SwarmResult search(BuiltNode node, TestOptions official) throws InterruptedException {
@@ -116,9 +140,8 @@ void printFailures(NodeAtLevel node, SwarmResult result) throws IOException {
     for (SwarmResult.Failure failure : result.failures()) {
         printFailure(node, failure.run().result());
     }
-    if (!isPlain && result.runWithToleratedException().isPresent()) {
-        IO.println("Only its wording excuses an exception in this run:");
-        printFailure(node, result.runWithToleratedException().get());
+    for (Replacement undecided : result.undecidedKinds()) {
+        printCommand("no verdict", node, undecided.run());
     }
     if (result.validRuns() == 0) {
         IO.println("No run of this search was valid.");
@@ -128,6 +151,10 @@ void printFailures(NodeAtLevel node, SwarmResult result) throws IOException {
 }
 
 void printFailure(NodeAtLevel node, RunResult run) throws IOException {
-    IO.println(run.cause() + ":  maelstrom " + ShellWords.join(
-            CommandWriter.write(run.test(), List.of("--bin", node.file().toString()), node.args())));
+    printCommand(run.cause().toString(), node, run.test());
+}
+
+void printCommand(String problem, NodeAtLevel node, TestOptions run) throws IOException {
+    IO.println(problem + ":  maelstrom " + ShellWords.join(
+            CommandWriter.write(run, List.of("--bin", node.file().toString()), node.args())));
 }

@@ -1,6 +1,8 @@
 package bench.check;
 
 import module java.base;
+import bench.history.History;
+import bench.history.Op;
 
 /**
  * A request that a scenario spells out in JSON, with the answers that it expects.
@@ -31,6 +33,15 @@ public record RequestExpectation(Object body, List<?> expected, boolean isInAnyO
         Map<?, ?> fields = (Map<?, ?>) value;
         List<?> expected = fields.get(EXPECTED) instanceof List<?> answers ? answers : List.of();
         return new RequestExpectation(fields.get(BODY), expected, fields.containsKey(IN_ANY_ORDER));
+    }
+
+    /** Returns the type in the body of an operation that is a raw request, and otherwise the operation's name. */
+    public static String typeOf(History history, Op op) {
+        if (!op.f().equals(REQUEST)) {
+            return op.f();
+        }
+        Object body = of(history.invocationOf(op).value()).body();
+        return body instanceof Map<?, ?> fields ? String.valueOf(fields.get("type")) : op.f();
     }
 
     /** Returns this expectation as the value of an invocation in a history. */

@@ -145,6 +145,11 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
         return new Violation(anomaly, values, operations, proof, others, showsAtEnd, premises, moment, write);
     }
 
+    /** Returns the type of request that never succeeded, if the anomaly is {@link #ONLY_ERRORS}. */
+    public Optional<String> typeWithOnlyErrors() {
+        return anomaly.equals(ONLY_ERRORS) ? Optional.of((String) values.getFirst()) : Optional.empty();
+    }
+
     /** The numbers of the messages among its values. */
     public List<Long> messages() {
         return values.stream().filter(Event.Send.class::isInstance).map(send -> ((Event.Send) send).id()).toList();

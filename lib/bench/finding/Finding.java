@@ -45,7 +45,7 @@ public record Finding(
 
     /** How a finding bears on the verdict, the most serious first. */
     public enum Severity {
-        /** The finding fails the test, or has led up to what fails it. */
+        /** The finding keeps the test from passing, or has led up to what does. */
         ERROR,
         /** The finding points to a bug, but does not fail the test. */
         WARNING,
@@ -179,6 +179,19 @@ public record Finding(
     /** Returns the detail if it has this type. */
     public <T extends Detail> Optional<T> detail(Class<T> type) {
         return Optional.of(detail).filter(type::isInstance).map(type::cast);
+    }
+
+    /**
+     * Whether two findings, perhaps of different runs, say the same to the user: they have the same code, and if they
+     * are errors in a node's log, the same source line.
+     */
+    public boolean isAboutSameAs(Finding other) {
+        boolean isInLog = kind == Kind.EXCEPTION || kind == Kind.MISUSE;
+        return code.equals(other.code) && (!isInLog || firstLine().equals(other.firstLine()));
+    }
+
+    private Optional<String> firstLine() {
+        return stack.stream().findFirst().map(frame -> frame.file().replaceFirst(".*/", "") + ":" + frame.line());
     }
 
     /** Whether both findings have the same stack. Packages are ignored, because the helper's log leaves them out. */

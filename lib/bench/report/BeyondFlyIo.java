@@ -6,7 +6,6 @@ import bench.check.Verdict;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.History;
-import bench.history.Op;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -80,20 +79,11 @@ public final class BeyondFlyIo {
         if (error.operations().isEmpty()) {
             return false;
         }
-        String type = requestType(history, history.ops().get(error.operations().getLast()));
+        String type = RequestExpectation.typeOf(history, history.ops().get(error.operations().getLast()));
         if (LIVENESS_ANOMALIES.contains(error.code())) {
             // If no request of this type succeeds at all, fly.io's test fails, too.
-            return history.clientOps().anyMatch(op -> op.isOk() && requestType(history, op).equals(type));
+            return history.clientOps().anyMatch(op -> op.isOk() && RequestExpectation.typeOf(history, op).equals(type));
         }
         return error.code().equals("wrong-reply") && added.quietRequests().contains(type);
-    }
-
-    /** Returns the type in the body of an operation that is a raw request, and otherwise the operation's name. */
-    private static String requestType(History history, Op op) {
-        if (!op.f().equals(RequestExpectation.REQUEST)) {
-            return op.f();
-        }
-        Object body = RequestExpectation.of(history.invocationOf(op).value()).body();
-        return body instanceof Map<?, ?> fields ? String.valueOf(fields.get("type")) : op.f();
     }
 }

@@ -6,6 +6,7 @@ import bench.base.Lazy;
 import bench.base.os.BackgroundTask;
 import bench.check.KeyAccess;
 import bench.check.Status;
+import bench.check.Violation;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.finding.Code;
@@ -37,6 +38,7 @@ import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Tracer;
 import bench.run.TestOptions;
 import bench.run.log.HelperLine;
+import bench.run.result.Advice;
 import bench.run.result.RaftCheck;
 import bench.run.result.RunResult;
 import bench.run.storage.Store;
@@ -260,6 +262,16 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
     public static Explanations explainIncidents(RunResult run, Run recorded, Supplier<SourceFiles> sources) {
         List<Finding> incidents = new Diagnosis(run, recorded, Optional.empty()).incidents();
         return new Wording(recorded, Optional.empty(), sources).explainAll(incidents, Evidence.NONE, List.of());
+    }
+
+    /** Explains a warning of a run of which nothing but its options has been kept. */
+    public Explanation explainWarning(Finding warning, TestOptions run) {
+        if (warning.detail() instanceof Advice(Violation advice)) {
+            return Wording.explainAdvice(warning, advice, op -> run.settings().nodeOf(op.process()) + "'s client");
+        }
+        Run nothingRecorded = Run.ofJournal(NO_JOURNAL, /* isStopped= */ false);
+        Wording wording = new Wording(nothingRecorded, Optional.empty(), () -> SourceFiles.of(test, sim.context()));
+        return wording.explainAll(List.of(warning), Evidence.NONE, List.of()).ranked().getFirst();
     }
 
     /** Explains the violations of a run from its history alone. Without the journal, they have no trace. */

@@ -5,6 +5,7 @@ import bench.finding.Finding;
 import bench.finding.Finding.Severity;
 import bench.search.RecordedRun;
 import bench.search.races.RaceResult;
+import bench.search.swarm.Replacement;
 import bench.search.swarm.SwarmResult;
 
 /**
@@ -97,6 +98,11 @@ public record SearchResult(
     /** Whether the search has a failing run, or an error that needs no such run, such as a data race on a map. */
     public boolean showsBug() {
         return failure.isPresent() || error().isPresent();
+    }
+
+    /** Returns a run of each kind on which the search has got no verdict; see {@link SwarmResult#undecidedKinds}. */
+    public List<Replacement> undecidedKinds() {
+        return swarm.map(SwarmResult::undecidedKinds).orElse(List.of());
     }
 
     /** Returns all errors and warnings of the search. */

@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param test     the name of the test: a level such as 3c, or the options of a test
  * @param program  the program, as it is shown to the user
  * @param engine   the name of the engine that gave the verdict; empty if the test did not begin
- * @param ending   the verdict
+ * @param ending   the verdict. A result that is made with the verdict of its runs gets that of {@link TestDecision}
  * @param time     how long the test took, in real time
  * @param store    the folder of the deciding run, which is the run that the verdict is based on
  * @param results  the content of that run's {@code results.edn}; empty if there is no such file
@@ -56,6 +56,10 @@ public record TestResult(
 
     /** The seed of a test's search, and how many randomized runs have ended. */
     public record Search(long seed, int runs) {}
+
+    public TestResult {
+        ending = TestDecision.decide(ending, findings);
+    }
 
     /** Creates the result of a test that has no run. */
     public TestResult(String test, String program, String engine, Status ending, Explanations findings, Duration time) {
@@ -117,16 +121,13 @@ public record TestResult(
         return unfinished(test, program, Status.REFUSED, reason, Duration.ZERO);
     }
 
-    /** Adds findings from outside the deciding run. If one of them is an error, they come first, and fail the test. */
+    /** Adds findings from outside the deciding run. If one of them is an error, they come first. */
     public TestResult withFindings(List<Finding> more) {
         Explanations added = Explanations.of(more);
-        if (added.errors().isEmpty()) {
-            return withFindings(added);
-        }
-        return withLeadingFindings(added).withEnding(Status.INVALID);
+        return added.errors().isEmpty() ? withFindings(added) : withLeadingFindings(added);
     }
 
-    /** Adds findings after the existing ones of equal rank, and leaves the verdict as it is. */
+    /** Adds findings after the existing ones of equal rank. */
     public TestResult withFindings(Explanations more) {
         return copyWith(draft -> {
             draft.findings = findings.mergedWith(more);
@@ -134,7 +135,7 @@ public record TestResult(
         });
     }
 
-    /** Adds findings before the existing ones of equal rank, and leaves the verdict as it is. */
+    /** Adds findings before the existing ones of equal rank. */
     public TestResult withLeadingFindings(Explanations first) {
         return copyWith(draft -> {
             draft.findings = first.mergedWith(findings);
@@ -142,6 +143,7 @@ public record TestResult(
         });
     }
 
+    /** Replaces the verdict of the deciding run, as when a run that had to be stopped counts as a failure. */
     public TestResult withEnding(Status newEnding) {
         return copyWith(draft -> draft.ending = newEnding);
     }
@@ -158,6 +160,11 @@ public record TestResult(
     /** Marks this result as that of a small run, which is shown in place of a whole run that has failed. */
     public TestResult shownInPlaceOf(TestResult whole) {
         return copyWith(draft -> draft.wholeRun = Optional.of(whole));
+    }
+
+    /** Drops the findings that do not meet a condition. */
+    public TestResult keepingFindings(Predicate<Finding> condition) {
+        return copyWith(draft -> draft.findings = findings.filter(condition));
     }
 
     TestResult decidedBy(ShownRun run) {

@@ -1,3 +1,5 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import module java.base;
 import bench.check.Checker;
 import bench.check.EmptyStoreChecker;
@@ -72,6 +74,7 @@ class VerdictsTest {
     private static String answer(Matcher question, History history) {
         Verdict verdict = checker(question.group(2), question.group(3).strip()).check(history);
         List<String> anomalies = verdict.violations().stream().map(Violation::anomaly).toList();
+        assertEquals(Set.of(), AnomalyTest.withoutRow(anomalies), "these anomalies need a row in anomalies.txt");
         StringBuilder answer = new StringBuilder(" -> ").append(verdict.valid());
         if (!anomalies.isEmpty() && !anomalies.equals(List.of("unknown"))) {
             answer.append(": ").append(String.join(", ", anomalies));

@@ -214,8 +214,9 @@ public final class PagePrinter {
 
         List<String> lines = new ArrayList<>();
         for (Explanation problem : further.subList(0, listed)) {
-            // A caveat limits what the verdict means. It is not another symptom, so "Also" would mislead.
-            String prefix = problem.finding().kind() == Kind.CAVEAT ? "  Warning: " : "  Also: ";
+            // "Also" would mislead for a caveat, which limits what the verdict means, and for a finding of another run.
+            boolean isSymptom = problem.finding().kind() != Kind.CAVEAT && problem.repeat().isEmpty();
+            String prefix = isSymptom ? "  Also: " : "  Warning: ";
             lines.add(wrap(prefix + Printable.text(problem.title())));
         }
         if (!fitAll) {

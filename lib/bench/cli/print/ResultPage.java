@@ -121,7 +121,8 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             Page explanation = explain(result.findings(), Extent.USUAL);
             if (showsOnlyFailure(test)) {
                 ShownRun failure = result.deciding().orElseThrow();
-                Page repeat = new FailureCommand(context, spec).linesFor(failure);
+                boolean hasOwnCommand = !result.findings().errors().getFirst().repeat().isEmpty();
+                Page repeat = hasOwnCommand ? Page.EMPTY : new FailureCommand(context, spec).linesFor(failure);
                 Page commands = footer(explanation, offerHint().then(repeat));
                 Page summary = summarizeFailure(failure);
                 return new ResultPage(summary, explanation, commands, Page.EMPTY, describeBriefly(failure));
@@ -160,6 +161,10 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
                 if (run.counterexample().isEmpty()) { // the error needs no failing run, so this run does not explain it
                     return page.problems(findings, extent).build();
                 }
+            }
+            String commandOfOtherRun = findings.errors().getFirst().repeat();
+            if (!commandOfOtherRun.isEmpty()) {
+                return page.problems(findings, extent).gap().verbatim("Repeat", commandOfOtherRun).build();
             }
             return page.add(new RunSection(context, run.report()).errors(findings, extent)).build();
         }
@@ -205,6 +210,10 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             }
 
             RunResult original = failure.original();
+            if (original.ending() == Status.VALID) { // no checker has objected, so the errors are the reason
+                List<String> codes = result.findings().errors().stream().map(error -> error.finding().code()).toList();
+                return RunSection.verdict(new Reason(result.ending(), codes.stream().distinct().toList()), List.of());
+            }
             List<String> facts = new ArrayList<>(List.of(describeOrigin(failure)));
             Optional<ShrinkResult> shrunk = failure.counterexample().flatMap(Counterexample::shrunk);
             if (shrunk.isPresent() && shrunk.get().operationsAfter() < shrunk.get().operationsBefore()) {
@@ -276,7 +285,7 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             }
             page.add(search.summary(result.isValid()));
             if (result.isValid()) {
-                page.problems(warningsOfQuietRun(), Extent.UNABRIDGED); // it is not stored, so it has no trace file
+                page.problems(warningsOfOtherRuns(), Extent.UNABRIDGED); // they are not stored, so have no trace file
             }
             if (other.isPresent()) {
                 addRun(official.isPresent() ? page.gap() : page, other.get());
@@ -313,20 +322,29 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
                 Engine.Request request = test.plan().request().withOptions(run.report().run().test());
                 page.add(RunSection.heading(context, run.engine(), request));
             }
-            page.add(new RunSection(context, run.report()).summary(invocation.began()));
+            // Another run may have refuted a warning of this one, such as that a type of request never succeeds.
+            Explanations findings = run.report().findings().filter(this::holdsForTest);
+            page.add(new RunSection(context, run.report().with(findings)).summary(invocation.began()));
         }
 
-        /** Returns the warnings of the test that the quiet run has shown, and the official run has not. */
-        private Explanations warningsOfQuietRun() {
-            Set<String> codes = new HashSet<>();
-            test.quietRun().ifPresent(quiet -> codes.addAll(codesOfProblems(quiet)));
-            test.official().ifPresent(official -> codes.removeAll(codesOfProblems(official.report())));
-            List<Explanation> warnings = result.findings().problems();
-            return new Explanations(warnings.stream().filter(each -> codes.contains(each.finding().code())).toList());
+        private boolean holdsForTest(Finding finding) {
+            return finding.severity() != Finding.Severity.WARNING
+                    || result.findings().problems().stream().anyMatch(known -> known.finding().isAboutSameAs(finding));
         }
 
-        private static List<String> codesOfProblems(RunReport report) {
-            return report.findings().problems().stream().map(problem -> problem.finding().code()).toList();
+        /** Returns the warnings of the test that no run on this page shows. */
+        private Explanations warningsOfOtherRuns() {
+            List<Explanation> ofOfficialRun =
+                    test.official().map(run -> run.report().findings().problems()).orElse(List.of());
+            List<Explanation> warnings = new ArrayList<>();
+            for (Explanation warning : result.findings().problems()) {
+                boolean isShown =
+                        ofOfficialRun.stream().anyMatch(shown -> shown.finding().isAboutSameAs(warning.finding()));
+                if (!isShown && !warning.repeat().isEmpty()) {
+                    warnings.add(warning);
+                }
+            }
+            return new Explanations(warnings);
         }
 
         /** Adds a note if a run has passed fly.io's command, but would not pass any of the levels that use it. */
@@ -419,9 +437,9 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             return Page.builder().gap().line("Tip: " + text + ".").build();
         }
 
-        /** Returns the command for a hint, if a level was not passed. No hint helps a node that does not start. */
+        /** Returns the command for a hint, if a level has failed. No hint helps a node that does not start. */
         private Page offerHint() {
-            if (spec.level().isEmpty() || result.isValid() || result.hasFailedToStart()) {
+            if (spec.level().isEmpty() || !result.ending().isFailure() || result.hasFailedToStart()) {
                 return Page.EMPTY;
             }
             return Page.builder().verbatim("Hint", "maelstrom hint " + spec.level().get()).build();

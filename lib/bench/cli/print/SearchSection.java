@@ -11,11 +11,9 @@ import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
-import bench.run.result.RunResult;
 import bench.scenario.SeedText;
 import bench.search.races.DataRace;
 import bench.search.races.RaceResult;
-import bench.search.swarm.RunFinding;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmResult.Ending;
 import bench.verify.SearchResult;
@@ -66,43 +64,35 @@ record SearchSection(Context context, TestSpec spec, SearchResult search) {
         String runs = doubt.isPresent() ? Nouns.count(swarm.judgedRuns(), "randomized run") + "; " : "";
         page.fact("Search", runs + "--search-seed " + SeedText.of(spec.options().seed()) + " repeats it");
 
-        String largestSizes = spec.options().ranges().describeRuns(swarm.reachedSizes());
+        String largestSizes = spec.options().ranges().describeRuns(swarm.coverage().sizes());
         if (!largestSizes.isEmpty()) {
             page.fact("Reached", "up to " + largestSizes);
         }
-        doubtfulRun(swarm).ifPresent(run -> page.verbatim("Repeat", spec.commandFor(run.test())));
+        swarm.possibleChanceFailure()
+                .ifPresent(suspect -> page.verbatim("Repeat", spec.commandFor(suspect.run().test())));
+        String validRuns = Nouns.count(swarm.validRuns(), "randomized run");
         if (doubt.isPresent()) {
             page.line(Tone.DOUBTFUL, MAY_HAVE_A_BUG + FindingText.of(doubt.get()).label());
+        } else if (swarm.undecidedKinds().isEmpty()) {
+            page.line(Tone.GOOD, "✓ Valid, also in " + validRuns);
         } else {
-            page.line(Tone.GOOD, "✓ Valid, also in " + Nouns.count(swarm.validRuns(), "randomized run"));
+            page.line(Tone.DOUBTFUL, "? No verdict, although the search found nothing in " + validRuns);
         }
+
         addRunsWithoutVerdict(page, swarm);
-        for (RunFinding found : swarm.runFindings()) {
-            if (found.finding().is(Code.RUNS_CUT_SHORT)) { // endless traffic may be a bug, which the whole run shows
-                page.verbatim("Cut short", spec.commandFor(found.shownBy()));
-            }
-        }
+        // Endless traffic may be a bug, which the whole run shows.
+        swarm.replacements().stream()
+                .filter(replaced -> replaced.ending() == Ending.CUT_SHORT && replaced.hasVerdict())
+                .findFirst()
+                .ifPresent(replaced -> page.verbatim("Cut short", spec.commandFor(replaced.run())));
     }
 
-    /**
-     * Returns the run that the user should look at, if there is one: a failure that may be chance, or else a valid
-     * run with a suspicious exception.
-     */
-    private static Optional<RunResult> doubtfulRun(SwarmResult swarm) {
-        Optional<SwarmResult.Failure> failure = swarm.possibleChanceFailure();
-        return failure.isPresent() ? Optional.of(failure.get().run().result()) : swarm.runWithToleratedException();
-    }
-
-    /** Adds a note for each reason why runs have no verdict. */
+    /** Adds a note for each reason why runs have no verdict, and have not been replaced by cheaper ones. */
     private static void addRunsWithoutVerdict(Page.Builder page, SwarmResult swarm) {
         int uncheckable = swarm.count(Ending.UNCHECKABLE);
         if (uncheckable > USUAL_UNCHECKABLE_FRACTION * swarm.endedRuns()) {
             addNoVerdict(page, uncheckable, "more run", "the history gave the checker too little to check");
         }
-        String advice = "Give every request a key from client.key(), or use a lower --concurrency or --rate";
-        int undecided = swarm.count(Ending.TOO_MANY_ORDERS);
-        addNoVerdict(page, undecided, "more run", "the model allowed too many orders to try. " + advice);
-
         int stopped = swarm.count(Ending.STOPPED_FOR_COST);
         addNoVerdict(page, stopped, "larger run", "the nodes sent more than the budget allows");
         int abandoned = swarm.count(Ending.ABANDONED);

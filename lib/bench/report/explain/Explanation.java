@@ -38,9 +38,29 @@ public record Explanation(
         }
     }
 
+    /** Returns an explanation that has only sentences, and neither source lines nor a trace. */
+    static Explanation of(Finding finding, Sentences sentences) {
+        return new Explanation(
+                finding,
+                sentences.label,
+                sentences.text,
+                sentences.hint,
+                sentences.value,
+                sentences.log,
+                /* source= */ List.of(),
+                Trace.NONE,
+                /* repeat= */ "");
+    }
+
     /** Returns the same explanation for another finding, such as one with a lower severity. */
     Explanation about(Finding other) {
         return new Explanation(other, label, text, hint, value, log, source, trace, repeat);
+    }
+
+    /** Returns this explanation for a test that does not show the finding's run. The command repeats that run. */
+    public Explanation shownBy(String command) {
+        Finding withoutEvidence = finding.withEvidence(List.of(), List.of()); // only a stored run can resolve that
+        return new Explanation(withoutEvidence, label, text, hint, value, log, source, trace, command);
     }
 
     /** Returns the first line of the text, which says what is wrong. */

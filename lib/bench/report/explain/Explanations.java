@@ -75,7 +75,8 @@ public record Explanations(List<Explanation> ranked) {
 
     /** Returns the errors and the warnings, all as warnings, for a test that counts as valid despite them. */
     public Explanations asWarnings() {
-        return withChangedFindings(problems(), finding -> finding.with(Severity.WARNING));
+        return new Explanations(
+                problems().stream().map(problem -> problem.about(problem.finding().with(Severity.WARNING))).toList());
     }
 
     /** Returns the labels of all warnings in one line, which is empty if there are none. */
@@ -83,23 +84,23 @@ public record Explanations(List<Explanation> ranked) {
         return with(Severity.WARNING).stream().map(Explanation::label).distinct().collect(Collectors.joining(", "));
     }
 
-    /** Returns the commands that show the warnings of randomized runs, in the order of {@link #warning}. */
+    /** Returns the commands that show the warnings of other runs, in the order of {@link #warning}. */
     public List<String> warningCommands() {
-        return with(Severity.WARNING).stream().map(Explanation::repeat).filter(command -> !command.isEmpty()).toList();
+        return with(Severity.WARNING).stream()
+                .map(Explanation::repeat)
+                .filter(command -> !command.isEmpty())
+                .distinct()
+                .toList();
     }
 
     /** Returns the explanations without those of this code. */
     public Explanations without(Code code) {
-        return new Explanations(select(finding -> !finding.is(code)));
+        return filter(finding -> !finding.is(code));
     }
 
-    /** Returns the explanations without references to operations and messages, which only a stored run can resolve. */
-    public Explanations ofUnstoredRun() {
-        return withChangedFindings(ranked, finding -> finding.withEvidence(List.of(), List.of()));
-    }
-
-    private static Explanations withChangedFindings(List<Explanation> explanations, UnaryOperator<Finding> change) {
-        return new Explanations(explanations.stream().map(each -> each.about(change.apply(each.finding()))).toList());
+    /** Returns the explanations whose findings meet a condition. */
+    public Explanations filter(Predicate<Finding> condition) {
+        return new Explanations(select(condition));
     }
 
     private List<Explanation> select(Predicate<Finding> condition) {

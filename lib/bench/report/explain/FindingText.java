@@ -8,7 +8,6 @@ import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.finding.Finding;
 import bench.report.explain.Explanation.Sentences;
-import bench.report.explain.trace.Trace;
 import bench.run.log.LoggedNodeErrors;
 import bench.run.result.Figures;
 import bench.run.storage.Store;
@@ -70,22 +69,7 @@ public record FindingText(Finding finding, Map<String, Object> values) {
 
     /** Explains a finding whose code has a template. */
     public static Explanation of(Finding finding) {
-        return ofOtherRun(finding, "");
-    }
-
-    /** Explains a finding of a run that the test does not show. The command repeats that run. */
-    public static Explanation ofOtherRun(Finding finding, String command) {
-        Sentences sentences = sentencesOf(finding);
-        return new Explanation(
-                finding,
-                sentences.label(),
-                sentences.text(),
-                sentences.hint(),
-                "",
-                List.of(),
-                List.of(),
-                Trace.NONE,
-                command);
+        return Explanation.of(finding, sentencesOf(finding));
     }
 
     static Sentences sentencesOf(Finding finding) {

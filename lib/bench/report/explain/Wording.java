@@ -1,6 +1,8 @@
 package bench.report.explain;
 
 import module java.base;
+import bench.check.Anomaly;
+import bench.check.Violation;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
@@ -45,6 +47,12 @@ public record Wording(Run run, Optional<Abort> abort, Supplier<SourceFiles> sour
             }
         }
         return new Explanations(explanations);
+    }
+
+    /** Explains a checker's advice by its proof alone, for a run whose history and journal are gone. */
+    public static Explanation explainAdvice(Finding finding, Violation advice, Violation.Clients clients) {
+        Anomaly anomaly = Anomaly.named(advice.anomaly());
+        return Explanation.of(finding, Sentences.of(anomaly.noun(), advice.proof().lines(clients), anomaly.hint()));
     }
 
     /** Whether the trace shows a finding. An exception or a deadlock has the trace of the violation that it caused. */

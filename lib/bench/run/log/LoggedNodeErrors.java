@@ -39,7 +39,17 @@ public final class LoggedNodeErrors implements Journal {
     private final HelperWarnings helperWarnings = new HelperWarnings(tally);
     private final ExceptionFindings exceptions = new ExceptionFindings(tally, helperWarnings);
 
+    private final BiPredicate<String, Thrown> isExcused;
     private long lineCount;
+
+    public LoggedNodeErrors() {
+        this((_, _) -> false);
+    }
+
+    /** @param isExcused whether to ignore an exception that the node of this name has just logged */
+    public LoggedNodeErrors(BiPredicate<String, Thrown> isExcused) {
+        this.isExcused = isExcused;
+    }
 
     private static Map<Pattern, String> readCauses() {
         Map<Pattern, String> causes = new LinkedHashMap<>();
@@ -56,7 +66,9 @@ public final class LoggedNodeErrors implements Journal {
             Occurrence occurrence = new Occurrence(log.node(), nanos, log.attribution(), Effect.PRINTED);
             Optional<Supplier<Thrown>> exception =
                     reader.read(nanos, log, line -> helperWarnings.noteLine(occurrence, line));
-            exception.ifPresent(thrown -> exceptions.noteException(occurrence, thrown));
+            if (exception.isPresent() && !isExcused.test(log.node(), exception.get().get())) {
+                exceptions.noteException(occurrence, exception.get());
+            }
         }
     }
 

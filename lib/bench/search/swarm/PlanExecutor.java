@@ -6,8 +6,11 @@ import bench.check.Violation;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.engine.sim.ProcessFallback;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.history.Journal;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 import bench.run.result.ServiceUseChecker;
 import bench.search.RecordedRun;
 import bench.search.swarm.SwarmResult.Ending;
@@ -25,10 +28,31 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
     /** About what a checker needs until it gives up its search for an order. Other checks cost next to nothing. */
     private static final double FUTILE_SEARCH_MILLIS = 300;
 
-    /** Simulates the run with this index in the plan. */
+    /** Simulates the run with this index in the plan. If it gets no verdict, cheaper runs may take its place. */
     RunOutcome execute(int index, Player player) {
-        RunKind.Size size = plan.kind(index).size();
-        TestOptions options = plan.drawOptions(index);
+        RunOutcome outcome = run(plan.kind(index).size(), plan.drawOptions(index), player);
+        return outcome.obstacle().isPresent() ? replace(index, outcome, player) : outcome;
+    }
+
+    /** Makes ever cheaper runs in place of one without a verdict, and returns the outcome of the last. */
+    private RunOutcome replace(int index, RunOutcome original, Player player) {
+        RunKind kind = plan.kind(index);
+        CheaperRuns cheaperRuns = new CheaperRuns(plan, index, limited(player, kind.size(), plan.official()));
+
+        RunOutcome outcome = original;
+        while (outcome.obstacle().isPresent()) {
+            Optional<TestOptions> cheaper = cheaperRuns.next(outcome.ending());
+            if (cheaper.isEmpty()) {
+                break;
+            }
+            outcome = run(kind.size(), cheaper.get(), player).after(outcome);
+        }
+
+        Optional<Finding> obstacle = outcome.ending().isJudged() ? Optional.empty() : original.obstacle();
+        return outcome.with(new Replacement(kind.name(), plan.drawOptions(index), original.ending(), obstacle));
+    }
+
+    private RunOutcome run(RunKind.Size size, TestOptions options, Player player) {
         return switch (size) {
             case USUAL -> runUsual(options, player);
             case END_OF_RANGE -> runAsLargeAsAffordable(options, player);
@@ -38,11 +62,18 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
 
     private RunOutcome runUsual(TestOptions options, Player player) {
         RaftObserver raft = new RaftObserver(plan.official(), options);
-        RecordedRun run = RecordedRun.of(options, limited(player, RunKind.Size.USUAL, options), raft);
-        if (run.result().wasCutShort()) {
-            return RunOutcome.cutShort(run.result(), budget.costOfWork(run.result(), /* earlierSizeMillis= */ 0));
+        WarningObserver warnings = new WarningObserver(options);
+        TrafficTally traffic = new TrafficTally();
+        Journal observers = Journal.all(List.of(raft, warnings, traffic));
+        RecordedRun run = RecordedRun.of(options, limited(player, RunKind.Size.USUAL, options), observers);
+
+        RunResult result = run.result();
+        if (result.wasCutShort()) {
+            Cost cost = budget.costOfWork(result, /* earlierSizeMillis= */ 0);
+            return RunOutcome.withoutVerdict(Ending.CUT_SHORT, cost, warnings.warningsOf(result))
+                    .withObstacle(traffic.describe(Finding.of(Code.SEARCH_UNDECIDED), result.work()));
         }
-        return judge(run, raft, budget.costOf(run.result()), run.result().sizes());
+        return judge(run, raft, warnings, budget.costOf(result), result.sizes());
     }
 
     /** Repeats a run with fewer and fewer writes, until it is no longer stopped for its cost or cannot get smaller. */
@@ -64,16 +95,18 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
     private RunOutcome runLarger(RunKind.Size size, TestOptions options, Player player, double earlierSizeMillis) {
         ServiceUseChecker services = new ServiceUseChecker();
         RaftObserver raft = new RaftObserver(plan.official(), options);
-        RecordedRun run = RecordedRun.of(options, limited(player, size, options), Journal.all(List.of(services, raft)));
+        WarningObserver warnings = new WarningObserver(options);
+        Journal observers = Journal.all(List.of(services, raft, warnings));
+        RecordedRun run = RecordedRun.of(options, limited(player, size, options), observers);
         Cost cost = budget.costOfWork(run.result(), earlierSizeMillis);
         if (run.result().wasCutShort() || SwarmSearch.isOverwhelmed(run.result())) {
-            return RunOutcome.withoutVerdict(Ending.STOPPED_FOR_COST, cost);
+            return RunOutcome.withoutVerdict(Ending.STOPPED_FOR_COST, cost, warnings.warningsOf(run.result()));
         }
 
         // Slow services have only been tested if the nodes use a service.
         Predicate<Dimension> isTested =
                 dimension -> dimension != Dimension.SERVICE_LATENCY || services.hasSeenServiceUse();
-        return judge(run, raft, cost, run.result().sizes().filterDimensions(isTested));
+        return judge(run, raft, warnings, cost, run.result().sizes().filterDimensions(isTested));
     }
 
     private Player limited(Player player, RunKind.Size size, TestOptions options) {
@@ -81,21 +114,29 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
         return player.limitedTo(costs.limitOf(costs.maxMillis(options, size.maxExcess)));
     }
 
-    private RunOutcome judge(RecordedRun run, RaftObserver raft, Cost cost, Sizes sizes) {
-        Status status = SwarmSearch.status(run.result(), plan.official());
+    private RunOutcome judge(RecordedRun run, RaftObserver raft, WarningObserver warnings, Cost cost, Sizes sizes) {
+        RunResult result = run.result();
+        Status status = SwarmSearch.status(result, plan.official());
         if (status.isFailure()) {
             return RunOutcome.failed(run, cost);
         }
+
+        List<RunFinding> findings = new ArrayList<>(warnings.warningsOf(result));
         if (status == Status.VALID) {
-            boolean hasFallenBack = ProcessFallback.reasonFor(run.result()).isPresent();
-            Ending ending = hasFallenBack ? Ending.VALID_AS_PROCESSES : Ending.VALID;
-            return RunOutcome.valid(run.result(), ending, cost, sizes, raft.check());
+            findings.addAll(raft.notesOnSuspendedRules(result));
+            raft.check().ifPresent(findings::add);
+            Ending ending = ProcessFallback.reasonFor(result).isPresent() ? Ending.VALID_AS_PROCESSES : Ending.VALID;
+            return RunOutcome.valid(ending, cost, Coverage.of(result, sizes), findings);
         }
-        if (run.result().reason().anomalies().contains(Violation.TOO_MANY_ORDERS)) {
+        if (result.reason().anomalies().contains(Violation.TOO_MANY_ORDERS)) {
             Cost withSearch = new Cost(cost.millis() + FUTILE_SEARCH_MILLIS, cost.sizeMillis());
-            return RunOutcome.withoutVerdict(Ending.TOO_MANY_ORDERS, withSearch);
+            Finding obstacle =
+                    Finding.of(Code.SEARCH_UNDECIDED)
+                            .with("orders", true)
+                            .with("workload-file", result.test().hasWorkloadFile());
+            return RunOutcome.withoutVerdict(Ending.TOO_MANY_ORDERS, withSearch, findings).withObstacle(obstacle);
         }
-        boolean hasEndedEarly = run.result().failure().isPresent();
-        return RunOutcome.withoutVerdict(hasEndedEarly ? Ending.ABANDONED : Ending.UNCHECKABLE, cost);
+        boolean hasEndedEarly = result.failure().isPresent();
+        return RunOutcome.withoutVerdict(hasEndedEarly ? Ending.ABANDONED : Ending.UNCHECKABLE, cost, findings);
     }
 }

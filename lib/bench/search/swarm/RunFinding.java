@@ -1,41 +1,32 @@
 package bench.search.swarm;
 
 import module java.base;
-import bench.finding.Code;
+import bench.check.Violation;
 import bench.finding.Finding;
 import bench.run.TestOptions;
-import bench.run.result.RunResult;
+import bench.run.result.Advice;
 
 /**
- * A warning or a note from a randomized run that has not failed. The test does not show such a run, but reports this
- * finding.
+ * A warning or a note from a run that has not failed. The test does not show such a run, but reports this finding.
  *
  * @param shownBy the options of a run that shows the finding, including its seed
  */
 public record RunFinding(Finding finding, TestOptions shownBy) {
 
-    /** The codes that a search takes over from its valid runs. A warning is reported once, with its run's command. */
-    private static final List<Code> REPORTED_CODES =
-            List.of(
-                    Code.RAFT_RULES_SUSPENDED,
-                    Code.RAFT_OWN_VOTE_FORGOTTEN,
-                    Code.NEEDLESS_ELECTIONS,
-                    Code.NEVER_AT_REST);
-
-    /** Returns the findings of a valid run that the search reports. */
-    static List<RunFinding> allIn(RunResult validRun) {
-        return validRun.findings().stream()
-                .filter(finding -> REPORTED_CODES.stream().anyMatch(finding::is))
-                .map(finding -> new RunFinding(finding, validRun.test()))
-                .toList();
+    public boolean isNote() {
+        return finding.severity() == Finding.Severity.NOTE;
     }
 
-    public boolean isWarning() {
-        return finding.severity() == Finding.Severity.WARNING;
-    }
-
-    /** Whether an earlier finding makes this one redundant: an equal note, or any warning with the same code. */
+    /** Whether an earlier finding makes this one redundant: an equal note, or a warning about the same thing. */
     boolean repeats(RunFinding earlier) {
-        return isWarning() ? finding.code().equals(earlier.finding.code()) : finding.equals(earlier.finding);
+        if (isNote()) {
+            return finding.equals(earlier.finding);
+        }
+        // Each type that never succeeded is kept, because a later run may refute the warning about another.
+        return finding.isAboutSameAs(earlier.finding) && typeWithOnlyErrors().equals(earlier.typeWithOnlyErrors());
+    }
+
+    private Optional<String> typeWithOnlyErrors() {
+        return finding.detail(Advice.class).map(Advice::violation).flatMap(Violation::typeWithOnlyErrors);
     }
 }

@@ -222,7 +222,9 @@ public final class SwarmSearch {
             budget.charge(kind, outcome.cost());
             boolean hadBrokenRule = soFar.hasRunFinding(Code.RAFT_RULE_BROKEN);
             count(nextIndex, outcome);
-            if (outcome.ending() == Ending.FAILED) {
+            if (outcome.ending() == Ending.CUT_SHORT && isUndecided(kind)) {
+                budget.giveUp(kind); // each further run would only be cut short as often
+            } else if (outcome.ending() == Ending.FAILED) {
                 repeatKind(nextIndex, RUNS_AFTER_CHANCE, () -> soFar.mayBeChance(), pool);
             } else if (soFar.hasRunFinding(Code.RAFT_RULE_BROKEN) && !hadBrokenRule) {
                 long affordableRuns = Math.round(budget.costs.searchBudgetMillis() / outcome.cost().millis());
@@ -234,6 +236,10 @@ public final class SwarmSearch {
         }
         pending.remove(task);
         nextIndex++;
+    }
+
+    private boolean isUndecided(RunKind kind) {
+        return soFar.undecidedKinds().stream().anyMatch(undecided -> undecided.kind().equals(kind.name()));
     }
 
     /** Makes up to this many more runs of the same kind as the one with this index, while a condition holds. */

@@ -8,6 +8,8 @@ import bench.verify.TestResult;
 public enum Outcome {
     /** The step has found nothing against the node. */
     PASSED,
+    /** The search has found nothing against the node, but some kind of run has never got a verdict. */
+    UNDECIDED,
     /** The step has found a failing run, which has yet to be shrunk or explained. */
     FOUND,
     /** The step has shown the user a run without a wrong answer, but with too many messages or too much latency. */

@@ -32,7 +32,7 @@ public record Transitions(TestPlan plan, Engine live) {
         return switch (outcome) {
             case PASSED -> rest;
             case FOUND -> Stream.concat(counterexample(step).stream(), rest.stream()).toList();
-            case OVER_LIMITS -> afterExceededLimit(rest);
+            case OVER_LIMITS, UNDECIDED -> mayFindWrongAnswer(rest);
             case STOPPED_AT_LIMIT -> afterStopAtLimit(rest);
             case UNFINISHED -> List.of(step.withKind(ELECTION_CHECK));
             case STOPPED -> afterStop(step);
@@ -50,9 +50,9 @@ public record Transitions(TestPlan plan, Engine live) {
         return step.kind() == SEARCH ? List.of(counterexample, step) : List.of(counterexample);
     }
 
-    /** Returns the steps that may still fail the test with a wrong answer, which matters more than a limit. */
-    private static List<Step> afterExceededLimit(List<Step> rest) {
-        return rest.stream().filter(later -> !later.isUpstream()).toList(); // a failure needs no confirmation
+    /** Returns the steps that may still fail the test with a wrong answer, once it can no longer pass. */
+    private static List<Step> mayFindWrongAnswer(List<Step> rest) {
+        return rest.stream().filter(later -> !later.isUpstream()).toList(); // only a pass needs a confirmation
     }
 
     /**

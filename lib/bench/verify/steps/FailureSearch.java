@@ -190,7 +190,8 @@ final class FailureSearch {
     /** Ends a step with what it has found. A failing run counts, and is saved, only if it also fails on its own. */
     private StepResult endStepWith(TestState state, SearchResult found) {
         if (found.failure().isEmpty()) {
-            return state.with(found).endStep(found.showsBug() ? Outcome.FAILED : Outcome.PASSED);
+            Outcome withoutBug = found.undecidedKinds().isEmpty() ? Outcome.PASSED : Outcome.UNDECIDED;
+            return state.with(found).endStep(found.showsBug() ? Outcome.FAILED : withoutBug);
         }
 
         RecordedRun failure = found.failure().get();

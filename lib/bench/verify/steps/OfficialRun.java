@@ -7,7 +7,6 @@ import bench.engine.Engine.Request;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.node.NodeFailure;
-import bench.report.explain.Explanations;
 import bench.run.result.RunResult;
 import bench.verify.FailureMemory;
 import bench.verify.TestEvent;
@@ -168,7 +167,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
             }
             if (attempt == MAX_INCONCLUSIVE_RUNS) {
                 Finding neverConclusive = Finding.of(Code.NEVER_CONCLUSIVE).with("runs", attempt);
-                return Optional.of(admitted.get().withFindings(List.of(neverConclusive)).withEnding(Status.UNKNOWN));
+                return Optional.of(admitted.get().withFindings(List.of(neverConclusive)));
             }
             runs.listener.on(TestEvent.Restart.INCONCLUSIVE);
         }
@@ -195,19 +194,9 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         return result.ending().isFailure() || result.findings().with(Finding.Kind.UNTESTED).isEmpty();
     }
 
-    /** Makes the result of an official run the verdict of the test, with warnings from the verdict so far. */
+    /** Makes the result of an official run the verdict of the test. */
     private StepResult replaceVerdict(TestState state, LastRun last) {
         TestResult result = last.result();
-        TestResult verdict = result.withFindings(warningsFrom(state.result()));
-        return state.withOfficialRun(result, last.number()).with(verdict).endStep(runs.outcomeOf(result));
-    }
-
-    /**
-     * Returns the warnings that remain of a verdict when an official run replaces it. There are none if the replaced
-     * verdict only says that its engine has refused the test, or has given up.
-     */
-    private static Explanations warningsFrom(TestResult replaced) {
-        boolean hadEndlessTraffic = replaced.run().filter(RunResult::isRunaway).isPresent();
-        return replaced.isValid() || hadEndlessTraffic ? replaced.findings().asWarnings() : Explanations.NONE;
+        return state.withOfficialRun(result, last.number()).with(result).endStep(runs.outcomeOf(result));
     }
 }

@@ -109,12 +109,18 @@ public final class PlanRunner {
         };
     }
 
-    /** Returns the last verdict, completed with the warnings and notes that are about the test as a whole. */
+    /**
+     * Completes the result with the warnings of all runs, and with what the test has left unchecked. Its verdict
+     * follows from these findings; see {@code TestDecision}.
+     */
     private TestResult finalResult(TestState state) {
-        TestResult withWarnings = state.result().withFindings(OtherRunWarnings.of(plan.spec(), state));
-        TestResult withNotes =
-                withWarnings.withFindings(BlindSpots.of(runs, state)).withFindings(noteOnUpstream(state));
-        return runs.finish(withNotes, state.search());
+        state.search().swarm().ifPresent(runs.warnings::add);
+        TestResult result = runs.warnings.complete(state.withEvidenceOfSearch().result());
+        result = result.withFindings(BlindSpots.of(runs, state)).withFindings(noteOnUpstream(state));
+        if (result.isValid()) {
+            result = result.withFindings(BlindSpots.missingEvidence(plan.spec(), state.search()));
+        }
+        return runs.finish(result, state.search());
     }
 
     /** Says so if a plain test fails although its official run is valid. A level's statement says that it asks more. */

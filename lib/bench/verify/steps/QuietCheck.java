@@ -6,8 +6,6 @@ import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.report.RunReport;
-import bench.report.explain.Explanation;
-import bench.report.explain.Explanations;
 import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 import bench.verify.TestResult;
@@ -78,26 +76,9 @@ record QuietCheck(TestRuns runs) {
 
         boolean hasToleratedTraffic = report.run().isRunaway() && runs.plan.spec().options().required().isEmpty();
         if (report.run().ending().isFailure() && !hasToleratedTraffic) {
-            StepResult repeated = repeatAndShow(step, next);
-            if (repeated.outcome() != Outcome.PASSED) {
-                return repeated;
-            }
+            return repeatAndShow(step, next);
         }
-
-        Explanations warnings = newWarnings(report, state.result());
-        return next.with(state.result().withFindings(warnings)).endStep(Outcome.PASSED);
-    }
-
-    /** Returns the problems of the quiet run as warnings, except for those that the other runs have shown, too. */
-    private static Explanations newWarnings(RunReport quietRun, TestResult otherRuns) {
-        Set<String> knownCodes = new HashSet<>();
-        otherRuns.findings().problems().forEach(problem -> knownCodes.add(problem.finding().code()));
-
-        List<Explanation> warnings =
-                quietRun.findings().asWarnings().ranked().stream()
-                        .filter(warning -> !knownCodes.contains(warning.finding().code()))
-                        .toList();
-        return new Explanations(warnings).ofUnstoredRun();
+        return next.endStep(Outcome.PASSED);
     }
 
     /**

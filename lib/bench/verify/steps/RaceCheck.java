@@ -132,6 +132,7 @@ final class RaceCheck {
             SwarmSearch search = SwarmSearch.of(stalling, runs.player(stalling), runs.costs());
             int count = runs.plan.spec().randomizedRuns().orElse(search.plan().size());
             SwarmResult result = search.runStressedOnly(count, isWorthRunning, pool);
+            runs.warnings.add(result);
             return result.failure().map(SwarmResult.Failure::run);
         }
     }

@@ -11,6 +11,7 @@ import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.shrink.ScenarioRepair;
 import bench.search.swarm.SwarmSearch;
+import bench.search.swarm.WarningObserver;
 import bench.verify.Counterexample;
 import bench.verify.FailureMemory;
 import bench.verify.FailureMemory.Entry;
@@ -205,7 +206,13 @@ record RememberedRuns(TestRuns runs) {
 
     private RecordedRun simulate(TestOptions options) {
         try (var _ = runs.context.activities().begin("replaying a failure")) {
-            return RecordedRun.of(options, runs.limitedPlayer(options));
+            WarningObserver warnings = new WarningObserver(options);
+            RecordedRun replay = RecordedRun.of(options, runs.limitedPlayer(options), warnings);
+            // A scenario that passes is deleted, so no command could show its warnings.
+            if (!options.hasPlan() && classify(replay) == Result.PASSES) {
+                runs.warnings.add(warnings.warningsOf(replay.result()), replay.result().succeededTypes());
+            }
+            return replay;
         }
     }
 

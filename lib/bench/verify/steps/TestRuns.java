@@ -45,7 +45,7 @@ import bench.verify.plan.TestPlan;
 
 /**
  * Makes the runs of one test for its steps, and keeps the test's listener informed about them. It also holds what all
- * steps share: the plan, the engines, the parity gate and the explainer.
+ * steps share: the plan, the engines, the parity gate, the explainer and the warnings.
  *
  * <p>A <i>fallback</i> is a finding that says that the nodes run in a weaker or slower way than the bench prefers, for
  * example in real time. Each fallback is reported once, and is also part of the test's result.
@@ -60,6 +60,7 @@ public final class TestRuns {
     final TestListener listener;
     final ParityGate parity;
     final RunExplainer explainer;
+    final TestWarnings warnings;
 
     /** How many runs may be in progress at the same time. */
     final int cores;
@@ -93,6 +94,7 @@ public final class TestRuns {
         this.listener = listener;
         this.parity = parity;
         this.explainer = new RunExplainer(engines.sim(), plan.request(), plan.spec().level());
+        this.warnings = new TestWarnings(plan.spec(), explainer);
         this.recordedLevel = plan.spec().level();
     }
 
@@ -194,7 +196,9 @@ public final class TestRuns {
                 var _ = context.activities().begin("running the quiet run")) {
             RunResult run = engine.run(request, scratch.path(), (_, event) -> watchForStart(event));
             reportFallbacks(engine, request);
-            return explainer.explainWithoutReplay(run);
+            RunReport report = explainer.explainWithoutReplay(run);
+            warnings.add(report, engine.isRepeatable());
+            return report;
         }
     }
 
@@ -282,6 +286,7 @@ public final class TestRuns {
         listener.on(new TestEvent.Explaining(run));
         boolean getsShrunk = engine.isRepeatable() && Counterexample.shouldShrink(plan.spec(), run);
         RunReport report = explain(engine, run, getsShrunk).storeResults();
+        warnings.add(report, engine.isRepeatable());
 
         boolean precedesSearch =
                 engine.isRepeatable() && run.ending() == Status.VALID && plan.hasStep(Step.Kind.SEARCH);

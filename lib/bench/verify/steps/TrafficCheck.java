@@ -40,8 +40,8 @@ record TrafficCheck(TestRuns runs) {
         // If the nodes can no longer meet a level's limit on messages, a run in real time would only measure the load.
         boolean isLevelOnDefaultEngine = spec.level().isPresent() && spec.engine().isEmpty();
         if (isLevelOnDefaultEngine && stopped.hasExhaustedMessageLimit()) {
-            Finding flood = describeFlood(stopped);
-            return state.with(state.result().withFindings(List.of(flood))).endStep(Outcome.FAILED);
+            TestResult flooded = state.result().withFindings(List.of(describeFlood(stopped)));
+            return state.with(flooded.withEnding(Status.INVALID)).endStep(Outcome.FAILED);
         }
         return state.endStep(Outcome.STOPPED);
     }

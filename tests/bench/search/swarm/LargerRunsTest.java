@@ -87,7 +87,7 @@ class LargerRunsTest {
         SwarmResult result = search(player, official, OptionalInt.of(EARLY));
         assertFalse(result.showsBug());
         Sizes ends = official.ranges().maxSizes().filterDimensions(each -> each != Dimension.SERVICE_LATENCY);
-        assertEquals(ends, result.reachedSizes().filterDimensions(ends::has));
+        assertEquals(ends, result.coverage().sizes().filterDimensions(ends::has));
     }
 
     @Tag("slow")
