@@ -62,7 +62,8 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
         boolean checksRaft = false;
         Optional<String> powerLossPlace = Optional.empty();
         List<String> nodeArgs = new ArrayList<>();
-        for (OwnTest.Line line : OwnTest.linesInHead(program, Pattern.compile(COMMENT_FORMAT.formatted(level)))) {
+        Pattern comment = Pattern.compile(COMMENT_FORMAT.formatted(Pattern.quote(level)));
+        for (HeaderComments.Line line : HeaderComments.read(program, comment)) {
             Arguments arguments = new Arguments(line.words());
             checksRaft |= asksForRaft(arguments, line.place());
             for (String option : arguments.without(INVARIANTS).options()) {
@@ -78,8 +79,8 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
     private static void requireKnownLevels(Path program) throws IOException {
         String levels = Catalogue.levels().stream().map(Catalogue.Challenge::level).collect(Collectors.joining("|"));
         String unknownLevel = "(?!(?:" + levels + ")\\b)\\d\\w?";
-        List<OwnTest.Line> lines =
-                OwnTest.linesInHead(program, Pattern.compile(COMMENT_FORMAT.formatted(unknownLevel)));
+        List<HeaderComments.Line> lines =
+                HeaderComments.read(program, Pattern.compile(COMMENT_FORMAT.formatted(unknownLevel)));
         if (!lines.isEmpty()) {
             String advice = "Name one level, as in: // test 7c: " + lines.getFirst().text();
             throw new BuildException(lines.getFirst().place() + ": there is no such level. " + advice);

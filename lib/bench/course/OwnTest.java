@@ -1,12 +1,8 @@
 package bench.course;
 
 import module java.base;
-import bench.base.io.LenientText;
-import bench.base.io.PastedLines;
 import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
-import bench.program.BuildException;
-import bench.program.ShellWords;
 import bench.workload.Workloads;
 
 /** The options of a test without {@code -w}: those of a {@code // test:} line, or of a challenge; and whose. */
@@ -15,9 +11,6 @@ public record OwnTest(String source, List<String> options) {
     /** The options begin with a hyphen, unless the line is written as every example writes it. */
     private static final Pattern TEST_LINE = Pattern.compile(
             "(?:(?://|#)\\s*test:\\s+|\\s*(?://+|#+|/?\\*+|--|;+)\\s*(?i:test)\\s*:\\s*(?=--?\\w))(.+?)(?:\\s*\\*/)?");
-    private static final Pattern COMMENT = Pattern.compile("\\s*(?://|#)\\s*(.*?)\\s*");
-    private static final Pattern COMMENT_SIGN = Pattern.compile("^\\s*[/#;]+");
-    private static final int HEAD_BYTES = 10_000;
 
     /** Words of fly.io's titles that are not in the name of the workload. */
     private static final Map<String, String> TITLES = Map.of("uniqueid", "unique-ids", "idgen", "unique-ids",
@@ -52,71 +45,8 @@ public record OwnTest(String source, List<String> options) {
 
     /** What a program says about its test; empty if nothing. */
     private static List<String> testLine(Path file) throws IOException {
-        return Arguments.options(argumentsInHead(file, TEST_LINE));
-    }
-
-    /** The arguments in a comment at the top of a program, and where the comment is. */
-    record Line(String place, String text) {
-
-        List<String> words() {
-            return ShellWords.split(place, text);
-        }
-    }
-
-    static List<String> argumentsInHead(Path file, Pattern pattern) throws IOException {
-        return linesInHead(file, pattern).stream().flatMap(line -> line.words().stream()).toList();
-    }
-
-    /**
-     * Returns the comments that match. A backslash at the end of a line joins it with the comment in the next one.
-     *
-     * @throws BuildException if such a comment has a typographic character, or would match without one
-     */
-    static List<Line> linesInHead(Path file, Pattern pattern) throws IOException {
-        List<String> lines;
-        try (InputStream in = Files.newInputStream(file)) {
-            lines = LenientText.decode(in.readNBytes(HEAD_BYTES)).lines().toList();
-        }
-
-        List<Line> found = new ArrayList<>();
-        for (int i = 0; i < lines.size(); i++) {
-            Optional<String> arguments = argumentsInLine(file, lines, i, pattern);
-            if (arguments.isEmpty()) {
-                continue;
-            }
-            String place = place(file, i);
-            String text = arguments.get();
-            while (text.endsWith("\\")) {
-                text = text.substring(0, text.length() - 1).stripTrailing();
-                Optional<String> more =
-                        i + 1 < lines.size() ? argumentsInLine(file, lines, i + 1, COMMENT) : Optional.empty();
-                if (more.isPresent()) {
-                    text += " " + more.get();
-                    i++;
-                }
-            }
-            found.add(new Line(place, PastedLines.withoutComment(text)));
-        }
-        return found;
-    }
-
-    /** Returns the first group of the pattern, if the line at this index matches it. */
-    private static Optional<String> argumentsInLine(Path file, List<String> lines, int index, Pattern pattern) {
-        String line = lines.get(index);
-        if (!pattern.matcher(PastedLines.appearance(line)).matches()) {
-            return Optional.empty();
-        }
-        String afterSign = COMMENT_SIGN.matcher(line).replaceFirst("");
-        Optional<String> typographic = PastedLines.findTypographic(PastedLines.withoutComment(afterSign));
-        if (typographic.isPresent()) {
-            throw new BuildException(place(file, index) + ": " + typographic.get());
-        }
-        Matcher matcher = pattern.matcher(line);
-        return matcher.matches() ? Optional.of(matcher.group(1).stripTrailing()) : Optional.empty();
-    }
-
-    private static String place(Path file, int lineIndex) {
-        return file.getFileName() + ", line " + (lineIndex + 1);
+        List<HeaderComments.Line> lines = HeaderComments.read(file, TEST_LINE);
+        return Arguments.options(lines.stream().flatMap(line -> line.words().stream()).toList());
     }
 
     /** The workload that a script is for: its test line says so, or its name. */
