@@ -21,6 +21,10 @@ import tools.jackson.databind.ser.jackson.RawSerializer;
  * script declares outside its methods, and goes on with names of fields, indexes of lists and arrays, and keys of maps.
  * For a Java program with its own threads, it begins with a field of the main class.
  *
+ * <p>A key need not have the type that the node uses, because a test cannot even name a script's own types. It only has
+ * to read the same in JSON: {@code 3} finds the key {@code 3L}, and {@code "LEADER"} an enum constant. A path into a
+ * set leads to that member, or to null if the set lacks it.
+ *
  * <p>A search checks an invariant very often, so read only small parts of a large state.
  */
 public final class NodeState {
@@ -40,6 +44,8 @@ public final class NodeState {
                     .changeDefaultVisibility(NodeState::fieldsOnly)
                     .addModule(new SimpleModule().setSerializerModifier(new ForeignTrees()))
                     .build();
+
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("-?\\d+");
 
     private final String id;
 
@@ -92,11 +98,68 @@ public final class NodeState {
     private Object child(Object parent, Object part, Object[] path) {
         return switch (parent) {
             case null -> null;
-            case List<?> items when part instanceof Integer index -> items.get(index);
-            case Map<?, ?> map -> map.get(part);
-            case Object array when array.getClass().isArray() && part instanceof Integer i -> Array.get(array, i);
+            case Map<?, ?> map when part == null -> map.get(null);
+            case List<?> items when isIndex(part) -> items.get(toJson(part).asInt());
+            case Map<?, ?> map -> findKey(map.keySet(), part).map(map::get).orElse(null);
+            case Set<?> set when !FIELDS.get(set.getClass()).containsKey(part) -> findKey(set, part).orElse(null);
+            case Object array when array.getClass().isArray() && isIndex(part) ->
+                    Array.get(array, toJson(part).asInt());
             default -> readField(parent, part, path);
         };
+    }
+
+    private static boolean isIndex(Object part) {
+        return toJson(part).isInt();
+    }
+
+    /** Returns the key that equals a part of a path, or else one of another type that reads the same in JSON. */
+    private static Optional<Object> findKey(Set<?> keys, Object part) {
+        if (contains(keys, part)) {
+            return Optional.of(part);
+        }
+
+        JsonNode wanted = toKey(part);
+        List<Object> spellings = wanted.isString() ? spellingsOf(wanted.asString()) : List.of();
+        for (Object spelling : spellings) {
+            if (contains(keys, spelling)) {
+                return Optional.of(spelling);
+            }
+        }
+
+        // Only keys of other types, such as enums and records, are compared one by one, because that is slow.
+        for (Object key : keys) {
+            boolean wasTried = key == null || key instanceof String || Invariant.isWholeNumber(key);
+            if (!wasTried && toKey(key).equals(wanted)) {
+                return Optional.of(key);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns a value as JSON in which a scalar is a string, as the keys of a JSON object are. */
+    private static JsonNode toKey(Object value) {
+        JsonNode json = toJson(value);
+        return json.isValueNode() ? JSON.getNodeFactory().stringNode(json.asString()) : json;
+    }
+
+    /** Returns the string, and each boxed whole number, that is written as this text. */
+    private static List<Object> spellingsOf(String text) {
+        List<Object> spellings = new ArrayList<>(List.of(text));
+        if (WHOLE_NUMBER.matcher(text).matches()) {
+            BigInteger number = new BigInteger(text);
+            Stream.<Object>of(number.longValue(), number.intValue(), number.shortValue(), number.byteValue())
+                    .filter(boxed -> boxed.toString().equals(text)) // a type that is too small has another value
+                    .forEach(spellings::add);
+        }
+        return spellings;
+    }
+
+    private static boolean contains(Set<?> keys, Object key) {
+        try {
+            return keys.contains(key);
+        } catch (ClassCastException _) {
+            return false; // a sorted set cannot compare a key of another type
+        }
     }
 
     private Object readField(Object owner, Object name, Object[] path) {

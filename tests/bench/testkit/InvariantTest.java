@@ -175,6 +175,10 @@ class InvariantTest {
                         for (Invariant wrong : List.of(
                                 Invariant.always("agreement", step ->
                                         step.nodes().stream().map(node -> node.get("log")).distinct().count() == 1),
+                                Invariant.unique("one key in two types", (step, facts) -> {
+                                    facts.put(List.of(3), "a");
+                                    facts.put(List.of(3L), "b");
+                                }),
                                 Invariant.unique("one leader ever", (step, facts) -> step.messages().stream()
                                         .filter(sent -> sent.type().equals("append"))
                                         .forEach(sent -> facts.put("the leader", sent.src()))))) {
