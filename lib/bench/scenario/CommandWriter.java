@@ -101,11 +101,11 @@ public final class CommandWriter {
     }
 
     /**
-     * Returns the arguments for upstream Maelstrom. It has no seeds, and no limits on messages or latency. It also
-     * splits the names of consistency models at spaces, so their commas need spaces around them.
+     * Returns the arguments for upstream Maelstrom. It splits the names of consistency models at spaces, so their
+     * commas need spaces around them.
      */
     public static List<String> forMaelstrom(TestOptions options) {
-        List<String> command = toArguments(options.identity().withoutLimits());
+        List<String> command = toArguments(options.forUpstream());
         String models = String.join(" , ", options.get(TestOption.CONSISTENCY_MODELS));
         return withValue(command, TestOption.CONSISTENCY_MODELS, models);
     }

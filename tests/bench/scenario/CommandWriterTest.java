@@ -101,6 +101,25 @@ class CommandWriterTest {
     }
 
     @Test
+    void aTestGoesToUpstreamOnlyWithOptionsThatItHas() {
+        for (String example : EXAMPLES.lines().toList()) {
+            TestOptions options = parse(List.of(example.split(" ")));
+            boolean hasExtension =
+                    CommandWriter.forMaelstrom(options).stream()
+                            .flatMap(argument -> TestOption.named(argument).stream())
+                            .anyMatch(option -> option.description.startsWith("+"));
+            assertEquals(hasExtension, options.optionUnknownToUpstream().isPresent(), example);
+        }
+    }
+
+    @Test
+    void theHelpMarksEachOptionThatUpstreamLacks() {
+        for (TestOption<?> option : TestOption.all()) {
+            assertEquals(!option.isKnownToUpstream(), option.description.startsWith("+"), option.flag);
+        }
+    }
+
+    @Test
     void whatMaelstromAssumesIsLeftOut() {
         assertEquals(
                 "-w kafka --nodes n1,n2,n3,n4,n5 --time-limit 60 --rate 5 " + LABEL + " --seed 1",
