@@ -206,7 +206,7 @@ public final class Catalogue {
         }
         List<Challenge> all = levels();
         Optional<String> nearest = Misspelling.nearest(word, all.stream().map(Challenge::name).toList());
-        String parts = levels(all.stream().filter(each -> each.level().matches("\\Q" + word + "\\E\\D")
+        String parts = levels(all.stream().filter(each -> each.level().matches(Pattern.quote(word) + "\\D")
                 || each.workload().equals(word)));
         throw new UsageException(!parts.isEmpty() ? "The levels of " + word + " are " + parts
                 : "There is no level " + word + "; " + nearest.map(name -> "did you mean " + name + "?")

@@ -164,6 +164,13 @@ public final class ExecDiagnostics {
         String extension = FileExtensions.of(shown);
         boolean isNativeProgram = head.isNative() && !extension.equals(FileExtensions.DOTNET_ASSEMBLY);
         boolean startsItself = head.isSelfStartingScript() || isNativeProgram;
+
+        // A script with JBang's first line would start after chmod, but not as the Java source that its author means.
+        boolean needsExtension = !isNativeProgram && !head.hasShebang() && !(startsItself && Files.isExecutable(file));
+        Optional<Path> respelled = FileExtensions.withKnownSpelling(shown);
+        if (needsExtension && respelled.isPresent()) {
+            return Optional.of(" needs its extension in lower case: mv '%s' '%s'".formatted(shown, respelled.get()));
+        }
         if (!startsItself) {
             Optional<String> advice = FileExtensions.advice(extension, asArgument(shown));
             if (advice.isPresent()) {

@@ -76,6 +76,25 @@ final class FileExtensions {
         return TYPESCRIPT_ON_NODE;
     }
 
+    /** Returns a file with its extension in lower case, if only that spelling is known, as for {@code mine.JAVA}. */
+    static Optional<Path> withKnownSpelling(Path file) {
+        String extension = of(file);
+        String lowerCase = extension.toLowerCase(Locale.ROOT);
+        if (isKnown(extension) || !isKnown(lowerCase)) {
+            return Optional.empty();
+        }
+        String name = file.getFileName().toString();
+        return Optional.of(file.resolveSibling(name.substring(0, name.length() - extension.length()) + lowerCase));
+    }
+
+    private static boolean isKnown(String extension) {
+        boolean isInTable =
+                INTERPRETERS.containsKey(extension)
+                        || START_ADVICE.containsKey(extension)
+                        || isCompiledLanguage(extension);
+        return isInTable || extension.equals(".java") || extension.equals(".ts");
+    }
+
     static boolean isCompiledLanguage(String extension) {
         return BUILD_ADVICE.containsKey(extension);
     }

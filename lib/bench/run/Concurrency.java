@@ -1,7 +1,8 @@
 package bench.run;
 
+import static bench.base.UsageException.require;
+
 import module java.base;
-import bench.base.UsageException;
 
 /**
  * The value of {@code --concurrency}: how many clients a test has. As in jepsen.cli, {@code 3} means three clients in
@@ -9,13 +10,19 @@ import bench.base.UsageException;
  */
 public record Concurrency(int count, boolean isPerNode) {
 
-    /** A positive number of at most six digits, optionally followed by {@code n}. */
-    private static final Pattern SYNTAX = Pattern.compile("[1-9][0-9]{0,5}n?");
+    /** The most clients in one test. */
+    static final int MAX_CLIENTS = 100_000;
+
+    static final String LIMIT_RULE = "There can be at most " + MAX_CLIENTS + " workers";
+
+    private static final Pattern SYNTAX = Pattern.compile("-?[0-9]+n?");
 
     static Concurrency parse(String flag, String text) {
-        boolean isValid = SYNTAX.matcher(text).matches();
-        UsageException.require(isValid, flag, text, "Must be an integer, optionally followed by n.");
-        return new Concurrency(Integer.parseInt(text.replace("n", "")), text.endsWith("n"));
+        require(SYNTAX.matcher(text).matches(), flag, text, "Must be an integer, optionally followed by n.");
+        BigInteger count = new BigInteger(text.replace("n", ""));
+        require(count.signum() > 0, flag, text, "Must be at least 1");
+        require(count.compareTo(BigInteger.valueOf(MAX_CLIENTS)) <= 0, flag, text, LIMIT_RULE);
+        return new Concurrency(count.intValue(), text.endsWith("n"));
     }
 
     /** Returns the number of clients in a cluster of this many nodes. */

@@ -348,6 +348,16 @@ class ProgramTest {
         assertComplaint("chmod +x", "my_echo.py");
     }
 
+    @Test
+    void anExtensionInCapitalsIsNamedAsTheCause() throws IOException {
+        Files.writeString(folder.resolve("mine.JAVA"), "///usr/bin/env jbang \"$0\" \"$@\" ; exit $?\n");
+        assertComplaint("mv 'mine.JAVA' 'mine.java'", "mine.JAVA");
+        Files.writeString(folder.resolve("main.Go"), "package main\n");
+        assertComplaint("mv 'main.Go' 'main.go'", "main.Go");
+        Files.writeString(folder.resolve("node.PY"), "#!/usr/bin/env python3\n");
+        assertComplaint("chmod +x", "node.PY");
+    }
+
     /** The compiler only says that it does not know a name. */
     @ParameterizedTest
     @CsvSource(

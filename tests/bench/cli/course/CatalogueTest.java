@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.course.Catalogue;
 import bench.course.OwnTest;
 import bench.program.BuildException;
@@ -69,6 +70,11 @@ class CatalogueTest {
                         .command()
                         .contains("--consistency-models read-committed " + "--availability total"),
                 "no stronger model than fly.io's");
+    }
+
+    @Test
+    void theNameOfALevelIsNoRegularExpression() {
+        assertThrows(UsageException.class, () -> Catalogue.require("a\\E("));
     }
 
     /** Each stands in front of all levels. */
