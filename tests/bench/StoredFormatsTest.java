@@ -192,6 +192,11 @@ class StoredFormatsTest {
     void aRunKeepsTheVerdictOfItsTest() throws IOException {
         runs("test-verdict");
         assertEquals("invalid", servedIndex().at("/runs/0/testVerdict").asString());
+
+        String table = outputOf(0, "runs");
+        assertTrue(table.matches("(?s).*test verdict +run verdict.* invalid +valid .*"), table);
+        List<String> csv = outputOf(0, "runs", "--csv").lines().toList();
+        assertTrue(csv.getFirst().endsWith(",kind,testVerdict") && csv.getLast().endsWith(",invalid"), csv::toString);
     }
 
     @Test

@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
 @Command(name = "runs", description = "Lists the runs in store/ with their verdicts and metrics, newest first.")
 public final class RunsCommand extends Subcommand {
 
-    /** The headings of the columns, which are also the keys in the map of a {@link RunSummary}. */
-    private static final List<String> COLUMNS =
+    /** The CSV's headings, which are keys in the map of a {@link RunSummary}. Add new ones last, for scripts. */
+    private static final List<String> CSV_COLUMNS =
             List.of(
                     "began",
                     "level",
@@ -37,10 +37,27 @@ public final class RunsCommand extends Subcommand {
                     "max",
                     "story",
                     "folder",
+                    "kind",
+                    "testVerdict");
+
+    /** The table leaves out what is too wide for a terminal, and has the two verdicts side by side. */
+    private static final List<String> TABLE_COLUMNS =
+            List.of(
+                    "began",
+                    "level",
+                    "workload",
+                    "script",
+                    "engine",
+                    "testVerdict",
+                    "verdict",
+                    "messages",
+                    "median",
+                    "max",
                     "kind");
 
-    /** The columns that only CSV and JSON have, because they are too wide for a terminal. */
-    private static final Set<String> WIDE_COLUMNS = Set.of("story", "folder");
+    /** The headings in the table that differ from their keys. A run can be valid although its test has failed. */
+    private static final Map<String, String> TABLE_HEADINGS =
+            Map.of("testVerdict", "test verdict", "verdict", "run verdict");
 
     private static final Set<String> NUMBER_COLUMNS = Set.of("messages", "median", "max");
 
@@ -72,24 +89,25 @@ public final class RunsCommand extends Subcommand {
     /** Returns the headings, and then a row for each run. A cell is null if the run has no such value. */
     private static List<List<Object>> toRows(List<Map<Keyword, Object>> runs) {
         List<List<Object>> rows = new ArrayList<>();
-        rows.add(new ArrayList<>(COLUMNS));
+        rows.add(new ArrayList<>(CSV_COLUMNS));
         for (Map<Keyword, Object> run : runs) {
-            rows.add(COLUMNS.stream().map(column -> run.get(Keyword.of(column))).toList());
+            rows.add(CSV_COLUMNS.stream().map(column -> run.get(Keyword.of(column))).toList());
         }
         return rows;
     }
 
     private static Table toTable(List<Map<Keyword, Object>> runs) {
-        List<String> names = COLUMNS.stream().filter(name -> !WIDE_COLUMNS.contains(name)).toList();
         List<List<String>> rows = new ArrayList<>();
         for (Map<Keyword, Object> run : runs) {
-            rows.add(names.stream().map(name -> formatCell(run.get(Keyword.of(name)))).toList());
+            rows.add(TABLE_COLUMNS.stream().map(name -> formatCell(run.get(Keyword.of(name)))).toList());
         }
-        return new Table(names.stream().map(RunsCommand::toColumn).toList(), rows);
+        return new Table(TABLE_COLUMNS.stream().map(RunsCommand::toColumn).toList(), rows);
     }
 
     private static Column toColumn(String name) {
-        return NUMBER_COLUMNS.contains(name) ? Column.number(name) : Column.text(name);
+        return NUMBER_COLUMNS.contains(name)
+                ? Column.number(name)
+                : Column.text(TABLE_HEADINGS.getOrDefault(name, name));
     }
 
     private static String formatCell(Object value) {
