@@ -91,7 +91,8 @@ public final class PrintedInvestigation {
             CounterexampleSection.notReproducible("invalid", run.result().cause()).print(out);
             return false;
         }
-        SavedScenario saved = interruptibly(run, monitored -> monitored.saveScenario(run, folder));
+        Consumer<Optional<TestResult>> keepResult = _ -> {}; // a test has published its failure before it shrinks
+        SavedScenario saved = interruptibly(run, keepResult, monitored -> monitored.saveScenario(run, folder));
 
         Explanations findings = saved.counterexample().replay().findings();
         Page errors = Page.builder().problems(findings, Extent.USUAL).build();
@@ -104,8 +105,10 @@ public final class PrintedInvestigation {
      *
      * @param stored the run that the options come from, if any. If another simulator has made that run, the replay may
      *               be a different run. Unless the replay fails in the same way, this prints the stored explanation
+     * @param onSignal gets the failure that is printed after a signal
      */
-    public TestResult explainWhy(Optional<StoredRun> stored) throws IOException, InterruptedException {
+    public TestResult explainWhy(Optional<StoredRun> stored, Consumer<Optional<TestResult>> onSignal)
+            throws IOException, InterruptedException {
         RecordedRun run = investigation.recordRun();
         int simVersion = SimVersion.ofStored(spec.options());
         if (stored.isPresent() && simVersion != SimVersion.CURRENT && !stored.get().failsLike(run.result())) {
@@ -128,7 +131,7 @@ public final class PrintedInvestigation {
             RunReport replay = investigation.explainWithoutStoring(run).replay();
             new RunSection(context, replay).errors(replay.findings(), Extent.UNABRIDGED).print(out);
         } else if (!cause.isValid()) {
-            Investigation.Why why = interruptibly(run, monitored -> monitored.explainWhy(run, stored));
+            Investigation.Why why = interruptibly(run, onSignal, monitored -> monitored.explainWhy(run, stored));
             printWhy(why, stored.isPresent());
             storedReport = Optional.of(why.saved().counterexample().replay());
         }
@@ -255,8 +258,9 @@ public final class PrintedInvestigation {
     }
 
     /** Does the work. If a signal arrives meanwhile, this prints the smallest failure so far, and never returns. */
-    private <T> T interruptibly(RecordedRun failed, Work<T> work) throws IOException, InterruptedException {
-        try (TestMonitor monitor = TestMonitor.onConsole(context, /* preface= */ "")) {
+    private <T> T interruptibly(RecordedRun failed, Consumer<Optional<TestResult>> onSignal, Work<T> work)
+            throws IOException, InterruptedException {
+        try (TestMonitor monitor = TestMonitor.onConsole(context, /* preface= */ "", onSignal)) {
             monitor.on(new TestEvent.Built(plan)); // the node was built before the monitor existed
             monitor.on(new TestEvent.FoundFailure(failed.result()));
             return work.run(service.investigate(plan, monitor));

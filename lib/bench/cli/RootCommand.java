@@ -3,6 +3,7 @@ package bench.cli;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
+import bench.cli.print.file.ResultFiles;
 import bench.cli.print.progress.ActivityPrinter;
 import bench.engine.Engines;
 import bench.search.pool.SeedPool;
@@ -22,10 +23,14 @@ public abstract class RootCommand {
     /** Starts further commands of the bench, such as worker processes. */
     public final CommandLauncher launcher;
 
-    protected RootCommand(Context context, CommandLauncher launcher) {
+    /** The files of {@code --json} and {@code --junit}. They also get the error if a subcommand throws. */
+    public final ResultFiles resultFiles;
+
+    protected RootCommand(Context context, CommandLauncher launcher, ResultFiles resultFiles) {
         this.context = context.with(new ActivityPrinter(context.err()));
         this.engines = new TestService(this.context).engines();
         this.launcher = launcher;
+        this.resultFiles = resultFiles;
     }
 
     /** Returns a pool of workers that run a program many times. Their stderr is shown, and their stdout is dropped. */

@@ -83,7 +83,10 @@ class InterruptTest {
 
     @Test
     void aFailureThatIsBeingShrunkIsPrintedAndRemembered() throws Exception {
-        assertPrintsSmallestFailure("test --search-seed 3", "os.path.exists('.maelstrom-failures')");
+        assertPrintsSmallestFailure("test --search-seed 3 --json r.json --junit r.xml",
+                "os.path.exists('.maelstrom-failures')");
+        assertTrue(Files.readString(folder.resolve("r.json")).contains("\"verdict\" : \"invalid\""));
+        assertTrue(Files.readString(folder.resolve("r.xml")).matches("(?s).*<failure .*&quot;no&quot;.*"));
         try (Stream<Path> files = Files.walk(folder.resolve(".maelstrom-failures"))) {
             assertEquals(List.of("command"), files.filter(Files::isRegularFile)
                     .map(file -> file.toString().replaceFirst(".*\\.", "")).toList());

@@ -1,6 +1,5 @@
 package bench.cli.options;
 
-import static bench.base.UsageException.require;
 import static bench.cli.options.TestArguments.OURS;
 
 import module java.base;
@@ -8,6 +7,7 @@ import bench.base.Context;
 import bench.base.os.Browser;
 import bench.cli.print.file.JUnitFile;
 import bench.cli.print.file.JsonFile;
+import bench.cli.print.file.ResultFiles;
 import bench.engine.RunFlag;
 import bench.verify.TestResult;
 import picocli.CommandLine.Option;
@@ -45,39 +45,16 @@ public final class OutputOptions {
     @Option(names = "--json", paramLabel = "FILE", description = OURS + "Also " + JsonFile.DESCRIPTION)
     private Path json;
 
-    /** Those who receive the result of a test, besides the console. Its files have been checked. */
-    public record Receivers(boolean opensBrowser, Optional<JUnitFile> junit, Optional<JsonFile> json) {
-
-        /** Hands over a result. The files are also written for a test that did not begin. */
-        public void publish(Context context, TestResult result) {
-            if (opensBrowser) {
-                result.report().ifPresent(report -> Browser.open(context, report.toUri().toString()));
-            }
-            junit.ifPresent(file -> file.write(List.of(result), context));
-            json.ifPresent(file -> file.write(result, context));
-        }
+    /** Chooses the files that these options name, or refuses one that may not be written. Call this before a test. */
+    public void openFiles(ResultFiles files) {
+        files.open(Optional.ofNullable(junit), Optional.ofNullable(json));
     }
 
-    /**
-     * Refuses {@code --junit} and {@code --json} beside an option such as {@code --seeds}, because each file holds the
-     * result of a single test.
-     *
-     * @param manyRunsOption the option that asks for many runs in place of one test
-     */
-    public void refuseResultFilesWith(String manyRunsOption) {
-        require(junit == null, "--junit cannot be combined with " + manyRunsOption);
-        require(json == null, "--json cannot be combined with " + manyRunsOption);
-    }
-
-    /** Returns who receives the result, or refuses a file that may not be written. Call this before the test. */
-    public Receivers checkedReceivers() {
-        Optional<JUnitFile> checkedJunit = Optional.ofNullable(junit).map(JUnitFile::checked);
-        Optional<JsonFile> checkedJson = Optional.ofNullable(json).map(JsonFile::checked);
-        if (checkedJunit.isPresent() && checkedJson.isPresent()) {
-            boolean collide = checkedJunit.get().file().collidesWith(checkedJson.get().file());
-            require(!collide, "--json", json, "It is also the file of --junit");
+    /** Opens the report of a test in a browser, if the user has asked for that. */
+    public void openReport(Context context, TestResult result) {
+        if (open) {
+            result.report().ifPresent(report -> Browser.open(context, report.toUri().toString()));
         }
-        return new Receivers(open, checkedJunit, checkedJson);
     }
 
     /** Returns the flags that these options set for the engine. */

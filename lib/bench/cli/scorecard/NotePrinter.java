@@ -7,6 +7,7 @@ import bench.course.grade.Grade;
 import bench.course.grade.GradeListener;
 import bench.finding.Finding;
 import bench.report.explain.Explanation;
+import bench.verify.TestResult;
 
 /**
  * Prints the notes of {@code scorecard} to stderr, so that stdout has only the grades. Subclasses add their own output.
@@ -19,8 +20,16 @@ class NotePrinter implements GradeListener {
     final Context context;
     private final Set<String> printedFallbacks = new HashSet<>();
 
+    /** The thread of a shutdown hook may read them. */
+    private final Queue<TestResult> results = new ConcurrentLinkedQueue<>();
+
     NotePrinter(Context context) {
         this.context = context;
+    }
+
+    /** Returns the results of the tests that have been graded so far. */
+    List<TestResult> resultsSoFar() {
+        return List.copyOf(results);
     }
 
     @Override
@@ -30,6 +39,7 @@ class NotePrinter implements GradeListener {
 
     @Override
     public void graded(Grade grade) throws IOException {
+        results.add(grade.result());
         List<Explanation> fallbacks = grade.result().findings().with(Finding.Kind.FALLBACK);
         if (fallbacks.isEmpty()) {
             return;

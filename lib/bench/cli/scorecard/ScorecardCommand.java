@@ -4,6 +4,7 @@ import static bench.base.UsageException.require;
 import static bench.base.UsageException.requireRange;
 
 import module java.base;
+import bench.base.os.ShutdownHook;
 import bench.cli.Subcommand;
 import bench.cli.options.Completions;
 import bench.cli.options.SearchOptions;
@@ -11,7 +12,6 @@ import bench.cli.print.file.JUnitFile;
 import bench.course.discover.ClassroomLayout;
 import bench.course.grade.Classroom;
 import bench.course.grade.Grade;
-import bench.course.grade.GradeListener;
 import bench.course.grade.Grader;
 import bench.course.grade.Scorecard;
 import bench.engine.EngineKind;
@@ -56,7 +56,8 @@ public final class ScorecardCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Optional<JUnitFile> report = Optional.ofNullable(junit).map(JUnitFile::checked);
+        cli.resultFiles.identify("scorecard", "maelstrom");
+        cli.resultFiles.open(Optional.ofNullable(junit), Optional.empty());
         requireRange("--patience", patienceSeconds, 1, 1_000_000);
         folders.forEach(folder -> require(Files.isDirectory(folder), "There is no folder " + folder));
         Map<String, Path> people = new ClassroomLayout(context()).people(folders, csv);
@@ -66,7 +67,7 @@ public final class ScorecardCommand extends Subcommand {
         Set<RunFlag> flags = json && people.isEmpty() ? Set.of(RunFlag.JSON_RESULT) : Set.of();
         Grader grader = new Grader(context(), cli.launcher, test -> configure(test, kind, flags));
         List<TestResult> results = people.isEmpty() ? ofRepository(grader) : ofClass(grader, people);
-        report.ifPresent(file -> file.write(results, context()));
+        cli.resultFiles.publish(results);
         return results.stream().mapToInt(result -> result.ending().status()).max().orElseThrow();
     }
 
@@ -83,8 +84,13 @@ public final class ScorecardCommand extends Subcommand {
         Path top = folders.isEmpty() ? context().home() : folders.getFirst();
         ScorecardPrinter printer = new ScorecardPrinter(context(), top,
                 engine == null ? List.of() : List.of("--engine", engine));
-        GradeListener listener = json ? new NotePrinter(context()) : printer;
-        Scorecard card = folders.isEmpty() ? grader.gradeSolutions(listener) : grader.gradeRepository(top, listener);
+        NotePrinter listener = json ? new NotePrinter(context()) : printer;
+        Runnable publishEndedTests = () -> cli.resultFiles.publishEndedTestsOnSignal(listener.resultsSoFar());
+        Scorecard card;
+        try (ShutdownHook _ = ShutdownHook.onSignal(publishEndedTests)) {
+            card = folders.isEmpty() ? grader.gradeSolutions(listener) : grader.gradeRepository(top, listener);
+        }
+        ShutdownHook.haltIfEnding(); // a signal kills the nodes, and the last grades would blame them for that
         if (json) {
             context().out().println(Json.print(card.grades().stream().map(Grade::toMap).toList()));
         } else {

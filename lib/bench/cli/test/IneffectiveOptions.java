@@ -34,7 +34,7 @@ final class IneffectiveOptions {
     private static final List<String> OF_LIMITS = List.of("--max-msgs-per-op", "--max-median", "--max-latency");
 
     /** The options that replace a test by many runs of their own. */
-    static final List<String> OF_SERIES = List.of("--seeds", "--exhaustive", "--check-determinism");
+    private static final List<String> OF_SERIES = List.of("--seeds", "--exhaustive", "--check-determinism");
 
     /** The other options that turn the search off. */
     private static final List<String> OF_SINGLE_RUNS =
@@ -193,6 +193,9 @@ final class IneffectiveOptions {
         }
 
         Optional<String> series = OF_SERIES.stream().filter(flags::has).findFirst();
+        if (series.isPresent()) { // each of these files holds the result of a single test
+            add(List.of("--junit", "--json"), "cannot be combined with " + series.get());
+        }
         if (flags.testCount > 1 && (isWhy || series.isPresent())) {
             add("--test-count", "has no effect with " + series.orElse("why") + ". For more runs, use --seeds 1..1000");
         }

@@ -13,11 +13,11 @@ import bench.cli.RootCommand;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;
 import bench.cli.options.ArgumentChecker;
-import bench.cli.options.OutputOptions.Receivers;
 import bench.cli.options.SearchOptions;
 import bench.cli.print.Page;
 import bench.cli.print.PagePrinter;
 import bench.cli.print.ResultPage;
+import bench.cli.print.file.ResultFiles;
 import bench.cli.print.progress.TestMonitor;
 import bench.cli.print.progress.UpdatePrinter;
 import bench.cli.print.series.DeterminismPrinter;
@@ -61,9 +61,7 @@ final class TestDispatcher {
     private final TestService service;
     private final ArgumentChecker checker;
     private final TestInput input;
-
-    /** Who receives the result: at first those that the user has typed, and then also those that a file names. */
-    private Receivers receivers;
+    private final ResultFiles files;
 
     TestDispatcher(Subcommand subcommand, TestInput input) {
         this.cli = subcommand.cli;
@@ -71,52 +69,45 @@ final class TestDispatcher {
         this.service = new TestService(cli.engines);
         this.checker = new ArgumentChecker(subcommand.spec, context);
         this.input = input;
+        this.files = cli.resultFiles;
     }
 
-    /**
-     * Runs the command, and returns its exit status. If it throws, this still writes the files of {@code --junit} and
-     * {@code --json}, so that a CI pipeline can show the error.
-     */
+    /** Runs the command, and returns its exit status. */
     int run() throws IOException, InterruptedException {
         TestFlags typed = input.flags();
-        IneffectiveOptions.OF_SERIES.stream().filter(typed::isGiven).forEach(typed.output::refuseResultFilesWith);
-        receivers = typed.output.checkedReceivers();
-        String name = input.name();
-        try {
-            if (input.purpose() instanceof LevelAttempt level) {
-                List<String> nodeArgs = Stream.concat(input.stray().stream(), input.asTest().args().stream()).toList();
-                typed.search.streamForNotes(context).println(level.announcement(nodeArgs));
-                name = level.levelToPass().orElse(name);
-            }
-            OptionLayers layers = withWorkloadLocated(OptionLayers.merge(input, checker));
-            receivers = layers.flags().output.checkedReceivers();
-            ResolvedCommand command;
-            try {
-                command = resolve(layers);
-            } catch (BuildException | WorkloadException e) {
-                if (!layers.has("--watch")) {
-                    throw e;
-                }
-                return watch(layers); // its first test shows the mistake in the workload
-            }
-
-            return switch (command.mode()) {
-                case Mode.Single() -> runSingleTest(command, command.notes());
-                case Mode.Watch() -> {
-                    context.out().print(command.notes());
-                    yield watch(layers);
-                }
-                case Mode.Debug() -> debug(command);
-                case Mode.Sweep(Seeds seeds) ->
-                        sweep(command, prepareSeries(command), seeds).runAndInvestigate().status();
-                case Mode.Exhaustive(var bounds) -> searchExhaustively(prepareSeries(command), bounds).status();
-                case Mode.CheckDeterminism() -> checkDeterminism(prepareSeries(command)).status();
-                case Mode.Why why -> explain(command, why);
-            };
-        } catch (IOException | RuntimeException e) {
-            receivers.publish(context, resultOfError(name, e));
-            throw e;
+        files.identify(input.name(), input.bin());
+        typed.output.openFiles(files);
+        if (input.purpose() instanceof LevelAttempt level) {
+            List<String> nodeArgs = Stream.concat(input.stray().stream(), input.asTest().args().stream()).toList();
+            typed.search.streamForNotes(context).println(level.announcement(nodeArgs));
+            level.levelToPass().ifPresent(name -> files.identify(name, input.bin()));
         }
+        OptionLayers merged = OptionLayers.merge(input, checker);
+        merged.flags().output.openFiles(files); // a scenario or a test line may name files, too
+
+        OptionLayers layers = withWorkloadLocated(merged);
+        ResolvedCommand command;
+        try {
+            command = resolve(layers);
+        } catch (BuildException | WorkloadException e) {
+            if (!layers.has("--watch")) {
+                throw e;
+            }
+            return watch(layers); // its first test shows the mistake in the workload
+        }
+
+        return switch (command.mode()) {
+            case Mode.Single() -> runSingleTest(command, command.notes());
+            case Mode.Watch() -> {
+                context.out().print(command.notes());
+                yield watch(layers);
+            }
+            case Mode.Debug() -> debug(command);
+            case Mode.Sweep(Seeds seeds) -> sweep(command, prepareSeries(command), seeds).runAndInvestigate().status();
+            case Mode.Exhaustive(var bounds) -> searchExhaustively(prepareSeries(command), bounds).status();
+            case Mode.CheckDeterminism() -> checkDeterminism(prepareSeries(command)).status();
+            case Mode.Why why -> explain(command, why);
+        };
     }
 
     /** If a file names a workload file, finds that workload, and says which code is about to run. */
@@ -135,15 +126,6 @@ final class TestDispatcher {
         return ResolvedCommand.resolve(layers.withOptions(options), checker);
     }
 
-    /** Returns the result of a test that was aborted, as by a full disk, or else of one that was refused. */
-    private TestResult resultOfError(String name, Exception cause) {
-        Optional<UserFacingError> error = UserFacingError.of(cause, context);
-        if (error.isPresent() && error.get().status() == Status.BROKEN) {
-            return TestResult.unfinished(name, input.bin(), Status.BROKEN, error.get().message(), Duration.ZERO);
-        }
-        return TestResult.refused(name, input.bin(), cause);
-    }
-
     /**
      * Runs one test, and returns the exit status. It prints the test's progress, its verdict, and for a failure the
      * trace or the shrunk scenario.
@@ -154,13 +136,14 @@ final class TestDispatcher {
         TestSpec spec = command.spec();
         ResultPage.Invocation invocation = invocation(command);
         TestState test;
-        try (TestMonitor monitor = TestMonitor.onConsole(context, preface)) {
+        try (TestMonitor monitor = TestMonitor.onConsole(context, preface, files::publishOnSignal)) {
             test = service.runToEnd(spec, monitor);
         }
+        files.publish(List.of(test.result())); // first, because a signal may end the command at any moment
 
         ResultPage page = ResultPage.of(context, test, invocation);
         page.summary().print(context.out());
-        publish(command, test.result()); // before shrinking, because the user may not wait for that to end
+        conclude(command, test.result()); // before shrinking, because the user may not wait for that to end
         if (spec.asksForShrink() && !test.result().isValid()) {
             shrinkAndPrint(test, page.explanation().unabridged());
         } else {
@@ -198,14 +181,21 @@ final class TestDispatcher {
     /** Runs one test of a watch session. Its scenario and its workload are read again, as they may have changed. */
     private FinishedTest runWatched(WatchRunner runner, OptionLayers layers, long seed)
             throws IOException, InterruptedException {
-        ResolvedCommand command = resolve(layers.withScenarioReadAgain());
-        FinishedTest test;
-        try (UpdatePrinter updates = new UpdatePrinter(context)) {
-            test = runner.run(command.spec().withSeed(seed), invocation(command), updates);
+        files.withdraw();
+        try {
+            ResolvedCommand command = resolve(layers.withScenarioReadAgain());
+            FinishedTest test;
+            try (UpdatePrinter updates = new UpdatePrinter(context)) {
+                test = runner.run(command.spec().withSeed(seed), invocation(command), updates);
+            }
+            files.publish(List.of(test.result()));
+            test.page().details(PagePrinter.Medium.CONSOLE).print(context.out());
+            conclude(command, test.result());
+            return test;
+        } catch (IOException | RuntimeException e) { // the session prints the error, and goes on
+            UserFacingError.of(e, context).ifPresent(error -> files.publishError(error.status(), error.message()));
+            throw e;
         }
-        test.page().details(PagePrinter.Medium.CONSOLE).print(context.out());
-        publish(command, test.result());
-        return test;
     }
 
     /** Runs one test for a debugger, and returns the exit status. */
@@ -248,12 +238,14 @@ final class TestDispatcher {
             if (sweep.firstFailurePlan().isEmpty()) {
                 return Status.VALID.status();
             }
-            result = new PrintedInvestigation(service, sweep.firstFailurePlan().get()).explainWhy(Optional.empty());
+            PrintedInvestigation investigation = new PrintedInvestigation(service, sweep.firstFailurePlan().get());
+            result = investigation.explainWhy(Optional.empty(), files::publishOnSignal);
             runs.reprintRepeatCommand(sweep);
         } else {
-            result = new PrintedInvestigation(service, plan).explainWhy(why.stored());
+            result = new PrintedInvestigation(service, plan).explainWhy(why.stored(), files::publishOnSignal);
         }
-        receivers.publish(context, result);
+        files.publish(List.of(result));
+        command.flags().output.openReport(context, result);
         return result.ending().status();
     }
 
@@ -319,8 +311,8 @@ final class TestDispatcher {
         return new ResultPage.Invocation(LocalDateTime.now(), command.whyCommand().all(), command.expectedVerdict());
     }
 
-    /** Records a level's result in the user's progress, and hands the result to the browser and the result files. */
-    private void publish(ResolvedCommand command, TestResult result) throws IOException {
+    /** Records a level's result in the user's progress, and hands the result to the browser. */
+    private void conclude(ResolvedCommand command, TestResult result) throws IOException {
         Optional<String> level = command.spec().level();
         if (level.isPresent()) {
             Levels.conclude(context, level.get(), BinParser.parse(input.bin(), context).file(), result);
@@ -329,6 +321,6 @@ final class TestDispatcher {
             String note = "--seed cannot replay a run on live, which uses real time; use --engine sim";
             Page.builder().note(note).print(context.out());
         }
-        receivers.publish(context, result);
+        command.flags().output.openReport(context, result);
     }
 }

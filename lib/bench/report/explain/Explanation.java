@@ -39,7 +39,7 @@ public record Explanation(
     }
 
     /** Returns an explanation that has only sentences, and neither source lines nor a trace. */
-    static Explanation of(Finding finding, Sentences sentences) {
+    public static Explanation of(Finding finding, Sentences sentences) {
         return new Explanation(
                 finding,
                 sentences.label,

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No option that names an output changes a file of the user's. */
+/** No option that names an output changes a file of the user's, or leaves an earlier result in its own. */
 @Tag("slow")
 class OutputFileTest {
 
@@ -91,6 +91,81 @@ class OutputFileTest {
             assertTrue(Files.readString(file).contains("echo.java"));
         }
         assertRefusedAndKept(TEST + " " + otherOption + " result", file);
+    }
+
+    private void writeEarlierPass() {
+        assertEquals(0, run(TEST + " --json r.json --junit r.xml").status());
+    }
+
+    private void assertFilesHold(String verdict) throws IOException {
+        String json = Files.readString(folder.resolve("r.json"));
+        assertTrue(json.contains("\"verdict\" : \"" + verdict + "\""), json);
+        assertEquals(!verdict.equals("valid"), Files.readString(folder.resolve("r.xml")).contains("<error "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                TEST + " --no-such-option",
+                TEST + " --seed 1vx",
+                TEST + " --test-count many",
+                "test -w echo --bin ECHO --seeds 1..2",
+                "test -w echo",
+                "test -w echo --bin missing.java",
+                "challenge 3z ECHO",
+                "why --rate 5",
+                "soak 1",
+                "scorecard --patience 0"
+            })
+    void aRefusalReplacesAnEarlierPass(String command) throws IOException {
+        writeEarlierPass();
+        assertEquals(REFUSED, run(command + " --junit=r.xml --json r.json").status());
+        assertFilesHold("refused");
+    }
+
+    @Test
+    void theRefusalOfOneFileLeavesNoPassInTheOther() throws IOException {
+        writeEarlierPass();
+        Path file = Files.writeString(folder.resolve("mine"), OWN_TEXTS.getFirst());
+        assertRefusedAndKept(TEST + " --junit mine --json r.json", file);
+        assertTrue(Files.readString(folder.resolve("r.json")).contains("\"refused\""));
+    }
+
+    @Test
+    void theHelpLeavesAResultAlone() throws IOException {
+        writeEarlierPass();
+        assertEquals(0, run(TEST + " --json r.json --junit r.xml --help").status());
+        assertFilesHold("valid");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSignalLeavesNoEarlierPass(boolean isKill) throws Exception {
+        writeEarlierPass();
+        String endless =
+                "test -w echo --seed 1 --rate 1000 --time-limit 1000000 --bin ECHO --json r.json --junit r.xml";
+        Process bench = MaelstromCommand.start(folder, arguments(endless));
+        try {
+            while (bench.isAlive() && countStoredRuns() < 2) {
+                Thread.sleep(20);
+            }
+            if (isKill) {
+                bench.destroyForcibly();
+            } else {
+                bench.destroy();
+            }
+            bench.waitFor();
+        } finally {
+            bench.destroyForcibly();
+        }
+        assertFilesHold("broken");
+        assertTrue(Files.readString(folder.resolve("r.json")).contains(isKill ? "killed" : "interrupted"));
+    }
+
+    private long countStoredRuns() throws IOException {
+        try (Stream<Path> runs = Files.list(folder.resolve("store/echo"))) {
+            return runs.filter(run -> Character.isDigit(run.getFileName().toString().charAt(0))).count();
+        }
     }
 
     @Test

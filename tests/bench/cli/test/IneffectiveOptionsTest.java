@@ -7,6 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An option that asks for faults, runs or checks acts, or is refused. In a file, it may get a note instead. */
 class IneffectiveOptionsTest {
@@ -85,6 +86,8 @@ class IneffectiveOptionsTest {
 --test-count 2        | seeds determinism exhaustive why
 --seed 3              | seeds
 --check-determinism   | seeds exhaustive shrink debug why
+--json r.json         | seeds determinism exhaustive
+--junit r.xml         | seeds determinism exhaustive
 --keep-going          | plain watch exhaustive why
 --shard 1/2           | plain watch exhaustive why
 --bound 1             | plain watch seeds scenario why
@@ -96,6 +99,14 @@ class IneffectiveOptionsTest {
             assertEquals(REFUSED, result.status(), () -> mode + ": " + result);
             assertTrue(result.err().startsWith(option.split(" ")[0]), () -> mode + ": " + result);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"all,pause", "pause,all", "kill,all,pause"})
+    void aSoakRefusesAllBesideOtherFaults(String faults) {
+        Shell.Result result = MaelstromCommand.run(folder, "soak", "1", "--nemesis", faults);
+        assertEquals(REFUSED, result.status(), result::toString);
+        assertTrue(result.err().contains("must stand alone"), result::toString);
     }
 
     @ParameterizedTest

@@ -65,6 +65,16 @@ public record OutputFile(String option, Path path) {
         }
     }
 
+    /** Whether the path is a file that is not empty. After {@link #check}, its content is an earlier output. */
+    boolean hasContent() {
+        return !isStream() && path.toFile().length() > 0;
+    }
+
+    /** Whether opening the path may wait for a reader, as with a named pipe. */
+    boolean mayBlock() {
+        return isStream() && !isStandardStream();
+    }
+
     /** Whether the path is a device, a pipe, or a standard stream. */
     private boolean isStream() {
         boolean isSpecialFile = Files.exists(path) && !Files.isRegularFile(path);

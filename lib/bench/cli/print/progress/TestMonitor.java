@@ -17,6 +17,7 @@ import bench.cli.print.Page;
 import bench.cli.print.ResultPage;
 import bench.cli.print.RunSection;
 import bench.engine.Engine;
+import bench.engine.EngineKind;
 import bench.engine.RunFlag;
 import bench.finding.Finding;
 import bench.history.Event;
@@ -25,6 +26,7 @@ import bench.node.NodeFailure;
 import bench.report.RunExplainer;
 import bench.report.RunReport;
 import bench.report.explain.Explanation;
+import bench.report.explain.Explanations;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -33,6 +35,7 @@ import bench.scenario.SeedText;
 import bench.search.shrink.ShrinkResult;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
+import bench.verify.TestResult;
 import bench.verify.plan.Step;
 import bench.verify.plan.TestPlan;
 
@@ -54,6 +57,9 @@ public final class TestMonitor implements TestListener, AutoCloseable {
     private static final String LIMIT_EXCEEDED = "a limit is exceeded; ";
     private static final String RUN_HAS_FAILED = "a run has failed; ";
 
+    /** The engine of randomized runs, and of shrinking. */
+    private static final String SIMULATOR = EngineKind.SIM.toString();
+
     private final Context context;
     private final Consumer<TestUpdate> updates;
 
@@ -62,6 +68,8 @@ public final class TestMonitor implements TestListener, AutoCloseable {
 
     /** Is shown once the node is built, and is empty afterwards. */
     private Page preface = Page.EMPTY;
+
+    private final long beginNanos = System.nanoTime();
 
     private Optional<ShutdownHook> signalHandler = Optional.empty();
     private boolean isInterrupted;
@@ -85,10 +93,21 @@ public final class TestMonitor implements TestListener, AutoCloseable {
     /**
      * A failing run.
      *
+     * @param engine   the name of the engine that has made the run
      * @param options  repeat the run. They have a seed only if the run was simulated
      * @param smallest the smallest failing run that shrinking has found so far
      */
-    private record Failure(RunResult run, TestOptions options, Optional<TestEvent.FoundSmaller> smallest) {}
+    private record Failure(
+            RunResult run, String engine, TestOptions options, Optional<TestEvent.FoundSmaller> smallest) {
+
+        Failure shrunkTo(TestEvent.FoundSmaller smaller) {
+            return new Failure(run, engine, options, Optional.of(smaller));
+        }
+
+        RunResult smallestRun() {
+            return smallest.map(TestEvent.FoundSmaller::run).orElse(run);
+        }
+    }
 
     /** @param updates may be called on any thread, but not on two at once */
     public TestMonitor(Context context, Consumer<TestUpdate> updates) {
@@ -100,14 +119,15 @@ public final class TestMonitor implements TestListener, AutoCloseable {
      * Returns a monitor that prints on the console. Until it is closed, a signal such as Ctrl-C makes it print what the
      * test has found.
      *
-     * @param preface text that is printed once the node is built
+     * @param preface  text that is printed once the node is built
+     * @param onSignal gets the failure that is printed after a signal, or empty if no run has failed
      */
-    public static TestMonitor onConsole(Context context, String preface) {
+    public static TestMonitor onConsole(Context context, String preface, Consumer<Optional<TestResult>> onSignal) {
         TestMonitor monitor = new TestMonitor(context, new UpdatePrinter(context));
         Page.Builder lines = Page.builder();
         preface.lines().forEach(lines::line);
         monitor.preface = lines.build();
-        monitor.signalHandler = Optional.of(ShutdownHook.onSignal(monitor::interrupt));
+        monitor.signalHandler = Optional.of(ShutdownHook.onSignal(() -> monitor.interrupt(onSignal)));
         return monitor;
     }
 
@@ -130,11 +150,10 @@ public final class TestMonitor implements TestListener, AutoCloseable {
             case TestEvent.RunEnded ended -> onRunEnded(ended);
             case TestEvent.Restart restart -> onRestart(restart);
             case TestEvent.Searching(long runs) -> showStatus("searching (" + Nouns.count(runs, "run") + ")");
-            case TestEvent.FoundFailure(RunResult run) -> rememberIfFailed(run, run.test());
+            case TestEvent.FoundFailure(RunResult run) -> rememberIfFailed(run, SIMULATOR, run.test());
             case TestEvent.ShrinkingBegan(RunResult original) -> onShrinkingBegan(original);
             case TestEvent.Shrinking shrinking -> showShrinking(shrinking);
-            case TestEvent.FoundSmaller smaller ->
-                    failure = failure.map(known -> new Failure(known.run, known.options, Optional.of(smaller)));
+            case TestEvent.FoundSmaller smaller -> failure = failure.map(known -> known.shrunkTo(smaller));
             case TestEvent.Idle _ -> {
                 runName = Optional.empty();
                 showStatus("");
@@ -187,7 +206,8 @@ public final class TestMonitor implements TestListener, AutoCloseable {
         RunReport report = ended.report();
         RunResult run = report.run();
         lastRun = Optional.of(ended);
-        rememberIfFailed(run, ended.engine().isRepeatable() ? run.test() : run.test().reset(TestOption.SEED));
+        TestOptions repeating = ended.engine().isRepeatable() ? run.test() : run.test().reset(TestOption.SEED);
+        rememberIfFailed(run, ended.engine().name(), repeating);
 
         if (run.cause().isOnlyLimits()) {
             Page profile = new RunSection(context, report).errors(report.findings(), Extent.USUAL);
@@ -203,7 +223,7 @@ public final class TestMonitor implements TestListener, AutoCloseable {
 
     /** Shows the failure at once, because shrinking can take long. {@code --shrink} and {@code why} have shown it. */
     private void onShrinkingBegan(RunResult original) {
-        rememberIfFailed(original, original.test());
+        rememberIfFailed(original, SIMULATOR, original.test());
         if (!plan.spec().asksForShrink()) {
             updates.accept(new TestUpdate.FailureFound(describeBeforeShrinking(original)));
         } else if (plan.request().isLogged()) {
@@ -352,9 +372,9 @@ public final class TestMonitor implements TestListener, AutoCloseable {
 
     // ---- signals ----
 
-    private void rememberIfFailed(RunResult run, TestOptions options) {
+    private void rememberIfFailed(RunResult run, String engine, TestOptions options) {
         if (hasFailed(run)) {
-            failure = Optional.of(new Failure(run, options, Optional.empty()));
+            failure = Optional.of(new Failure(run, engine, options, Optional.empty()));
             updateVerdictSoFar(run);
         }
     }
@@ -363,8 +383,10 @@ public final class TestMonitor implements TestListener, AutoCloseable {
      * Shows what was found before a signal ended the test. No node can run after the signal, so there can be no replay.
      * A failure therefore has the checker's proof and the command that repeats it, but no trace.
      */
-    private synchronized void interrupt() {
+    private synchronized void interrupt(Consumer<Optional<TestResult>> onSignal) {
         isInterrupted = true;
+        onSignal.accept(failure.map(this::resultOf));
+
         Page.Builder page = Page.builder();
         if (failure.isEmpty()) {
             notice(page.line("Interrupted. The nodes have been killed; there is no verdict.").build());
@@ -373,10 +395,9 @@ public final class TestMonitor implements TestListener, AutoCloseable {
         Failure known = failure.get();
         page.line("Interrupted. The nodes have been killed, but a run had already failed.");
 
-        RunResult smallest = known.run;
+        RunResult smallest = known.smallestRun();
         if (known.smallest.isPresent()) {
             ShrinkResult soFar = known.smallest.get().soFar();
-            smallest = known.smallest.get().run();
             page.add(CounterexampleSection.sizes(soFar));
             if (soFar.operationsAfter() <= MAX_SCENARIO_OPERATIONS) {
                 page.add(CounterexampleSection.scenario(new Scenario("", soFar.after(), plan.spec().args(), "")));
@@ -384,8 +405,7 @@ public final class TestMonitor implements TestListener, AutoCloseable {
         }
 
         if (smallest.failure().isPresent()) {
-            NodeFailure broken = smallest.failure().get();
-            page.gap().line(Tone.BAD, "✗ Node " + broken.node() + " " + Printable.lines(broken.reason()));
+            page.gap().line(Tone.BAD, "✗ " + describeInFull(smallest.failure().get()));
         } else {
             page.problems(RunExplainer.explainViolations(smallest), Extent.UNABRIDGED);
         }
@@ -394,6 +414,26 @@ public final class TestMonitor implements TestListener, AutoCloseable {
             page.gap().verbatim("Repeat", plan.spec().commandFor(known.options));
         }
         notice(page.build());
+    }
+
+    /** Returns the failure that {@link #interrupt} prints, as the result of the test. */
+    private TestResult resultOf(Failure known) {
+        RunResult run = known.smallestRun();
+        Explanations errors =
+                run.failure().isPresent() ? explain(run.failure().get()) : RunExplainer.explainViolations(run);
+        Duration time = Duration.ofNanos(System.nanoTime() - beginNanos);
+        return new TestResult(plan.spec().name(), plan.spec().bin(), known.engine, run.ending(), errors, time);
+    }
+
+    /** Explains why a node has aborted a run, without the log and the source lines, which need a stored run. */
+    private static Explanations explain(NodeFailure broken) {
+        List<String> text = describeInFull(broken).lines().toList();
+        Explanation.Sentences sentences = Explanation.Sentences.of(describeNode(broken), text, List.of());
+        return new Explanations(List.of(Explanation.of(broken.toFinding(), sentences)));
+    }
+
+    private static String describeInFull(NodeFailure broken) {
+        return "Node " + broken.node() + " " + Printable.lines(broken.reason());
     }
 
     /** Removes the status line. After a signal this never returns, because the result of the test means nothing. */
