@@ -15,6 +15,7 @@ import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
 import bench.report.html.Headline;
 import bench.report.html.StoreServer;
+import bench.run.result.LimitStop;
 import bench.search.seeds.Ledger;
 import bench.search.seeds.LedgerFile;
 import bench.search.seeds.Tally;
@@ -92,6 +93,7 @@ class StoredFormatsTest {
                     provenance,          invalid invalid
                     repeats-after-loss,  valid
                     test-verdict,        valid
+                    byte-limit,          unknown
                     """)
     void runsAreListedAndServedAndCanBeCleaned(String format, String verdicts) throws IOException {
         runs(format);
@@ -197,6 +199,12 @@ class StoredFormatsTest {
         assertTrue(table.matches("(?s).*test verdict +run verdict.* invalid +valid .*"), table);
         List<String> csv = outputOf(0, "runs", "--csv").lines().toList();
         assertTrue(csv.getFirst().endsWith(",kind,testVerdict") && csv.getLast().endsWith(",invalid"), csv::toString);
+    }
+
+    @Test
+    void aRunStoppedAtItsLimitOnBytesSaysSo() throws IOException {
+        LimitStop stop = LimitStop.inResults(runs("byte-limit").getFirst().readableResults()).orElseThrow();
+        assertEquals(LimitStop.Limit.BYTES, stop.limit());
     }
 
     @Test

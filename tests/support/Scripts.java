@@ -20,6 +20,7 @@ import bench.run.TestRun;
 import bench.run.TestRun.Observer;
 import bench.run.Testbed;
 import bench.run.result.Judge;
+import bench.run.budget.EarlyStops;
 import bench.run.result.RunResult;
 import bench.scenario.CommandReader;
 import bench.scenario.Scenario;
@@ -220,7 +221,8 @@ final class Scripts {
         LaunchSpec launch = new LaunchSpec(command, Path.of(System.getProperty("java.io.tmpdir")), System.getenv());
         try (NodeDisks disks = NodeDisks.temporary()) {
             RunResult outcome = startingAlone(observer ->
-                    new TestRun(Testbed.live(parsed, launch, disks::of, Journal.NOBODY, false), observer).run());
+                    new TestRun(Testbed.live(parsed, launch, disks::of, EarlyStops.NONE, Journal.NOBODY, false),
+                            observer).run());
             return new Run(outcome, outcome.checkers().get());
         }
     }

@@ -138,7 +138,7 @@ public final class PrintedInvestigation {
         return investigation.finalResult(cause.ending(), storedReport);
     }
 
-    /** Prints the stored explanation of a run that was stopped at its limit on messages. */
+    /** Prints the stored explanation of a run that was stopped at its limit on messages or on bytes. */
     public static void printStoppedRun(TerminalStream out, Explanations findings, Profile profile) {
         out.println(NO_DECISIVE_STEP);
         new CostSection(profile).failure(findings).print(out);

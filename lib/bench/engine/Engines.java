@@ -139,7 +139,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
         public RunResult run(Request request, Path folder, Observer observer) throws IOException {
             LaunchSpec launch = request.program().launch();
             return new EmbeddedRun(builder.context(), this, request).run(folder, observer, (disks, journal) -> {
-                Testbed bed = Testbed.live(request.options(), launch, disks, journal, isDebugged);
+                Testbed bed = Testbed.live(request.options(), launch, disks, request.stops(), journal, isDebugged);
                 return new TestRun(bed, observer)
                         .run(request.has(RunFlag.LET_NODES_END) ? EXIT_TIMEOUT : Duration.ZERO);
             });

@@ -58,7 +58,7 @@ record Blame(Run run, Finding violation, boolean hasLogTimes) {
 
     /** Whether an incident is of a kind that could have caused the violation. */
     private boolean isSuspect(Incident incident) {
-        if (violation.code().equals(Judge.LIMITS)) {
+        if (Judge.isAboutCost(violation.code())) {
             return false; // an exceeded limit follows from no single event
         }
         Finding finding = incident.finding();

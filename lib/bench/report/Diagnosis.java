@@ -199,7 +199,8 @@ record Diagnosis(RunResult run, Run recorded, Optional<Abort> abort) {
     private List<Finding> coverageNotes() {
         List<Finding> notes = new ArrayList<>();
         boolean isRandomRun = !run.test().hasPlan() && !run.test().isQuietRun();
-        if (isRandomRun && run.reason().ending() != Status.INVALID) {
+        boolean isWhole = run.limitStop().isEmpty(); // another seed would not take a stopped run any further
+        if (isRandomRun && isWhole && run.reason().ending() != Status.INVALID) {
             FaultCoverage.findGap(run.test(), run.history(), run.verdicts()).ifPresent(notes::add);
         }
         FaultCoverage.findIneffectiveSlowdown(run).ifPresent(notes::add);

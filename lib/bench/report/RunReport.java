@@ -75,7 +75,7 @@ public record RunReport(
             return run.failure().get().isExcessiveTraffic();
         }
         Optional<Finding> firstError = ranked.stream().filter(each -> each.severity() == Severity.ERROR).findFirst();
-        return firstError.isPresent() && firstError.get().code().equals(Judge.LIMITS);
+        return firstError.isPresent() && Judge.isAboutCost(firstError.get().code());
     }
 
     /** Returns the report of the same run with other findings. */

@@ -30,11 +30,15 @@ public record FailureCommand(Context context, TestSpec spec) {
      * log of a CI pipeline. If the run was stopped at its limit, a second line has the command for the whole run.
      */
     Page linesFor(ShownRun failure) throws IOException {
-        Page.Builder page = Page.builder().add(repeatLine(repeatArguments(failure)));
-        if (failure.original().limitStop().isPresent()) {
-            page.verbatim("Whole run", spec.commandFor(failure.original().test()));
+        return repeatLine(repeatArguments(failure)).then(wholeRunLine(failure.original()));
+    }
+
+    /** Returns the line with the command that finishes a run, if the run was stopped at a limit. */
+    Page wholeRunLine(RunResult run) {
+        if (run.limitStop().isEmpty()) {
+            return Page.EMPTY;
         }
-        return page.build();
+        return Page.builder().verbatim("Whole run", spec.commandFor(run.test())).build();
     }
 
     private static Page repeatLine(List<String> arguments) {
@@ -61,7 +65,7 @@ public record FailureCommand(Context context, TestSpec spec) {
         return List.of("--seed", SeedText.of(run.test().seed()));
     }
 
-    /** Only a level stops a run at its limit on messages. */
+    /** Only a level stops a run at a limit. */
     private static boolean needsLevel(RunResult run) {
         return run.limitStop().isPresent();
     }

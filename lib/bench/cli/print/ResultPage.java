@@ -128,7 +128,9 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
                 return new ResultPage(summary, explanation, commands, Page.EMPTY, describeBriefly(failure));
             }
             // With --shrink, a smaller run is explained in place of this one.
-            Page commands = spec.asksForShrink() ? Page.EMPTY : footer(explanation, repeatFailedQuietRun());
+            Page wholeRun = result.run().map(new FailureCommand(context, spec)::wholeRunLine).orElse(Page.EMPTY);
+            Page commands =
+                    spec.asksForShrink() ? Page.EMPTY : footer(explanation, repeatFailedQuietRun().then(wholeRun));
             Page summary = listRuns();
             Page nextStep = suggestMoreDetail().then(offerHint());
             return new ResultPage(summary, explanation, commands, nextStep, summary.then(explanation));

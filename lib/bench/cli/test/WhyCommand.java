@@ -12,6 +12,8 @@ import bench.program.ShellWords;
 import bench.report.StoredRun;
 import bench.report.cost.Profile;
 import bench.report.cost.ProfileFile;
+import bench.history.format.EdnMap;
+import bench.run.result.Judge;
 import bench.run.result.LimitStop;
 import bench.run.storage.Store;
 import bench.run.storage.Store.StoredCommand;
@@ -42,15 +44,17 @@ public final class WhyCommand extends Subcommand {
     }
 
     /**
-     * Explains a stored run by repeating its command. A run that was stopped at its limit on messages is explained from
-     * its stored profile instead, unless an option asks for more: the whole run can take minutes.
+     * Explains a stored run by repeating its command. A run that was stopped at a limit is explained from its
+     * stored profile instead, unless an option asks for more: the whole run can take minutes.
      */
     private int explainStoredRun(StoredRun failed) throws IOException, InterruptedException {
         Optional<Profile> profile = ProfileFile.read(failed.folder());
-        boolean wasStoppedAtLimit = LimitStop.inResults(failed.readableResults()).isPresent();
-        if (wasStoppedAtLimit && profile.isPresent() && typed().options().isEmpty()) {
+        EdnMap results = failed.readableResults();
+        Status onLimits = Status.of(results.child(Judge.LIMITS)); // valid if a stopped run has failed by a wrong answer
+        boolean endsOnlyByStop = LimitStop.inResults(results).isPresent() && onLimits != Status.VALID;
+        if (endsOnlyByStop && profile.isPresent() && typed().options().isEmpty()) {
             PrintedInvestigation.printStoppedRun(context().out(), failed.findings(), profile.get());
-            return Status.INVALID.status();
+            return onLimits.status();
         }
 
         List<String> command = StoredCommand.read(failed.folder()).orElseThrow().command();

@@ -47,7 +47,7 @@ public final class Run {
 
     /**
      * @param events    replays all events of the run to a journal, any number of times
-     * @param isStopped whether it was stopped at its limit on messages. Then all count, and values are in flight
+     * @param isStopped whether it was stopped at a limit. Then all messages count, and values are in flight
      */
     public Run(History history, KeyAccess.Reader accesses, Consumer<Journal> events, boolean isScenario,
                boolean isStopped) {

@@ -33,7 +33,7 @@ public record Headline(String workload, Optional<StoredCommand> command, EdnMap 
         return results.isEmpty() ? Status.BROKEN : Status.of(results);
     }
 
-    /** Present if the run was ended early, because it could no longer meet its limit on messages. */
+    /** Present if the run was ended early, at its limit on messages or on bytes. */
     Optional<LimitStop> limitStop() {
         return LimitStop.inResults(results);
     }

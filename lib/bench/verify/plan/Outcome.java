@@ -14,7 +14,7 @@ public enum Outcome {
     FOUND,
     /** The step has shown the user a run without a wrong answer, but with too many messages or too much latency. */
     OVER_LIMITS,
-    /** The step has shown the user an official run that was ended early, as it could no longer meet its limit. */
+    /** The step has shown the user an official run that was ended early, at its limit on messages or on bytes. */
     STOPPED_AT_LIMIT,
     /** The step has shown the user a run of an unfinished Raft, which does not serve clients yet. */
     UNFINISHED,
@@ -41,10 +41,11 @@ public enum Outcome {
         if (wasStopped) {
             return STOPPED;
         }
-        if (!result.exceedsOnlyLimits()) {
-            return FAILED;
+        boolean hasLimitStop = result.run().flatMap(RunResult::limitStop).isPresent();
+        if (result.exceedsOnlyLimits()) {
+            return hasLimitStop ? STOPPED_AT_LIMIT : OVER_LIMITS;
         }
-        return result.run().flatMap(RunResult::limitStop).isPresent() ? STOPPED_AT_LIMIT : OVER_LIMITS;
+        return hasLimitStop && result.ending() == Status.UNKNOWN ? STOPPED_AT_LIMIT : FAILED;
     }
 
     /** Whether the test has no verdict, and must begin again in another way. */

@@ -56,9 +56,9 @@ public record Transitions(TestPlan plan, Engine live) {
     }
 
     /**
-     * Returns the steps after an official run that was stopped at its limit on messages. Randomized runs of such a
-     * node would take long, and no other engine need confirm the count. The remembered runs and the quiet run are
-     * short, so they remain: a wrong answer in one of them still replaces the verdict.
+     * Returns the steps after an official run that was stopped at its limit on messages or bytes. Randomized runs of
+     * such a node would take long, and no other engine need confirm the count. The remembered runs and the quiet run
+     * are short, so they remain: a wrong answer in one of them still replaces the verdict.
      */
     private static List<Step> afterStopAtLimit(List<Step> rest) {
         Set<Step.Kind> remainingKinds = EnumSet.of(REMEMBERED_RUNS, QUIET_RUN);

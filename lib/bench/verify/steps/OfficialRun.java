@@ -7,6 +7,7 @@ import bench.engine.Engine.Request;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.node.NodeFailure;
+import bench.run.budget.EarlyStops;
 import bench.run.result.RunResult;
 import bench.verify.FailureMemory;
 import bench.verify.TestEvent;
@@ -81,7 +82,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         }
 
         // The replay of a saved failure has exceeded a limit. That stays the verdict, unless the official run fails.
-        TestResult verdict = result.isValid() ? state.result().withMetricsOf(result) : result;
+        TestResult verdict = result.ending().isFailure() ? result : state.result().withMetricsOf(result);
         return next.with(verdict).endStep(runs.outcomeOf(result));
     }
 
@@ -158,7 +159,7 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         boolean isConfirmation = step.isUpstream() && runs.plan.isConfirmedUpstream();
         boolean mustBeConclusive = hasRequirements && !isConfirmation;
 
-        Request official = officialRequest();
+        Request official = officialRequest(step.engine());
         for (int attempt = 1; true; attempt++) {
             Request request = official.withSeed(seeds.getAsLong());
             Optional<TestResult> admitted = runs.runAndShow(step.engine(), request, onVerdict);
@@ -173,21 +174,23 @@ record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch searc
         }
     }
 
-    /** Returns the request for the official run, which is the only run of a test that may be stopped at its limit. */
-    private Request officialRequest() {
+    /** Returns the request for the official run, which is the only run of a test that may be stopped at a limit. */
+    private Request officialRequest(Engine engine) {
         Request request = runs.plan.request();
-        if (!runs.plan.spec().stopsAtMessageLimit()) {
-            return request;
+        EarlyStops stops = request.stops();
+        if (runs.plan.spec().stopsAtByteLimit()) {
+            stops = stops.alsoAtByteLimit();
         }
+        if (runs.plan.spec().stopsAtMessageLimit() && engine.isRepeatable() && !replaysUnfixedFailure()) {
+            stops = stops.alsoAtMessageLimit();
+        }
+        return request.with(stops);
+    }
+
+    /** Whether the run replays a saved wrong answer that is not fixed. The limit on messages would hide that answer. */
+    private boolean replaysUnfixedFailure() {
         Optional<FailureMemory.Entry> savedFailure = runs.plan.rememberedOfficialRun();
-        if (savedFailure.isPresent()) {
-            // The run replays a saved wrong answer. Unless that is fixed, a stop would hide it behind the limit.
-            boolean stillFails = remembered.scenarioStillFails(savedFailure.get());
-            if (stillFails) {
-                return request;
-            }
-        }
-        return request.with(request.stops().alsoAtMessageLimit());
+        return savedFailure.isPresent() && remembered.scenarioStillFails(savedFailure.get());
     }
 
     private static boolean isConclusive(TestResult result) {

@@ -119,7 +119,8 @@ record RememberedRuns(TestRuns runs) {
 
     /**
      * Takes the official run as the replay of the original run, whose seed it has used. If it passes, replays the
-     * scenario, and forgets the failure if it is fixed.
+     * scenario, and forgets the failure if it is fixed. If it was stopped at its limit on bytes, only the scenario can
+     * show that the failure still occurs.
      *
      * @return empty if a repetition with another seed has failed before the saved seed got its turn
      */
@@ -130,6 +131,9 @@ record RememberedRuns(TestRuns runs) {
         }
         if (!entry.matches(run.test())) {
             return Optional.empty();
+        }
+        if (run.ending() == Status.UNKNOWN && run.limitStop().isPresent()) {
+            return Optional.of(checkScenario(entry, /* ofOriginal= */ Result.UNDECIDED));
         }
         Finding finding = isFaultOfNode(run) ? stillFails(entry.commandFile()) : undecided(entry);
         return Optional.of(new Replay(finding, Optional.empty())); // the official run itself shows the failure
