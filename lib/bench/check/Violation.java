@@ -29,7 +29,7 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
     public static final String NOTHING_TO_JUDGE = "empty-transaction-graph";
     /** The anomaly of a checker that has reached no verdict. */
     public static final String UNKNOWN = "unknown";
-    /** The anomaly of a history for which the search of a workload file's model has given up. It has no verdict. */
+    /** The anomaly of a history for which the search for a linearizable order has given up. It has no verdict. */
     public static final String TOO_MANY_ORDERS = "too-many-orders";
 
     /** The anomaly of a {@code require} in a workload file. Its values are the source lines that led to it. */

@@ -90,6 +90,6 @@ public record Linearizable(long budget) implements Checker {
     private static Violation tooHard(Object key, Op last) {
         String format = "Key %s: too many operations overlap to try all orders; gave up at the %s of %s.";
         Violation.Proof reason = clients -> List.of(format.formatted(Json.write(key), last.f(), clients.at(last)));
-        return new Violation(Violation.UNKNOWN, List.of(key), List.of(last), reason);
+        return new Violation(Violation.TOO_MANY_ORDERS, List.of(key), List.of(last), reason);
     }
 }
