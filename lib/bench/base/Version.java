@@ -4,7 +4,7 @@ package bench.base;
 public final class Version {
 
     /** The number of this release. */
-    public static final String PROJECT = "16";
+    public static final String PROJECT = "17";
 
     /**
      * The current format version, which stored JSON objects carry in the field {@value #FIELD}. An object
