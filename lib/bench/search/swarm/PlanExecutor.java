@@ -68,10 +68,12 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
         RecordedRun run = RecordedRun.of(options, limited(player, RunKind.Size.USUAL, options), observers);
 
         RunResult result = run.result();
-        if (result.wasCutShort()) {
+        boolean isCongested = result.simulatorGaveUp() && result.failure().orElseThrow().isExcessiveTraffic();
+        if (result.wasCutShort() || isCongested) {
+            Finding obstacle = Finding.of(Code.SEARCH_UNDECIDED).with(isCongested ? "congestion" : "budget", true);
             Cost cost = budget.costOfWork(result, /* earlierSizeMillis= */ 0);
             return RunOutcome.withoutVerdict(Ending.CUT_SHORT, cost, warnings.warningsOf(result))
-                    .withObstacle(traffic.describe(Finding.of(Code.SEARCH_UNDECIDED), result.work()));
+                    .withObstacle(traffic.describe(obstacle, result.work()));
         }
         return judge(run, raft, warnings, budget.costOf(result), result.sizes());
     }

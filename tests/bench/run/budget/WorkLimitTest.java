@@ -161,13 +161,13 @@ class WorkLimitTest {
     @Tag("slow")
     @Test
     void randomizedRunsThatAreCutShortAreListedAsUnchecked() throws IOException {
-        String waste = "node.every(100, () -> node.sendAll(node.peers(), new Ping(\"x\".repeat(80_000))));";
-        JsonResult result = challenge("3b", waste, "--other-runs", "2");
+        // Only the runs with several rounds last this long, and two nodes send a tenth of what five do.
+        String flood = "node.every(100, () -> node.sendAll(node.peers(), new Ping(\"x\".repeat(80_000))))";
+        JsonResult result = challenge("3b", "node.after(32_000, () -> " + flood + ");", "--other-runs", "1");
 
         assertEquals(0, result.status(), result::toString);
-        assertTrue(result.codes().contains("runs-cut-short"), result::toString);
+        assertTrue(result.finding("runs-cut-short").toString().contains("brief"), result::toString);
         assertTrue(result.output().out().contains("Cut short   maelstrom test "), result::toString);
-        assertFalse(result.output().out().contains("also in 2 randomized runs"), result::toString);
     }
 
     private JsonResult challenge(String level, String waste, String... options) throws IOException {

@@ -97,6 +97,16 @@ class CheaperRunsTest {
     }
 
     @Test
+    void aRunThatCongestsTheNetworkIsNoEvidenceEither() throws Exception {
+        String burst = "for (int i = 0; i < 100_000; i++) node.sendAll(node.peers(), new Ping(\"\"));";
+
+        SwarmResult result = searchOneRun("node.after(30_000, () -> { " + burst + " });", 25);
+
+        assertEquals(0, result.count(Ending.ABANDONED));
+        assertEquals(1, result.undecidedKinds().size());
+    }
+
+    @Test
     void aLevelWithAnUndecidedKindIsNotPassed() throws IOException {
         String flood = "node.every(10, () -> node.sendAll(node.peers(), new Ping(\"x\".repeat(90_000))))";
         String floodInLongRuns = "node.after(45_000, () -> " + flood + ");";

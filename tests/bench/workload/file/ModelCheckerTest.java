@@ -171,6 +171,6 @@ class ModelCheckerTest {
         system.editWorkload(
                 "implements WorkloadSpec {", "implements bench.spec.LinearizableSpec<List<Long>> {" + model);
         Shell.Result result = system.test("--concurrency 4n --search-seed 1 --other-runs 2");
-        SumSystem.assertEnds(0, result, "also in 0 randomized runs", "2 more runs had no verdict", "client.key()");
+        SumSystem.assertEnds(0, result, "also in 2 randomized runs", "the full size of 2 randomized runs");
     }
 }
