@@ -40,7 +40,7 @@ record Diagnosis(RunResult run, Run recorded, Optional<Abort> abort) {
         List<Finding> ranked = rankedFindings();
         List<Finding> genuine = original.isPresent() ? withoutShrinkArtifacts(ranked, original.get()) : ranked;
         List<Finding> graded = isAcceptedByUpstream() ? errorsAsWarnings(genuine) : genuine;
-        return concat(graded, notesOnUpstream(), noteOnFlyIo(graded));
+        return concat(graded, notesOnUpstream(original.orElse(run)), noteOnFlyIo(graded));
     }
 
     /** Returns only the incidents, in the order of time, without those that are harmless by themselves. */
@@ -243,8 +243,12 @@ record Diagnosis(RunResult run, Run recorded, Optional<Abort> abort) {
                 .toList();
     }
 
-    /** Returns notes on where upstream Maelstrom would judge this run differently, unless it has made the run. */
-    private List<Finding> notesOnUpstream() {
+    /**
+     * Returns notes on where upstream Maelstrom would judge this run differently, unless it has made the run.
+     *
+     * @param whole the run before shrinking. A shrunk run may be too short for upstream to accept any node
+     */
+    private List<Finding> notesOnUpstream(RunResult whole) {
         if (run.upstream().isPresent()) {
             return List.of();
         }
@@ -254,7 +258,8 @@ record Diagnosis(RunResult run, Run recorded, Optional<Abort> abort) {
         // would be wrong to say that upstream misses the failure.
         boolean isComparable = !run.test().isQuietRun() && !run.test().rules().toleratesLag();
         List<Finding> stricterChecks = isComparable ? StricterCheck.notes(run) : List.of();
-        return concat(caveat.stream().toList(), stricterChecks);
+        List<Finding> notes = stricterChecks.isEmpty() ? StricterCheck.noteOnProofs(whole) : stricterChecks;
+        return concat(caveat.stream().toList(), notes);
     }
 
     /** Returns a note if the first finding is an error from a check that fly.io's test lacks. */

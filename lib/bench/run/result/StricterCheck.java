@@ -62,6 +62,10 @@ public enum StricterCheck {
             "lost-commit",
             "uncommitted-offset");
 
+    /** The anomalies among the {@link #REQUIREMENTS} of which a single case proves a bug. */
+    private static final Set<String> PROOFS =
+            Set.of(ContradictoryReplyChecker.CONTRADICTORY_REPLIES, ReadChecker.REPEATED_ELEMENT, "failed-handler");
+
     private final Set<String> anomalies;
 
     StricterCheck(String... anomalies) {
@@ -85,6 +89,16 @@ public enum StricterCheck {
         List<String> ofAudit = anomaliesOfFinalState(run);
         boolean onlyAuditHasFailed = !ofAudit.isEmpty() && ofAudit.equals(run.reason().essential().anomalies());
         return onlyAuditHasFailed ? List.of(REPLICAS.noteAbout(ofAudit)) : List.of();
+    }
+
+    /**
+     * Returns a note if a run fails only by what no correct node does. That holds for a run of any kind, because
+     * upstream does not look for these anomalies in any of its own.
+     */
+    public static List<Finding> noteOnProofs(RunResult run) {
+        List<String> found = run.reason().essential().anomalies();
+        boolean hasOnlyProofs = !found.isEmpty() && PROOFS.containsAll(found);
+        return hasOnlyProofs ? List.of(REQUIREMENTS.noteAbout(found)) : List.of();
     }
 
     /** Returns the anomalies that only the nodes' state at the end of the run proves. */
