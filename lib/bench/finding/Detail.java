@@ -20,6 +20,8 @@ public interface Detail {
         HANDLER_WARNING,
         /** The exception has ended a thread or a periodic task of the node. */
         ENDED_THREAD,
+        /** The node has printed an exception whose text speaks of a timeout, and has kept its thread. */
+        PRINTED_TIMEOUT,
         /** The nodes run as processes, because the program has a problem there that it does not have in-process. */
         FAILS_ONLY_AS_PROCESS
     }

@@ -1,6 +1,7 @@
 package bench.report;
 
 import module java.base;
+import bench.check.Status;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
@@ -110,8 +111,10 @@ record IncidentFinder(RunResult result, Run run) {
             }
         }
 
-        // During a fault, even the rpc of a correct node can time out.
-        boolean isExcusedTimeout = logged.is(Code.UNCAUGHT_TIMEOUT) && hasFaults();
+        // During a fault, even the rpc of a correct node can time out. If the run fails, a timeout that the node has
+        // printed may still be the cause, because its handler may have ended.
+        boolean isHarmlessPrint = logged.detail() == Detail.Plain.PRINTED_TIMEOUT && result.ending() == Status.VALID;
+        boolean isExcusedTimeout = (logged.is(Code.UNCAUGHT_TIMEOUT) || isHarmlessPrint) && hasFaults();
         return isExcusedTimeout ? finding.with(Severity.NOTE) : finding;
     }
 

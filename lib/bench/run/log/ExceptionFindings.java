@@ -9,6 +9,7 @@ import bench.finding.Frame;
 import bench.history.OpError;
 import bench.history.Thrown;
 import bench.history.Thrown.Fate;
+import bench.history.TimeoutMatcher;
 import bench.run.log.LoggedNodeErrors.Printed;
 import bench.run.log.Occurrence.Effect;
 
@@ -133,7 +134,8 @@ final class ExceptionFindings {
         }
         Thrown printed = firstPrinted.get();
         boolean endsThread = printed.fate() == Fate.ENDED_THREAD;
-        Detail detail = endsThread ? Detail.Plain.ENDED_THREAD : Detail.Plain.NONE;
+        Detail ifSurvived = TimeoutMatcher.LENIENT.matches(printed) ? Detail.Plain.PRINTED_TIMEOUT : Detail.Plain.NONE;
+        Detail detail = endsThread ? Detail.Plain.ENDED_THREAD : ifSurvived;
         return finding.withStack(printed.stack()).with("ended-thread", endsThread).with(detail);
     }
 

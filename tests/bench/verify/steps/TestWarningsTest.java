@@ -103,6 +103,17 @@ class TestWarningsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"--other-runs 1, warning", "--other-runs 1 --nemesis partition, note"})
+    void aPrintedTimeoutIsOnlyANoteInAnOfficialRunWithFaults(String options, String severity) throws IOException {
+        String printsTimeout = "new TimeoutException().printStackTrace();";
+        String node = ECHO.replace("100", "2").formatted(printsTimeout);
+
+        JsonResult result = test(node, "-w echo " + options);
+
+        assertEquals(severity, result.finding("exception").required("severity").asString(), result::toString);
+    }
+
+    @ParameterizedTest
     @CsvSource({"50, false", "1000000, true"})
     void thatARequestNeverSucceedsCountsOnlyIfItHoldsForTheWholeTest(int refusals, boolean warns) throws IOException {
         Files.writeString(folder.resolve("RareWorkload.java"), WORKLOAD);
