@@ -142,9 +142,9 @@ public final class ParseErrors {
         return withoutJavaTerms(error.getMessage());
     }
 
-    /** Whether this is {@code maelstrom} itself, and not a subcommand. */
+    /** Whether this is {@code maelstrom} itself, and neither a subcommand nor the options in a file. */
     private static boolean isRoot(CommandLine command) {
-        return command.getParent() == null;
+        return command.getParent() == null && !command.getSubcommands().isEmpty();
     }
 
     private static String listOfCommands(CommandLine root) {
