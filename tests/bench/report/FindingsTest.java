@@ -108,8 +108,8 @@ class FindingsTest {
     @Tag("slow")
     @Test
     void aPlainTestPassesANodeThatServesAgainAndWarnsLast() throws IOException {
-        echo("if (++count % 7 == 0) throw new IllegalStateException(\"worn out\");");
-        Shell.Result result = maelstrom("test -w echo --bin node.java --node-count 1 --time-limit 10 --once");
+        echo("if (++count % 7 == 0) { node.sleep(1); throw new IllegalStateException(\"worn out\"); }");
+        Shell.Result result = maelstrom("test -w echo --bin node.java --node-count 1 --time-limit 10 --seed 1");
         assertEquals(0, result.status(), result.out());
         List<String> lines = result.out().lines().toList().reversed();
         assertTrue(lines.get(1).startsWith("Everything looks good"), result.out());

@@ -1,5 +1,4 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -161,9 +160,10 @@ class WorkLimitTest {
     @Tag("slow")
     @Test
     void randomizedRunsThatAreCutShortAreListedAsUnchecked() throws IOException {
-        // Only the runs with several rounds last this long, and two nodes send a tenth of what five do.
-        String flood = "node.every(100, () -> node.sendAll(node.peers(), new Ping(\"x\".repeat(80_000))))";
-        JsonResult result = challenge("3b", "node.after(32_000, () -> " + flood + ");", "--other-runs", "1");
+        // Only a stressed run has this many values so early. Two nodes send a tenth of what five do.
+        String flood = "node.every(50, () -> node.sendAll(node.peers(), new Ping(\"x\".repeat(80_000))));";
+        String waste = "node.after(3000, () -> { if (messages.size() > 35) " + flood + " });";
+        JsonResult result = challenge("3b", waste, "--other-runs", "1");
 
         assertEquals(0, result.status(), result::toString);
         assertTrue(result.finding("runs-cut-short").toString().contains("brief"), result::toString);

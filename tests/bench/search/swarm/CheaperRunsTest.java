@@ -97,13 +97,14 @@ class CheaperRunsTest {
     }
 
     @Test
-    void aRunThatCongestsTheNetworkIsNoEvidenceEither() throws Exception {
-        String burst = "for (int i = 0; i < 100_000; i++) node.sendAll(node.peers(), new Ping(\"\"));";
+    void aRunThatCongestsTheNetworkIsReplaced() throws Exception {
+        // On five nodes, this is more than may be in flight.
+        String burst = "for (int i = 0; i < 26_000; i++) node.sendAll(node.peers(), new Ping(\"\"));";
 
-        SwarmResult result = searchOneRun("node.after(30_000, () -> { " + burst + " });", 25);
+        SwarmResult result = searchOneRun("if (request.message() == 0) " + burst, 25);
 
-        assertEquals(0, result.count(Ending.ABANDONED));
-        assertEquals(1, result.undecidedKinds().size());
+        assertEquals("invalid: lost", result.failure().orElseThrow().run().result().cause().toString());
+        assertEquals(Ending.CUT_SHORT, result.replacements().getFirst().ending());
     }
 
     @Test

@@ -43,7 +43,7 @@ class TestWarningsTest {
                     return client.random().nextBoolean() ? new Often() : new Rare();
                 }
                 public void check(java.util.List<Call> calls, java.util.List<Call> finals) {
-                    require(finals.isEmpty(), "There are no final requests", finals);
+                    require(calls.stream().allMatch(call -> call.began() <= call.ended()), "Time ran back", calls);
                 }
             }
             """;
@@ -68,7 +68,7 @@ class TestWarningsTest {
 
     private JsonResult test(String node, String options) throws IOException {
         Files.writeString(folder.resolve("node.java"), HEADER + node);
-        String command = "test --bin node.java --node-count 1 --time-limit 4 --search-seed 1 " + options;
+        String command = "test --bin node.java --node-count 1 --time-limit 4 " + options;
         return JsonResult.run(folder, command.split(" "));
     }
 
@@ -81,7 +81,7 @@ class TestWarningsTest {
                     node.send("lin-kv", new Hello());         | unknown-request
                     """)
     void aWarningOfTheSearchComesOnceWithItsCommand(String oddity, String code) throws IOException {
-        JsonResult result = test(ECHO.formatted(oddity), "-w echo --other-runs 12");
+        JsonResult result = test(ECHO.formatted(oddity), "-w echo --search-seed 1 --other-runs 12");
 
         assertEquals(0, result.status(), result::toString);
         assertEquals(1, Collections.frequency(result.codes(), code), result::toString);
@@ -96,14 +96,14 @@ class TestWarningsTest {
     void aTimeoutUnderStressDrawsNoWarning() throws IOException {
         String waitsInVain = "throw new IllegalStateException(\"timed out\");";
 
-        JsonResult result = test(ECHO.formatted(waitsInVain), "-w echo --other-runs 12");
+        JsonResult result = test(ECHO.formatted(waitsInVain), "-w echo --search-seed 1 --other-runs 12");
 
         assertEquals(0, result.status(), result::toString);
         assertFalse(result.codes().contains("exception"), result::toString);
     }
 
     @ParameterizedTest
-    @CsvSource({"--other-runs 1, warning", "--other-runs 1 --nemesis partition, note"})
+    @CsvSource({"--seed 1, warning", "--seed 1 --nemesis partition, note"})
     void aPrintedTimeoutIsOnlyANoteInAnOfficialRunWithFaults(String options, String severity) throws IOException {
         String printsTimeout = "new TimeoutException().printStackTrace();";
         String node = ECHO.replace("100", "2").formatted(printsTimeout);
@@ -118,7 +118,7 @@ class TestWarningsTest {
     void thatARequestNeverSucceedsCountsOnlyIfItHoldsForTheWholeTest(int refusals, boolean warns) throws IOException {
         Files.writeString(folder.resolve("RareWorkload.java"), WORKLOAD);
 
-        JsonResult result = test(PICKY, "-w RareWorkload.java --other-runs 12 -- " + refusals);
+        JsonResult result = test(PICKY, "-w RareWorkload.java --search-seed 1 --other-runs 12 -- " + refusals);
 
         assertEquals(0, result.status(), result::toString);
         assertEquals(warns ? 1 : 0, Collections.frequency(result.codes(), "only-errors"), result::toString);
