@@ -249,16 +249,8 @@ public final class Children {
     /** @param mark what the environments of all of them contain; null if that is not known any more */
     private static List<ProcessHandle> family(Collection<Process> processes, String mark) {
         return Stream.of(processes.stream().map(Process::toHandle), processes.stream().flatMap(Process::descendants),
-                        ProcessHandle.allProcesses().filter(each -> mark != null && environment(each).contains(mark)))
+                        ProcessHandle.allProcesses()
+                                .filter(each -> mark != null && ProcessEnvironment.of(each).contains(mark)))
                 .flatMap(some -> some).distinct().toList();
-    }
-
-    /** The environment of a process; empty if it has ended, belongs to somebody else, or this is not Linux. */
-    private static String environment(ProcessHandle process) {
-        try {
-            return Files.readString(Path.of("/proc/" + process.pid() + "/environ"), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            return "";
-        }
     }
 }
