@@ -182,7 +182,6 @@ public final class Simulator {
         private final SimulatedLauncher launcher;
         private final BusyLineSampler sampler;
         private final EventLoop loop;
-        private final Duration patience;
         private final TestRun.Observer observer;
         private final Map<String, SimulatedNode> nodes;
 
@@ -208,15 +207,14 @@ public final class Simulator {
             this.loop = launcher.loop;
             this.nodes = launcher.nodes;
             this.observer = observer;
-            this.patience = launcher.patience;
         }
 
         Optional<NodeFailure> await(Thread simulator) throws InterruptedException {
-            Duration longest = launcher.longTurns.hasLooped(launcher) ? BusyLineSampler.INTERVAL : LONGEST_TICK;
-            Duration tick = patience.compareTo(longest) < 0 ? patience : longest;
             Sight first = null;
             long second = -1;
-            for (Duration watched = tick; !endsWithin(tick, simulator); watched = watched.plus(tick)) {
+            Duration watched = Duration.ZERO;
+            for (Duration tick = nextTick(); !endsWithin(tick, simulator); tick = nextTick()) {
+                watched = watched.plus(tick);
                 Sight now = look(watched);
                 if (now == null || !now.continues(first)) {
                     first = now;
@@ -235,8 +233,14 @@ public final class Simulator {
             return Optional.empty();
         }
 
+        private Duration nextTick() {
+            Duration longest = launcher.longTurns.hasLooped(launcher) ? BusyLineSampler.INTERVAL : LONGEST_TICK;
+            return Collections.min(List.of(launcher.turnTimeout(), longest));
+        }
+
         private Duration limit(Sight sight) {
-            return sight.activity.isOfScript() ? patience.multipliedBy(SCRIPT_FACTOR) : patience;
+            Duration timeout = launcher.turnTimeout();
+            return sight.activity.isOfScript() ? timeout.multipliedBy(SCRIPT_FACTOR) : timeout;
         }
 
         private boolean endsWithin(Duration tick, Thread simulator) throws InterruptedException {
@@ -291,7 +295,8 @@ public final class Simulator {
                 return new NodeFailure(NodeFailure.Kind.LOOP, sight.node,
                         Type.SLOW_SCRIPT.with(limit(sight).toSeconds(), what));
             }
-            return new NodeFailure(NodeFailure.Kind.LOOP, sight.node, Type.LONG_TURN.with(patience.toSeconds(), what))
+            return new NodeFailure(NodeFailure.Kind.LOOP, sight.node,
+                    Type.LONG_TURN.with(limit(sight).toSeconds(), what))
                     .withLoopingTurn(sight.node + " " + what);
         }
     }

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failure on the simulator points to lines of the program, in each language that can report its stacks. */
+@Tag("real")
 class SourceLinesTest {
 
     private static final String LOST_IN_A_PARTITION =
@@ -109,7 +110,7 @@ class SourceLinesTest {
         Path run = folder.resolve("store/latest");
         assertEquals(2, ExplanationFile.read(run).errors().getFirst().source().size());
         Files.delete(run.resolve("report.html"));
-        MaelstromCommand.run(folder, "report");
+        MaelstromCommand.run(Shell.in(folder).with("BROWSER", "true"), "report");
         assertTrue(Files.readString(run.resolve("report.html")).contains("node.hear(News.class"));
     }
 
@@ -316,6 +317,18 @@ class SourceLinesTest {
     @EnabledOnOs(OS.LINUX)
     void pythonShowsALoopThatNeverWaits() throws IOException {
         assertNames(runPythonEcho("while True: pass"), "n0 was running", folder.resolve("node.py"), "while True: p");
+    }
+
+    /** A replay stops a known loop after 0.2 s of processor time. This program needs 0.8 s to start. */
+    @Tag("slow")
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aSlowStartIsNotTakenForTheLoop() throws IOException {
+        Python.assumeSimulated();
+        String slowStart = "while int(open('/proc/self/stat').read().split()[13]) < 80: sum(range(100_000))\n";
+        Path program = folder.resolve("node.py");
+        Files.writeString(program, slowStart + PYTHON_ECHO.replace("BODY", "while True: pass"));
+        assertNames(run(TWO_ECHOES, "python3 node.py"), "n0 was running", program, "while True: p");
     }
 
     @Tag("slow")

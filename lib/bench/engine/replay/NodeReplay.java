@@ -64,6 +64,11 @@ final class NodeReplay {
     /** Whether the current turn handles the first init after a kill. */
     private boolean isRestarting;
 
+    /** Whether the node has printed a line since it was last started. If so, its runtime has finished starting. */
+    private boolean hasPrinted;
+
+    private Runnable onLastStep = () -> {};
+
     private boolean hasDiverged;
     private boolean isOver;
 
@@ -76,6 +81,24 @@ final class NodeReplay {
         this.budget = plan.budget();
         this.remaining = new ArrayDeque<>(plan.stepsOf(id));
         this.detailPolicy = new DetailPolicy(plan, remaining, receivedMessages);
+    }
+
+    /** Sets what to do when the node reaches its last step, unless its runtime may then still be starting. */
+    void onLastStep(Runnable action) {
+        onLastStep = action;
+    }
+
+    private Step takeStep() {
+        Step step = remaining.remove();
+        if (step.isOutput()) {
+            hasPrinted = true;
+        } else if (step.event() instanceof Event.NodeChange change && change.state() == Event.State.STARTED) {
+            hasPrinted = false;
+        }
+        if (remaining.isEmpty() && hasPrinted) {
+            onLastStep.run();
+        }
+        return step;
     }
 
     // ---- inputs ----
@@ -104,7 +127,7 @@ final class NodeReplay {
     /** Applies the inputs whose time has come, up to the next output that the node must repeat first. */
     void advance() {
         while (!isOver() && !hasDiverged && isInputReady()) {
-            Step input = remaining.remove();
+            Step input = takeStep();
             budget.spendOnStep(input);
             if (!budget.isExhausted()) {
                 apply(input.event());
@@ -177,7 +200,7 @@ final class NodeReplay {
         }
         hasDiverged = !matches(line, remaining.peek());
         if (!hasDiverged) {
-            Step step = remaining.remove();
+            Step step = takeStep();
             long messageId = step.event() instanceof Event.Send send ? send.id() : REFUSED_LINE;
             repeatedMessages.add(messageId);
             stacks.recorder(id).ifPresent(recorder -> recorder.sent(messageId));

@@ -30,6 +30,9 @@ import bench.run.simulation.SimulatedLauncher;
  */
 public final class StackReplay {
 
+    /** If the original run has shown that a node loops, the replay stops that loop after this much processor time. */
+    public static final Duration KNOWN_LOOP_TIMEOUT = Duration.ofMillis(200);
+
     /** The speed of a clock that is not skewed. */
     private static final int NORMAL_SPEED_PERCENT = 100;
 
@@ -97,6 +100,9 @@ public final class StackReplay {
      */
     private boolean replayNode(Optional<String> loopingTurn) {
         plan.budget().whenExhausted(this::cancelTurn);
+        if (loopingTurn.isPresent()) {
+            node.onLastStep(() -> launcher.expectLoop(KNOWN_LOOP_TIMEOUT));
+        }
         Optional<NodeFailure> failure = runUnderWatchdog();
         boolean isCutShort = plan.budget().isExhausted();
         boolean endsAlike = failure.flatMap(NodeFailure::loopingTurn).equals(loopingTurn);

@@ -27,9 +27,6 @@ import bench.run.TestOptions;
  */
 record Replayer(SimEngine engine, Request request) {
 
-    /** If the original run has shown that a node loops, the replay stops that node after this much processor time. */
-    private static final Duration KNOWN_LOOP_TIMEOUT = Duration.ofMillis(200);
-
     /**
      * An in-process node gets this many times the usual timeout for one turn. A long turn is then ended by the replay's
      * work budget, which is the same on every machine, and not by the clock.
@@ -123,7 +120,10 @@ record Replayer(SimEngine engine, Request request) {
     }
 
     private Recording replay(NodeFactory nodes, ReplayPlan plan, Optional<String> loopingTurn) {
-        Player player = new Player(nodes, loopingTurn.isPresent() ? KNOWN_LOOP_TIMEOUT : turnTimeout());
+        // An in-process node counts the rounds of its loops, and derives their limit from the timeout that it starts
+        // with.
+        boolean countsLoop = loopingTurn.isPresent() && request.host().isInProcess();
+        Player player = new Player(nodes, countsLoop ? StackReplay.KNOWN_LOOP_TIMEOUT : turnTimeout());
         RecordedStacks stacks = new RecordedStacks();
         boolean matchesRun = StackReplay.replayAndCompare(plan, request.options(), player, stacks, loopingTurn);
         return new Recording(stacks, matchesRun);
