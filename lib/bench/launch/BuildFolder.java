@@ -184,7 +184,7 @@ record BuildFolder(Path lib, Path folder) {
 
     /** Compiles all files, by running {@code BenchJar.java} in a JVM of its own. */
     private void buildFully(UserOptions user, Path work) throws IOException, InterruptedException {
-        String userHome = user.environment().getOrDefault("HOME", System.getProperty("user.home"));
+        Path userHome = Platform.userHome(user.environment());
         String repository = user.environment().getOrDefault("JBANG_REPO", userHome + "/.m2/repository");
         Platform.requireEncodable(repository, "JBANG_REPO");
 

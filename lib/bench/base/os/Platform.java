@@ -69,13 +69,26 @@ public final class Platform {
         return projectFolder.resolve("lib/bin/" + name + (IS_WINDOWS ? ".cmd" : ""));
     }
 
-    /** Returns the bench's folder for downloads and builds, usually {@code ~/.cache/gossip-glomers}. */
+    /**
+     * Returns the bench's folder for downloads and builds, usually {@code ~/.cache/gossip-glomers}. The function {@code
+     * find_cache} of {@code lib/bin/common.sh} follows the same rule, because it needs the folder before Java runs.
+     */
     public static Path cacheFolder(Map<String, String> environment) {
-        String defaultRoot = System.getProperty("user.home") + "/.cache";
-        if (IS_WINDOWS) {
-            defaultRoot = environment.getOrDefault("LOCALAPPDATA", defaultRoot);
-        }
-        return Path.of(environment.getOrDefault("XDG_CACHE_HOME", defaultRoot), "gossip-glomers");
+        Path root =
+                folderIn("XDG_CACHE_HOME", environment)
+                        .or(() -> IS_WINDOWS ? folderIn("LOCALAPPDATA", environment) : Optional.empty())
+                        .orElseGet(() -> userHome(environment).resolve(".cache"));
+        return root.resolve("gossip-glomers");
+    }
+
+    /** Returns the user's home folder as a shell knows it. Java's {@code user.home} ignores the variable HOME. */
+    public static Path userHome(Map<String, String> environment) {
+        return folderIn("HOME", environment).orElseGet(() -> Path.of(System.getProperty("user.home")));
+    }
+
+    /** Returns the folder that a variable names. An empty variable counts as unset. */
+    private static Optional<Path> folderIn(String variable, Map<String, String> environment) {
+        return Optional.ofNullable(environment.get(variable)).filter(value -> !value.isEmpty()).map(Path::of);
     }
 
     /** Returns a modifiable copy of an environment. On Windows, where PATH is spelled "Path", its keys ignore case. */
