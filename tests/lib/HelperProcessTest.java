@@ -13,6 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** What lib/Maelstrom.java promises of a process: its stdin, its stdout, its stderr and its end. */
 @Tag("quick")
 @Tag("slow")
+@Tag("real")
 class HelperProcessTest {
 
     private static final String INIT =
@@ -183,9 +184,8 @@ class HelperProcessTest {
         private void stop() throws IOException, InterruptedException {
             Shell.assumeThereIs("ps");
             signal("STOP");
-            while (!Shell.in(folder).run("", "ps", "-o", "state=", "-p", process.pid()).out().startsWith("T")) {
-                Thread.sleep(20);
-            }
+            Await.until("the node has stopped",
+                    () -> Shell.in(folder).run("", "ps", "-o", "state=", "-p", process.pid()).out().startsWith("T"));
         }
 
         private void signal(String name) throws IOException, InterruptedException {

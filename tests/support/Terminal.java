@@ -3,9 +3,6 @@ import module java.base;
 /** A real terminal with a shell: tmux types the keys and holds the screen. */
 final class Terminal implements AutoCloseable {
 
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(3); // generous, because the machine may be busy
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
     private final Shell shell;
 
     private Terminal(Path folder) {
@@ -46,21 +43,23 @@ final class Terminal implements AutoCloseable {
 
     /** Waits until the screen shows this text, and returns the screen. */
     String await(String text) {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
-        String screen = screen();
-        while (!screen.contains(text)) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("'" + text + "' never came; the screen:\n" + screen);
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
-            screen = screen();
-        }
-        return screen;
+        return await(Pattern.compile(text, Pattern.LITERAL));
+    }
+
+    /** Waits until the screen has a match of this pattern, and returns the screen. */
+    String await(Pattern pattern) {
+        AtomicReference<String> screen = new AtomicReference<>();
+        Await.until(() -> "the screen shows '" + pattern + "'. It shows:\n" + screen.get(), () -> {
+            screen.set(screen());
+            return pattern.matcher(screen.get()).find();
+        });
+        return screen.get();
     }
 
     /** Waits until the programs that run in it have ended, so that the shell gets what is typed next. */
     void awaitShell() {
-        programs().forEach(program -> program.onExit().orTimeout(PATIENCE_NANOS, TimeUnit.NANOSECONDS).join());
+        List<ProcessHandle> programs = programs();
+        Await.until("the programs have ended", () -> programs.stream().noneMatch(ProcessHandle::isAlive));
     }
 
     String screen() {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ctrl-C, which reaches the bench and its nodes at once, ends a test with one plain line, and blames no node. */
 @Tag("slow")
+@Tag("real")
 class InterruptTest {
 
     @TempDir
@@ -54,18 +55,14 @@ class InterruptTest {
         String mark = UUID.randomUUID().toString();
         Process bench = MaelstromCommand.start(Shell.in(folder).with("INTERRUPT_TEST", mark), "test", "-w", "echo",
                 "--engine", "live", "--node-count", "300", "--bin", "sleep 600");
-        while (bench.isAlive() && bench.descendants().findAny().isEmpty()) {
-            Thread.sleep(10);
-        }
+        Await.until("a node runs", () -> !bench.isAlive() || bench.descendants().findAny().isPresent());
         bench.destroy();
         assertEquals(143, bench.waitFor());
-        Instant deadline = Instant.now().plusSeconds(60); // a node that was not killed lives ten times as long
-        while (!processesWith(mark).isEmpty() && Instant.now().isBefore(deadline)) {
-            Thread.sleep(20);
+        try {
+            Await.until("all nodes have ended", () -> processesWith(mark).isEmpty());
+        } finally {
+            processesWith(mark).forEach(ProcessHandle::destroyForcibly);
         }
-        List<ProcessHandle> left = processesWith(mark);
-        left.forEach(ProcessHandle::destroyForcibly);
-        assertEquals(List.of(), left);
     }
 
     private static List<ProcessHandle> processesWith(String mark) {
@@ -120,9 +117,7 @@ class InterruptTest {
             terminal.type("./maelstrom " + command + " -w echo --node-count 2 --time-limit 5 --engine sim "
                     + "--bin 'python3 node.py'");
             terminal.await("hrinking");
-            while (Files.notExists(folder.resolve("shrinking"))) {
-                Thread.sleep(20);
-            }
+            Await.until("a candidate runs", () -> Files.exists(folder.resolve("shrinking")));
             terminal.press("C-c");
             terminal.type("echo ended with $?");
             String screen = terminal.await("ended with 130");
@@ -136,9 +131,7 @@ class InterruptTest {
         try (Terminal terminal = Terminal.open(folder)) {
             terminal.type("./maelstrom soak 3c --runs 100000 --bin "
                     + Shell.home().resolve("tests/broken/broadcast_sent_once.java"));
-            while (!Pattern.compile(" of 100000 runs, [1-9]").matcher(terminal.screen()).find()) {
-                Thread.sleep(20);
-            }
+            terminal.await(Pattern.compile(" of 100000 runs, [1-9]"));
             terminal.press("C-c");
             terminal.type("echo ended with $?");
             String screen = terminal.await("ended with 130");
@@ -156,9 +149,7 @@ class InterruptTest {
         try (Terminal terminal = Terminal.open(folder)) {
             terminal.type("./maelstrom test --seeds 1..100000 --keep-going --bin "
                     + Shell.home().resolve("tests/broken/counter_without_minus.java"));
-            while (!Pattern.compile(" of 100000 seeds, [1-9]").matcher(terminal.screen()).find()) {
-                Thread.sleep(20);
-            }
+            terminal.await(Pattern.compile(" of 100000 seeds, [1-9]"));
             terminal.press("C-c");
             terminal.type("echo ended with $?");
             String screen = terminal.await("ended with 130");
@@ -196,9 +187,7 @@ class InterruptTest {
             terminal.type("JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + temporary + " ./maelstrom scorecard --engine live "
                     + Shell.home());
             terminal.await("avail.");
-            while (ownFiles(temporary).isEmpty()) {
-                Thread.sleep(20);
-            }
+            Await.until("there are temporary files", () -> !ownFiles(temporary).isEmpty());
             terminal.press("C-c");
             terminal.type("echo ended with $?");
             terminal.await("ended with 130");

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** After a signal, the main thread goes on while the JVM shuts down. What fails then is no error to report. */
 @Tag("slow")
+@Tag("real")
 class ShutdownErrorTest {
 
     /** Runs a command that fails while its JVM shuts down, until the command has ended or has been halted. */
@@ -32,10 +33,12 @@ class ShutdownErrorTest {
                                                                 "echo",
                                                                 "--bin",
                                                                 "./missing"));
-                                while (command.isAlive()
-                                        && !Arrays.toString(command.getStackTrace()).contains("haltIfEnding")) {
-                                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-                                }
+                                Await.until(
+                                        "the command has ended or halted",
+                                        () ->
+                                                !command.isAlive()
+                                                        || Arrays.toString(command.getStackTrace())
+                                                                .contains("haltIfEnding"));
                             }));
         }
     }

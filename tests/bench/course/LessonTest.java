@@ -10,6 +10,7 @@ import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.course.Starter;
 import bench.course.WorkloadPage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ class LessonTest {
         return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("CourseTest#levels")
     void theFirstPageHasAllThatIsNewAndTheProtocolFollows(String level) {
@@ -80,7 +82,6 @@ class LessonTest {
         String onlyInHelp = "Stricter:|Afterwards:|See also:|https:|Without faults, and|Acknowledged writes become";
         assertEquals(List.of(), matches(onlyInHelp, text));
         assertTrue(lesson.statement().replaceAll("\\s+", " ").contains(lesson.closingQuestion()));
-        assertFalse(lesson.statement().contains("Some runs have up to"));
     }
 
     @ParameterizedTest

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A broken process is reported clearly and with Maelstrom's exit status, and no process outlives its test. */
 @Order(1)
 @Tag("slow")
+@Tag("real")
 class LiveTest {
 
     private static final long PATIENCE_SECONDS = 120;
@@ -200,11 +201,8 @@ class LiveTest {
 
     /** The nodes of a bench, as soon as there are some. */
     private static List<ProcessHandle> nodesOf(Process bench) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (bench.descendants().findAny().isEmpty()) {
-            assertTrue(bench.isAlive() && System.nanoTime() < deadline, "the bench starts no node");
-            Thread.sleep(50);
-        }
+        Await.until("a node runs", () -> !bench.isAlive() || bench.descendants().findAny().isPresent());
+        assertTrue(bench.isAlive(), "the bench starts no node");
         return bench.descendants().toList();
     }
 

@@ -12,9 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process that loops computes, and one that sleeps does not, on Linux and without its folder of processes. */
+@Tag("real")
 class CpuActivityProbeTest {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @TempDir static Path folder;
 
@@ -30,9 +29,9 @@ class CpuActivityProbeTest {
         Process sleeps = new ProcessBuilder("sleep", "1000").start();
         try {
             looks.isComputing(loops.toHandle());
-            assertTrue(happens(() -> looks.isComputing(loops.toHandle())), "it loops");
-            assertTrue(happens(() -> looks.processorTime(loops.toHandle()).isPositive()), "it uses the processor");
-            assertTrue(happens(() -> !looks.isComputing(sleeps.toHandle())), "it sleeps");
+            Await.until("it loops", () -> looks.isComputing(loops.toHandle()));
+            Await.until("it uses the processor", () -> looks.processorTime(loops.toHandle()).isPositive());
+            Await.until("it sleeps", () -> !looks.isComputing(sleeps.toHandle()));
         } finally {
             loops.destroyForcibly().waitFor();
             sleeps.destroyForcibly().waitFor();
@@ -66,17 +65,5 @@ class CpuActivityProbeTest {
     void aNameThatIsCutInsideACharacterDoesNotHideTheState() throws IOException {
         Files.write(folder.resolve("stat"), "12 (caf\u00C3) R 1".getBytes(StandardCharsets.ISO_8859_1));
         assertTrue(CpuActivityProbe.hasState(folder, 'R'));
-    }
-
-    /** A busy machine may not let a process compute at once. */
-    private static boolean happens(BooleanSupplier what) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (!what.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                return false;
-            }
-            Thread.sleep(20);
-        }
-        return true;
     }
 }

@@ -7,6 +7,7 @@ import bench.base.term.WaitNotice;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("real")
 class WaitNoticeTest {
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -14,13 +15,12 @@ class WaitNoticeTest {
     private String printedUntilTheFirstNotice(TerminalStream out) throws InterruptedException {
         printed.reset();
         try (WaitNotice _ = WaitNotice.start(out, "building")) {
-            while (!printed.toString().contains("building")) {
-                Thread.sleep(20);
-            }
+            Await.until("the notice is printed", () -> printed.toString().contains("building"));
         }
         return printed.toString();
     }
 
+    @Tag("slow")
     @Test
     void aPipeGetsLinesWhoseSecondsGoOn() throws InterruptedException {
         TerminalStream pipe = TerminalStream.of(printed, false, Map.of());
@@ -33,9 +33,7 @@ class WaitNoticeTest {
     @Tag("slow") // the second line comes after 11 s
     void aPipeIsToldThatALongActivityHasNotBegunAgain() throws InterruptedException {
         try (WaitNotice _ = WaitNotice.start(TerminalStream.of(printed, false, Map.of()), "building")) {
-            while (printed.toString().lines().count() < 2) {
-                Thread.sleep(20);
-            }
+            Await.until("the second line is printed", () -> printed.toString().lines().count() >= 2);
         }
         List<String> texts = printed.toString().lines().map(line -> line.replaceFirst(" *\\d+ s  ", "")).toList();
         assertEquals(List.of("building", "building, still in progress"), texts.subList(0, 2));

@@ -138,6 +138,7 @@ class OutputFileTest {
         assertFilesHold("valid");
     }
 
+    @Tag("real")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSignalLeavesNoEarlierPass(boolean isKill) throws Exception {
@@ -146,9 +147,7 @@ class OutputFileTest {
                 "test -w echo --seed 1 --rate 1000 --time-limit 1000000 --bin ECHO --json r.json --junit r.xml";
         Process bench = MaelstromCommand.start(folder, arguments(endless));
         try {
-            while (bench.isAlive() && countStoredRuns() < 2) {
-                Thread.sleep(20);
-            }
+            Await.until("the second test runs", () -> !bench.isAlive() || countStoredRuns() >= 2);
             if (isKill) {
                 bench.destroyForcibly();
             } else {
@@ -176,6 +175,7 @@ class OutputFileTest {
     }
 
     /** The command ends with a redirection of its stdout, to a pipe or to a file that has content already. */
+    @Tag("real")
     @ParameterizedTest
     @ValueSource(strings = {"| cat >>log", ">>log"})
     void stdoutGetsTheResultAndKeepsWhatItHas(String redirection) throws IOException {

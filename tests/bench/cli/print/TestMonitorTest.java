@@ -9,15 +9,18 @@ import bench.cli.print.progress.TestMonitor;
 import bench.cli.print.progress.UpdatePrinter;
 import bench.run.result.RunResult;
 import bench.verify.TestEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TestMonitorTest {
 
+    @Tag("real")
     @Test
     void aPipeIsToldHowFarTheSearchIs() throws InterruptedException {
         assertEquals("searching (1,200 runs)", lineFor(new TestEvent.Searching(1_200)));
     }
 
+    @Tag("real")
     @Test
     void shrinkingSaysWhatHasFailed() throws InterruptedException {
         RunResult lost =
@@ -49,9 +52,7 @@ class TestMonitorTest {
                         Shell.in(Shell.home()), OutputStream.nullOutputStream(), err, 1, Context.NodeLimits.DEFAULT);
         TestMonitor monitor = new TestMonitor(context, new UpdatePrinter(context));
         monitor.on(event);
-        while (!err.toString().contains("\n")) {
-            Thread.sleep(20);
-        }
+        Await.until("a line is printed", () -> err.toString().contains("\n"));
         monitor.on(new TestEvent.Idle());
 
         String line = err.toString().lines().findFirst().orElseThrow();

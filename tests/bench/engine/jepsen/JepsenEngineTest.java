@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** How the engine jepsen calls the real Maelstrom, here a stub, and how it interprets the result. */
+@Tag("real")
 class JepsenEngineTest {
 
     @RegisterExtension
@@ -167,9 +168,7 @@ class JepsenEngineTest {
         maelstrom("mkdir -p store/echo/1; echo $$ >'" + pid + ".new'; mv '" + pid + ".new' '" + pid + "'; "
                 + "exec sleep 1000");
         Process command = MaelstromCommand.start(shell, words());
-        while (!Files.exists(pid)) {
-            Thread.sleep(50);
-        }
+        Await.until("upstream Maelstrom runs", () -> Files.exists(pid));
         ProcessHandle child = ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
         command.destroy();
         command.waitFor();

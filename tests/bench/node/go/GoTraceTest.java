@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The patched Go runtime reports who writes a line and where goroutines wait, without changing the run. */
 @Tag("slow")
 @Tag("go")
+@Tag("real")
 class GoTraceTest implements StackListener {
 
     private static final Path SOURCE = Shell.home().resolve("tests/programs/stacks.go");
@@ -198,9 +199,9 @@ class GoTraceTest implements StackListener {
         GoRuntimeProcess process = start(launch, "loop", context(false));
         Thread.ofPlatform().start(new FutureTask<>(process::listen));
         try {
-            while (new CpuActivityProbe().processorTime(process.program()).compareTo(SURELY_LOOPING) < 0) {
-                Thread.sleep(10);
-            }
+            Await.until(
+                    "the program loops",
+                    () -> new CpuActivityProbe().processorTime(process.program()).compareTo(SURELY_LOOPING) >= 0);
             assertEquals(List.of("spins", "calls"), labels(process.interrupt()));
         } finally {
             process.kill(false);

@@ -20,6 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A node's process may be a wrapper around the real program. */
 @Tag("quick")
+@Tag("real")
 class ProcessNodeTest {
 
     private static final long PATIENCE_SECONDS = 120;
@@ -42,14 +43,6 @@ class ProcessNodeTest {
         node.kill();
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < end, "nothing happens");
-            Thread.sleep(5);
-        }
-    }
-
     private static Message message(long id, String text) {
         var body = JsonMapper.shared().createObjectNode().put("text", text);
         return new Message(id, "n1", "n0", Body.of(body), "n1");
@@ -61,7 +54,7 @@ class ProcessNodeTest {
         long due = loop.now() + 50_000_000;
         node.expect(message(1, ""), loop.now());
         node.expect(message(2, ""), due);
-        await(() -> logged.size() == 2);
+        Await.until("two lines are logged", () -> logged.size() == 2);
         assertTrue(loop.now() >= due);
         assertEquals(List.of(1, 2), logged.stream().map(JsonMapper.shared()::readTree)
                 .map(message -> message.get("id").asInt()).toList());
@@ -89,14 +82,14 @@ class ProcessNodeTest {
     void aNodeThatEndsIsToldWhatANodeDoes(String program, String crash) throws Exception {
         start(program);
         node.expect(message(1, ""), loop.now());
-        await(() -> node.exit().map(Exit::toString).equals(Optional.of(crash)));
+        Await.until("the node has crashed", () -> node.exit().map(Exit::toString).equals(Optional.of(crash)));
     }
 
     /** Nobody takes what it has read, because the loop does not run. */
     @Test
     void noThreadWaitsForALoopThatHasStopped() throws Exception {
         start("while echo y; do :; done");
-        await(() -> threads().anyMatch(thread -> thread.getState() == Thread.State.WAITING
+        Await.until("a thread waits", () -> threads().anyMatch(thread -> thread.getState() == Thread.State.WAITING
                 && thread.getName().endsWith("stdout")));
         List<Thread> threads = threads().toList();
         node.kill();
@@ -113,11 +106,12 @@ class ProcessNodeTest {
     @Test
     void aPauseStopsAWrapperAndTheProgramBelowIt() throws Exception {
         start("echo $$ >&2; sh -c 'echo $$ >&2; read line; exit'; exit $?");
-        await(() -> logged.size() == 2);
+        Await.until("two lines are logged", () -> logged.size() == 2);
         node.pause();
-        await(() -> states(logged).equals(Set.of("T"))); // a process obeys a signal only when it gets a processor
+        // A process obeys a signal only when it gets a processor.
+        Await.until("the processes have stopped", () -> states(logged).equals(Set.of("T")));
         node.resume();
-        await(() -> states(logged).equals(Set.of("S")));
+        Await.until("the processes go on", () -> states(logged).equals(Set.of("S")));
     }
 
     /** The states of these processes: T for stopped, S for waiting. */
@@ -140,7 +134,8 @@ class ProcessNodeTest {
     void whatANodeHasStartedDoesNotOutliveIt(String command, int children) throws Exception {
         assumeTrue(Files.exists(Path.of("/proc/self/environ")), "only Linux tells what has left a process's tree");
         start(command);
-        await(() -> logged.size() == children && (children > 1 || node.exit().isPresent()));
+        Await.until("the children have started",
+                () -> logged.size() == children && (children > 1 || node.exit().isPresent()));
         List<ProcessHandle> started = logged.stream().map(pid -> ProcessHandle.of(Long.parseLong(pid)).orElseThrow())
                 .toList();
         node.kill();

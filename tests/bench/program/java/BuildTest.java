@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scripts are built once, and then start fast. */
 @Order(1)
+@Tag("real")
 class BuildTest {
 
     private static final String INIT = """
@@ -165,9 +166,7 @@ class BuildTest {
         Process first = new ProcessBuilder(command()).start();
         Process second = null;
         try {
-            while (Files.notExists(folder.resolve("cache/lock"))) {
-                Thread.sleep(10);
-            }
+            Await.until("the first build has the lock", () -> Files.exists(folder.resolve("cache/lock")));
             second = new ProcessBuilder(command()).start();
             assertEquals(Cache.WAITING + folder.resolve("cache"), second.errorReader().readLine());
             Files.createFile(go);
@@ -196,6 +195,7 @@ class BuildTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void theLauncherPassesArguments() {
         Build build = builder.build(script);

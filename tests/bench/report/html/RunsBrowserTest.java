@@ -36,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What a user sees and does on the page of all runs, in a real browser. */
 @Tag("slow")
+@Tag("real")
 class RunsBrowserTest {
 
     private static final String HOSTILE = "</script><img src=x onerror=document.title='taken'>";
@@ -350,11 +351,16 @@ class RunsBrowserTest {
                 Map.of("width", 390, "height", 844, "deviceScaleFactor", 1, "mobile", true));
         assertEquals(390L, browser.executeScript("return document.documentElement.scrollWidth"));
 
+        assertEquals(List.of(), takeErrors());
+
         server.close();
         waitFor("#state", "The server does not answer.");
-        List<String> errors = browser.manage().logs().get(LogType.BROWSER).getAll().stream().map(LogEntry::getMessage)
-                .filter(line -> !line.contains("net::ERR_CONNECTION_")).toList();
-        assertEquals(List.of(), errors);
+        // Which network error a request gets depends on how far it has come when the server stops.
+        assertEquals(List.of(), takeErrors().stream().filter(line -> !line.contains("net::ERR_")).toList());
+    }
+
+    private List<String> takeErrors() {
+        return browser.manage().logs().get(LogType.BROWSER).getAll().stream().map(LogEntry::getMessage).toList();
     }
 
     @Test

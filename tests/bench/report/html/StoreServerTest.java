@@ -1,5 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -11,13 +12,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What {@code maelstrom serve} shows, and who may see it. */
 @Tag("quick")
+@Tag("real")
 class StoreServerTest {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -126,24 +127,25 @@ class StoreServerTest {
 
     /** Virtual threads are not preempted, so a few long counts would block all other requests. */
     @Test
-    @Timeout(60)
-    void messagesAreCountedOnAPlatformThread() throws Exception {
-        ReportSample.writeRelay(store.resolve("echo/20260102T000000.000"));
-        URI messages = server.address().resolve("/messages.json?echo/20260102T000000.000");
-        CompletableFuture<?> answer = CompletableFuture.completedFuture(null);
-        while (!isPlatformThreadIn("messagesByType")) {
-            if (answer.isDone()) {
-                answer = CLIENT.sendAsync(HttpRequest.newBuilder(messages).build(),
-                        HttpResponse.BodyHandlers.discarding());
+    void requestsAreAnsweredOnPlatformThreads() throws Exception {
+        CompletableFuture<Thread> answering = new CompletableFuture<>();
+        List<RunSummary.Level> levels = new AbstractList<>() {
+            @Override
+            public RunSummary.Level get(int index) {
+                throw new IndexOutOfBoundsException(index);
             }
-            Thread.sleep(1);
-        }
-        answer.join();
-    }
 
-    private static boolean isPlatformThreadIn(String method) {
-        return Thread.getAllStackTraces().values().stream().flatMap(Stream::of)
-                .anyMatch(frame -> frame.getMethodName().equals(method));
+            @Override
+            public int size() {
+                answering.complete(Thread.currentThread()); // the server reads the levels to describe a run
+                return 0;
+            }
+        };
+        server.close();
+        server = new StoreServer(store, "localhost", 0, levels);
+        runs();
+        assertFalse(answering.resultNow().isVirtual());
+        assertNotEquals(Thread.currentThread(), answering.resultNow());
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker keeps its process, unless something of a script would outlive its test. */
 @Tag("slow")
+@Tag("real")
 class WorkerTest {
 
     private static final String ENDLESS_STREAM = "Stream.generate(() -> 1).anyMatch(n -> n == 0);";
@@ -124,9 +125,7 @@ class WorkerTest {
                                                 .formatted(looping)
                                         + ENDLESS_STREAM));
         Thread thread = Thread.ofPlatform().start(test);
-        while (Files.notExists(looping) && thread.isAlive()) {
-            Thread.sleep(10);
-        }
+        Await.until("the node loops", () -> Files.exists(looping) || !thread.isAlive());
         thread.interrupt();
         thread.join();
         assertInstanceOf(InterruptedException.class, test.exceptionNow());

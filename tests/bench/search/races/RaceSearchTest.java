@@ -17,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Data races in Go nodes. All tests share one race build of tests/programs/races.go, and no other class makes one. */
 @Tag("slow")
 @Tag("go")
+@Tag("real")
 class RaceSearchTest {
 
     private static final Path NODE = Shell.home().resolve("tests/programs/races.go");
@@ -251,9 +252,7 @@ class RaceSearchTest {
         } finally {
             Files.delete(hold);
         }
-        while (!MaelstromCommand.run(atHome, "version").out().contains("no libc")) {
-            Thread.sleep(100);
-        }
+        Await.until("the build has failed", () -> MaelstromCommand.run(atHome, "version").out().contains("no libc"));
         assertEquals(1, Files.readAllLines(builds).size());
         assertNotChecked(test(atHome.with("CI", "true"), 0, "none"), "no libc");
         assertEquals(2, Files.readAllLines(builds).size(), "a search with a fixed seed waits for its own build");
