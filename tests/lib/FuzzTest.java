@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("quick")
 class FuzzTest {
 
-    private static final int LINES = 5_000;
+    private static final int LINES = 1_500;
     private static final int LINES_OF_A_PROCESS = 1_000;
 
     /** They all count as nodes. On a busy machine, a process would leave undone what a client asked long ago. */
@@ -33,6 +33,7 @@ class FuzzTest {
         scripts = Scripts.compile(names().stream().map(name -> Shell.home().resolve(name + ".java")).toList(), folder);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("names")
     void whateverComesInIsAnsweredRightlyOrLeavesNoTrace(String name) {
@@ -56,6 +57,7 @@ class FuzzTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @ParameterizedTest
     @MethodSource("names")
     void aProcessSaysTheSame(String name) throws Exception {

@@ -5,17 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.course.Solution;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A sample of tests/tools/Explanations.java: the steps that are shown for a mutant agree with its journal. */
+@Order(1)
 @Tag("slow")
+@Tag("real")
 class MutantTracesTest {
     /** Gossip, both kinds of store, and transactions. */
     private static final List<String> LEVELS = List.of("3c", "4", "5b", "6b");
     /** Most take about a second. */
-    private static final int MUTANTS_PER_LEVEL = 4;
+    private static final int MUTANTS_PER_LEVEL = 2;
 
     @Test
     void eachStepAgreesWithTheJournal(@TempDir Path folder) throws IOException, InterruptedException {

@@ -35,7 +35,6 @@ class BroadcastRecordTest extends BroadcastPromise {
     void readsMissAValueForHalfASecondAtMost() {
         assertValid(
                 "broadcast",
-                SEEDS,
                 "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 "
                         + "--max-msgs-per-op 1.15 --max-median 400 --max-latency 501");
     }

@@ -26,7 +26,7 @@ class BroadcastTest extends BroadcastPromise {
     @Tag("slow")
     @Test
     void challenge3dTakesFewMessagesAndLittleTime() {
-        assertValid("broadcast", 2 * SEEDS, "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 "
+        assertValid("broadcast", "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 "
                 + "--max-msgs-per-op 2.2 --max-median 300 --max-latency 540");
     }
 
@@ -68,6 +68,7 @@ class BroadcastTest extends BroadcastPromise {
     }
 
     /** Each value comes a tenth later in the hub's period than the one before. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"240,", "100, 100", "1600, 1600"})
     void aValueIsEverywhereAfterTheBatchTimeAndTwoHops(int batchMillis, String argument) {

@@ -27,6 +27,7 @@ class CounterScriptTest extends CounterPromise {
         assertCostDoesNotGrow("counter", "-w g-counter --node-count 3 --rate 20");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"--node-count 30", "--node-count 3 --concurrency 10n"})
     void answersEveryRequestAtTenTimesTheSize(String size) {

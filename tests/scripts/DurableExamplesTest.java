@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.check.Status;
 import bench.history.Op;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ class DurableExamplesTest extends ScriptPromise {
         super("lib/examples/write_ahead", "lib/examples/majority", "lib/examples/plain_raft");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"write_ahead, broadcast", "majority, lin-kv", "plain_raft, lin-kv"})
     void aRunWithPowerLossIsValid(String name, String workload) {
@@ -40,6 +42,7 @@ class DurableExamplesTest extends ScriptPromise {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

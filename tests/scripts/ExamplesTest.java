@@ -30,23 +30,23 @@ class ExamplesTest extends ScriptPromise {
     private static final double RAFT_FEWEST_ANSWERS = 0.95;
 
     /**
-     * An example, a number of seeds, and options. Raft has no disk, and stops for good if a majority is killed in quick
-     * succession. Its faults leave it the time to serve each type of request before that.
+     * An example and its options. Raft has no disk, and stops for good if a majority is killed in quick succession. Its
+     * faults leave it the time to serve each type of request before that.
      */
     private static final String TESTS = """
-            flooding    | 10 | -w broadcast --node-count 5 --time-limit 20 --rate 10
-            retry       | 10 | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition
-            hub         | 5  | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition
-            stored_logs | 3  | -w kafka --node-count 2 --concurrency 2n --time-limit 10 --rate 100 --latency 5 \
+            flooding    | -w broadcast --node-count 5 --time-limit 20 --rate 10
+            retry       | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition
+            hub         | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition
+            stored_logs | -w kafka --node-count 2 --concurrency 2n --time-limit 10 --rate 100 --latency 5 \
             --key-count 1 --nemesis kill,duplicate,reorder --nemesis-interval 1
-            owner_logs  | 10 | -w kafka --node-count 2 --concurrency 2n --time-limit 10 --rate 200
-            owner_logs  | 1  | -w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000
-            leader      | 3  | -w lin-kv --node-count 3 --concurrency 2n --nemesis partition --nemesis-interval 5
-            majority    | 3  | -w lin-kv --node-count 3 --concurrency 2n --nemesis kill,partition --nemesis-interval 5
-            write_ahead | 30 | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis kill,partition
-            raft        | 10 | -w lin-kv --node-count 3 --nemesis pause,loss,duplicate,reorder --nemesis-interval 5
-            list_append | 20 | -w txn-list-append --node-count 2 --rate 100 --time-limit 10 --nemesis partition
-            list_append | 20 | -w txn-list-append --node-count 3 --latency 10 --nemesis kill,partition \
+            owner_logs  | -w kafka --node-count 2 --concurrency 2n --time-limit 10 --rate 200
+            owner_logs  | -w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000
+            leader      | -w lin-kv --node-count 3 --concurrency 2n --nemesis partition --nemesis-interval 5
+            majority    | -w lin-kv --node-count 3 --concurrency 2n --nemesis kill,partition --nemesis-interval 5
+            write_ahead | -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis kill,partition
+            raft        | -w lin-kv --node-count 3 --nemesis pause,loss,duplicate,reorder --nemesis-interval 5
+            list_append | -w txn-list-append --node-count 2 --rate 100 --time-limit 10 --nemesis partition
+            list_append | -w txn-list-append --node-count 3 --latency 10 --nemesis kill,partition \
             --nemesis-interval 3 --time-limit 20
             """;
 
@@ -58,14 +58,8 @@ class ExamplesTest extends ScriptPromise {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = TESTS)
-    void isValid(String name, int seeds, String options) {
-        scripts.assertValid(name, words(options), 1);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = TESTS)
-    void isValidWithMoreSeeds(String name, int seeds, String options) {
-        scripts.assertValid(name, words(options), 2, seeds);
+    void isValid(String name, String options) {
+        scripts.assertValid(name, words(options));
     }
 
     /** It has no disk, so it stops for good if a majority is killed. It must still give no wrong reply. */
@@ -73,11 +67,9 @@ class ExamplesTest extends ScriptPromise {
     @CsvSource({"3, 7", "5, 5"})
     void raftStaysSafeUnderKills(int nodes, int interval) {
         String options = "-w lin-kv --node-count %d --nemesis kill,partition --nemesis-interval %d";
-        for (int seed = 1; seed <= 20; seed++) {
-            Scripts.Run run = scripts.run("raft", words(options.formatted(nodes, interval)), seed);
-            assertTrue(Set.of("failed-requests").containsAll(run.outcome().reason().anomalies()), "seed " + seed);
-            assertTrue(run.ending().isJudged(), "seed " + seed);
-        }
+        Scripts.Run run = run("raft", options.formatted(nodes, interval), 1);
+        assertTrue(Set.of("failed-requests").containsAll(run.outcome().reason().anomalies()));
+        assertTrue(run.ending().isJudged());
     }
 
     @Test

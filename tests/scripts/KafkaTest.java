@@ -47,7 +47,7 @@ class KafkaTest extends ScriptPromise {
     @ValueSource(strings = {"3 --nemesis partition", "5 --nemesis partition", "3 --nemesis pause", "2 --nemesis kill",
         "5 --nemesis pause,partition", "5 --nemesis loss,duplicate,reorder", "3 --nemesis kill,partition,loss"})
     void logsAreInOrderWhateverFails(String nodesAndFaults) {
-        assertValid("kafka", 5, "-w kafka --concurrency 2n --rate 100 --time-limit 20 --latency 20 "
+        assertValid("kafka", "-w kafka --concurrency 2n --rate 100 --time-limit 20 --latency 20 "
                 + "--nemesis-interval 3 --node-count " + nodesAndFaults);
     }
 
@@ -139,6 +139,7 @@ class KafkaTest extends ScriptPromise {
     }
 
     /** The leader's next batch arrives just before, during or after the 3 ms between a takeover and its write. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {990, 999, 1_000, 1_001, 1_002, 1_003, 1_004})
     void aMissedBatchHoldsUpASendForASecond(int millisToNextSend) {
@@ -198,6 +199,7 @@ class KafkaTest extends ScriptPromise {
         }
     }
 
+    @Tag("slow")
     @Test
     void aLongLogIsReadManySlotsAtOnceAndPolledInParts() {
         try (var cluster = cluster("kafka").latency(Duration.ofMillis(100)).start()) {

@@ -33,7 +33,6 @@ class LeaderLogTest extends ScriptPromise {
     void takesFewMessages() {
         assertValid(
                 "leader_log",
-                1,
                 "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000 "
                         + "--require liveness,safety --max-msgs-per-op 0.6");
     }
@@ -44,6 +43,7 @@ class LeaderLogTest extends ScriptPromise {
         assertCostDoesNotGrow("leader_log", "-w kafka --node-count 2 --concurrency 2n --rate 100");
     }
 
+    @Tag("slow")
     @Test
     void aLongLogIsFetchedAndPolledInParts() {
         try (var cluster = cluster("leader_log").nodes(2).start()) {
@@ -87,7 +87,6 @@ class LeaderLogTest extends ScriptPromise {
     void logsAreInOrderWhateverTheNetworkDoes(String nodesAndFaults) {
         assertValid(
                 "leader_log",
-                5,
                 "-w kafka --concurrency 2n --rate 100 --time-limit 20 --latency 20 "
                         + "--nemesis-interval 3 --node-count "
                         + nodesAndFaults);

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The example on MicroRaft does what its README says. All these tests are slow, because building the example downloads
  * the library.
  */
+@Order(1)
 @Tag("slow")
 class MicroRaftExampleTest {
 
@@ -22,6 +24,7 @@ class MicroRaftExampleTest {
 
     @TempDir Path folder;
 
+    @Tag("real")
     @Test
     void passesAnOfficialRunOnTheSimulatorWithTheSameHistoryEachTime() throws IOException {
         JsonResult first = officialRun();
@@ -54,6 +57,7 @@ class MicroRaftExampleTest {
         assertFalse(stored("trace.txt").contains("microraft_0_7.java:" + serveLine));
     }
 
+    @Tag("real")
     @Test
     void theSearchFindsTheStallAndNoBrokenRule() {
         String options = "--search-seed=1 --other-runs=70 --shrink-time=1";

@@ -40,8 +40,8 @@ class RecordsTest extends ScriptPromise {
         String options =
                 " --concurrency 2n --rate 100 --time-limit 20 --latency 20 --nemesis-interval 3 --node-count "
                         + nodesAndFaults;
-        assertValid("kafka", 5, "-w kafka" + options);
-        assertValid("txn", 5, "-w txn-rw-register --consistency-models causal-cerone" + options);
+        assertValid("kafka", "-w kafka" + options);
+        assertValid("txn", "-w txn-rw-register --consistency-models causal-cerone" + options);
     }
 
     private static String workload(String script) {

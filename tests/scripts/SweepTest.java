@@ -30,24 +30,28 @@ class SweepTest extends ScriptPromise {
         return commands;
     }
 
-    static Stream<String> otherLevels() throws IOException {
-        return Catalogue.challenges().stream().map(Catalogue.Challenge::level)
-                .filter(level -> !SAMPLE.contains(level));
+    static Stream<String> levels() throws IOException {
+        return Catalogue.challenges().stream().map(Catalogue.Challenge::level);
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @MethodSource("otherLevels")
-    void passesItsOtherLevels(String level, @TempDir Path folder) {
-        passesItsLevel(level, folder);
+    @MethodSource("levels")
+    void passesItsLevel(String level, @TempDir Path folder) {
+        assertPasses(level, folder, "--other-runs", "1");
     }
 
     @ParameterizedTest
     @FieldSource("SAMPLE")
-    void passesItsLevel(String level, @TempDir Path folder) {
-        Shell.Result result = MaelstromCommand.run(folder, "challenge", level,
-                Shell.home().resolve(Catalogue.require(level).script()).toString(), "--engine", "sim",
-                "--search-seed", "1", "--other-runs", "1");
+    void passesAShortRunOfItsLevel(String level, @TempDir Path folder) {
+        assertPasses(level, folder, "--once", "--time-limit", "3", "--rate", "30");
+    }
+
+    private static void assertPasses(String level, Path folder, String... options) {
+        String script = Shell.home().resolve(Catalogue.require(level).script()).toString();
+        Stream<String> command = Stream.of("challenge", level, script, "--engine", "sim");
+        Shell.Result result = MaelstromCommand.run(folder,
+                Stream.concat(command, Stream.of(options)).toArray(String[]::new));
         assertEquals(0, result.status(), result::toString);
     }
 

@@ -24,6 +24,7 @@ class TxnTest extends ScriptPromise {
         assertFewMessages("6c", "0.01");
     }
 
+    @Tag("slow")
     @Test
     void costsNoMoreInALongRun() {
         assertCostDoesNotGrow("txn",
@@ -63,7 +64,7 @@ class TxnTest extends ScriptPromise {
     @ValueSource(strings = {"2 --nemesis partition", "3 --nemesis partition", "5 --nemesis partition",
         "3 --nemesis pause", "5 --nemesis pause,partition", "5 --nemesis loss,duplicate,reorder"})
     void isCausallyConsistentWhateverTheNetworkDoes(String nodesAndFaults) {
-        assertValid("txn", 5, "-w txn-rw-register --consistency-models causal-cerone --concurrency 2n --rate 100 "
+        assertValid("txn", "-w txn-rw-register --consistency-models causal-cerone --concurrency 2n --rate 100 "
                 + "--time-limit 20 --latency 20 --nemesis-interval 3 --node-count " + nodesAndFaults);
     }
 

@@ -20,6 +20,6 @@ abstract class CounterPromise extends ScriptPromise {
                 "--node-count 5 --latency 10 --nemesis pause,partition,loss"
             })
     void finalReadsAreExact(String options) {
-        assertValid("counter", 5, "-w pn-counter --rate 50 --time-limit 20 --nemesis-interval 3 " + options);
+        assertValid("counter", "-w pn-counter --rate 50 --time-limit 20 --nemesis-interval 3 " + options);
     }
 }

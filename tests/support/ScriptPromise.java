@@ -57,9 +57,9 @@ abstract class ScriptPromise {
         request.await();
     }
 
-    /** Simulates a test on the first seeds, each of which must be valid. */
-    void assertValid(String script, int seeds, String options) {
-        scripts.assertValid(script, List.of(options.split(" ")), seeds);
+    /** Simulates a test, which must be valid. One seed is enough, because Acquittals searches each script. */
+    void assertValid(String script, String options) {
+        scripts.assertValid(script, List.of(options.split(" ")));
     }
 
     /**

@@ -132,15 +132,9 @@ final class Scripts {
     }
 
     /** Simulates a test on the first seeds, each of which must be valid. */
-    void assertValid(String name, List<String> options, int seeds) {
-        assertValid(name, options, 1, seeds);
-    }
-
-    void assertValid(String name, List<String> options, int firstSeed, int lastSeed) {
-        for (int seed = firstSeed; seed <= lastSeed; seed++) {
-            Run run = run(name, options, seed);
-            assertEquals(Status.VALID, run.ending(), "seed " + seed + ": " + run.complaints());
-        }
+    void assertValid(String name, List<String> options) {
+        Run run = run(name, options, 1);
+        assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());
     }
 
     /** Simulates a test of a script, with Maelstrom's options. */

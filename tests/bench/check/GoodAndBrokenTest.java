@@ -11,9 +11,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The checkers convict every broken script, and no good one. */
 class GoodAndBrokenTest {
 
-    /** Few, because tests/tools/Acquittals.java gives each correct node a whole search in CI. */
-    private static final int SEEDS_TO_ACQUIT = 5;
-
     static List<Specimen> good() {
         return Specimen.in("good");
     }
@@ -22,23 +19,20 @@ class GoodAndBrokenTest {
         return Specimen.in("broken");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("broken")
     void isConvictedOfWhatItSays(Specimen broken) {
         assertTrue(Specimen.crimes(broken.conviction().run().verdicts()).contains(broken.crime()));
     }
 
+    /** One seed is enough, because tests/tools/Acquittals.java gives each correct node a whole search in CI. */
     @ParameterizedTest
     @MethodSource("good")
     void isAcquitted(Specimen good) {
-        assertPasses(good, 1, 1);
-    }
-
-    @Tag("slow")
-    @ParameterizedTest
-    @MethodSource("good")
-    void passesWithMoreSeeds(Specimen good) {
-        assertPasses(good, 2, SEEDS_TO_ACQUIT);
+        Scripts.Run run = Specimen.compiled().run(good.name(), good.options(), 1);
+        assertEquals(List.of(), run.complaints());
+        assertEquals(Status.VALID, run.ending());
     }
 
     @Test
@@ -49,14 +43,6 @@ class GoodAndBrokenTest {
             assertEquals(List.of(), files.filter(Files::isRegularFile).filter(file -> !searched.contains(file))
                     .filter(file -> !file.toString().matches(".*(/\\.[^/]*|\\.pyc)")).toList(),
                     "a node lies directly in tests/good, and names its level or its test, as in: // level: 3c");
-        }
-    }
-
-    private static void assertPasses(Specimen good, int firstSeed, int lastSeed) {
-        for (int seed = firstSeed; seed <= lastSeed; seed++) {
-            Scripts.Run run = Specimen.compiled().run(good.name(), good.options(), seed);
-            assertEquals(List.of(), run.complaints(), "seed " + seed);
-            assertEquals(Status.VALID, run.ending(), "seed " + seed);
         }
     }
 }

@@ -3,10 +3,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 import bench.base.io.FileTree;
 import bench.base.shell.Arguments;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,6 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * elsewhere. The line {@code $ # needs git perl} skips the rest of a file where one of those tools is missing.
  */
 @Order(1)
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("real")
 class ExpectedOutputTest {
 
     private static final Path EXPECTED = Shell.home().resolve("tests/expected");
@@ -49,14 +54,24 @@ class ExpectedOutputTest {
     /** One that needs no process of its own, and where its output goes. */
     private static final Pattern MAELSTROM = Pattern.compile("(maelstrom [^|>;]*)( [|>].*)?");
 
-    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
+    private Path folder;
+    private Shell shell;
 
-    private final Path folder = WORKPLACE.folder();
-    private final Shell shell =
-            Shell.in(folder)
-                    .with("MAELSTROM_HOME", folder.resolve("jepsen"))
-                    .with("PATH", folder.resolve("bin") + ":" + Shell.path())
-                    .with("BROWSER", folder.resolve("bin/browser"));
+    /** JUnit's own temporary folder would warn of the links to the repository when it is deleted. */
+    @BeforeEach
+    void createFolder() throws IOException {
+        folder = Files.createTempDirectory("workplace").toRealPath();
+        shell =
+                Shell.in(folder)
+                        .with("MAELSTROM_HOME", folder.resolve("jepsen"))
+                        .with("PATH", folder.resolve("bin") + ":" + Shell.path())
+                        .with("BROWSER", folder.resolve("bin/browser"));
+    }
+
+    @AfterEach
+    void deleteFolder() {
+        FileTree.delete(folder);
+    }
 
     private static List<String> files(boolean isSlow) {
         return FileTree.children(EXPECTED)
@@ -74,6 +89,7 @@ class ExpectedOutputTest {
         return files(true);
     }
 
+    @Tag("slow")
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("shortFiles")
     void commandsPrintWhatIsExpected(String file) throws IOException {

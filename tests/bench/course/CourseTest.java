@@ -6,6 +6,7 @@ import module java.base;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.course.Solution;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Walks all levels: the starter fails, the solution passes, and the one before it shows what there is to learn. */
+@Order(1)
 class CourseTest {
 
     /** What the screen shows when the earlier solution fails a level. Levels 3d and 5c ask no more of it. */
@@ -46,7 +48,7 @@ class CourseTest {
     }
 
     private String assertStatus(int status, String level, Object script) {
-        // A failure may come late in the search. A whole one for each solution would take minutes.
+        // A failure may come late in the search. Acquittals gives each solution a whole one.
         Shell.Result result =
                 MaelstromCommand.run(
                         folder,
@@ -56,7 +58,7 @@ class CourseTest {
                         "--search-seed",
                         "1",
                         "--other-runs",
-                        status == 0 ? "5" : "400");
+                        status == 0 ? "1" : "400");
         assertEquals(status, result.status(), result.out() + result.err());
         return result.out();
     }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients do with logs, in a test of a node that is right. */
+@Tag("slow")
 class KafkaWorkloadTest {
 
     private static final int THREADS = 4;
@@ -47,18 +48,16 @@ class KafkaWorkloadTest {
     }
 
     /** Its final polls make 30,000 requests to lin-kv. The real Maelstrom answers them in time. */
-    @Tag("slow")
     @Test
     void aNodeThatReadsEachMessageFromTheStorePassesTheLevel(@TempDir Path classes) throws IOException {
         String script = "kafka_stops_at_a_gap";
         Path tests = Shell.home().resolve("tests");
         Scripts.compile(List.of(tests.resolve("good/" + script + ".java"), tests.resolve("broken/StoredLogs.java")),
                 classes).assertValid(script, List.of("-w", "kafka", "--node-count", "2", "--concurrency", "2n",
-                        "--rate", "1000", "--time-limit", "20"), 1);
+                        "--rate", "1000", "--time-limit", "20"));
     }
 
     /** Its first final polls fail, because a simulated store is slower than Maelstrom's. */
-    @Tag("slow")
     @Test
     void aNodeWithAShortTimeOutGetsItsFinalPollsAgainAlsoInAReplay(@TempDir Path classes) throws IOException {
         String script = "kafka_in_half_a_second";
@@ -145,7 +144,6 @@ class KafkaWorkloadTest {
         assertNull(workload.requests().finalPhase().orElseThrow().official().get().next(0, 0));
     }
 
-    @Tag("slow")
     @Test
     void onlyAssignmentsFailWhateverTheErrorAndOnlyCrashesNeedNotSucceed() {
         Kafka workload = workload();

@@ -165,9 +165,10 @@ class ClassRewriterTest {
     @Test
     void heavyWorkThatEndsPasses() throws IOException {
         compile("", "if (acks++ == 0) { double sum = 0; for (long i = 0; i < 200_000_000; i++) { sum += i; } }")
-                .assertValid("script", ECHO, 1);
+                .assertValid("script", ECHO);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

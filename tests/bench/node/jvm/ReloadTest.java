@@ -53,7 +53,7 @@ class ReloadTest {
         }
         Thread.ofPlatform().start(((Lock) part)::lock).join();
         Scripts.compile("echoing", TEXT.formatted(0), folder)
-                .assertValid("echoing", List.of("-w", "echo", "--node-count", "2", "--time-limit", "2"), 1);
+                .assertValid("echoing", List.of("-w", "echo", "--node-count", "2", "--time-limit", "2"));
     }
 
     private void runVersions(int count) throws IOException {

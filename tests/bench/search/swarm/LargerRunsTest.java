@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A search reaches the ends of its workload's ranges, and detects the nodes that are wrong only there. */
 class LargerRunsTest {
 
-    private static final int SEEDS = 10;
+    /** The tool tests/tools/Detections.java tries more. */
+    private static final int SEEDS = 2;
 
     /** The ends of the ranges come within this many runs. */
     private static final int EARLY = 12;
