@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.net.EventLoop;
+import bench.run.storage.Store;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -18,16 +19,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Code that decides a run reads no real clock, and creates no random generator without a seed. */
+/** Code that decides a run or a test reads no real clock, and creates no random generator without a seed. */
 @Tag("slow")
 class DeterminismRulesTest {
 
     private static final DescribedPredicate<JavaClass> DECIDES_A_RUN =
-            resideInAnyPackage("bench.net..", "bench.check..", "bench.workload..", "bench.scenario..");
+            resideInAnyPackage("bench.net..", "bench.check..", "bench.workload..", "bench.scenario..", "bench.run..",
+                    "bench.search..", "bench.verify..");
 
     /** The classes that may break the rules, each with its reason. */
     private static final Map<Class<?>, String> EXCEPTIONS =
-            Map.of(EventLoop.Clock.Wall.class, "It is the clock of the engine live, which runs in real time.");
+            Map.of(EventLoop.Clock.Wall.class, "It is the clock of the engine live, which runs in real time.",
+                    Store.class, "It names the folder of a run after the time of day, which decides nothing.");
 
     /** Matches the full name of a method or constructor that reads the real clock. */
     private static final Pattern READS_REAL_CLOCK = Pattern.compile("""
@@ -59,7 +62,7 @@ class DeterminismRulesTest {
                 .flatMap(type -> violationsIn(type).stream())
                 .toList();
         assertFalse(classes.isEmpty(), "the packages were not found");
-        String advice = "Use the time of the event loop, and a generator from the run's seed:\n";
+        String advice = "Use the event loop and the run's seed, or outside a run, Context.timeAndChance():\n";
         assertTrue(violations.isEmpty(), advice + String.join("\n", violations));
     }
 

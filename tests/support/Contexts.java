@@ -1,5 +1,8 @@
 import module java.base;
+import bench.base.ActivityListener;
 import bench.base.Context;
+import bench.base.TimeAndChance;
+import bench.base.os.Platform;
 import bench.base.term.TerminalStream;
 import bench.cli.print.progress.ActivityPrinter;
 import bench.program.Builder;
@@ -49,19 +52,14 @@ final class Contexts {
                 nowhere,
                 installation(home),
                 1,
-                Context.NodeLimits.DEFAULT);
+                Context.NodeLimits.DEFAULT,
+                TimeAndChance.REPEATABLE,
+                /* checksParity= */ false,
+                ActivityListener.NONE);
     }
 
     static Context printingTo(OutputStream out, Context base) {
-        return new Context(
-                base.folder(),
-                base.environment(),
-                base.in(),
-                pipe(out),
-                base.err(),
-                base.installation(),
-                base.processors(),
-                base.limits());
+        return base.withStreams(base.in(), pipe(out), base.err());
     }
 
     /** The context of a command that is typed in this shell. */
@@ -76,23 +74,27 @@ final class Contexts {
             OutputStream err,
             int processors,
             Context.NodeLimits limits) {
-        Path cache =
-                Optional.ofNullable(shell.environment().get("XDG_CACHE_HOME"))
-                        .map(caches -> Path.of(caches, "gossip-glomers"))
-                        .orElse(CACHE);
+        Path cache = Platform.cacheFolder(shell.wholeEnvironment());
+        Optional<Path> archive = BUILD.map(build -> build.resolve("bench.aot")).filter(Files::exists);
+        Context.Installation installation = new Context.Installation(Shell.home(), BUILD, cache, archive);
+        return of(shell, installation, processors, limits).withStreams(in, pipe(out), pipe(err));
+    }
+
+    /** The context of a command that is typed in this shell, and whose output is discarded. */
+    static Context of(Shell shell, Context.Installation installation, int processors, Context.NodeLimits limits) {
+        TerminalStream nowhere = pipe(OutputStream.nullOutputStream());
         return new Context(
                 shell.folder(),
                 shell.wholeEnvironment(),
-                in,
-                pipe(out),
-                pipe(err),
-                new Context.Installation(
-                        Shell.home(),
-                        BUILD,
-                        cache,
-                        BUILD.map(build -> build.resolve("bench.aot")).filter(Files::exists)),
+                InputStream.nullInputStream(),
+                nowhere,
+                nowhere,
+                installation,
                 processors,
-                limits);
+                limits,
+                shell.timeAndChance(),
+                shell.checksParity(),
+                ActivityListener.NONE);
     }
 
     static Context.Installation installation() {

@@ -1,5 +1,6 @@
 import module java.base;
 import bench.base.Context;
+import bench.base.TimeAndChance;
 import bench.base.os.CommandLauncher;
 import bench.node.jvm.NodeConsole;
 import bench.program.Cache;
@@ -53,8 +54,8 @@ final class MaelstromCommand {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Context.Installation installation = new Context.Installation(home, Optional.of(build),
                 Contexts.installation().cache(), Optional.empty());
-        Context context = new Context(shell.folder(), shell.wholeEnvironment(), InputStream.nullInputStream(),
-                Contexts.pipe(out), Contexts.pipe(err), installation, 1, Context.NodeLimits.DEFAULT);
+        Context context = Contexts.of(shell, installation, 1, Context.NodeLimits.DEFAULT)
+                .withStreams(InputStream.nullInputStream(), Contexts.pipe(out), Contexts.pipe(err));
         int status = Bench.run(context, CommandThread::start, arguments);
         return withoutIncidental(new Shell.Result(status, out.toString(StandardCharsets.UTF_8),
                 err.toString(StandardCharsets.UTF_8)));
@@ -83,12 +84,22 @@ final class MaelstromCommand {
 
     /** The same in a process of its own: for commands that are about the JVM, its streams, or its end. */
     static Shell.Result alone(Shell shell, String... arguments) {
-        return withoutIncidental(withWorkerOptions(shell).run("", words(arguments).toArray()));
+        return withoutIncidental(withWorkerOptions(shell).run("", words(shell, arguments).toArray()));
     }
 
     private static Shell withWorkerOptions(Shell shell) {
         return shell.with(Context.JAVA_OPTIONS,
-                WORKER_OPTIONS + " " + shell.environment().getOrDefault(Context.JAVA_OPTIONS, ""));
+                workerOptions(shell) + " " + shell.environment().getOrDefault(Context.JAVA_OPTIONS, ""));
+    }
+
+    private static String workerOptions(Shell shell) {
+        return WORKER_OPTIONS + " " + String.join(" ", contextOptions(shell));
+    }
+
+    /** The JVM options that give a process the same kind of context as a command in this JVM gets. */
+    private static List<String> contextOptions(Shell shell) {
+        return List.of("-Dbench.repeatable=" + (shell.timeAndChance() == TimeAndChance.REPEATABLE),
+                "-Dbench.skip-parity=" + !shell.checksParity());
     }
 
     private static Shell.Result withoutIncidental(Shell.Result result) {
@@ -106,7 +117,7 @@ final class MaelstromCommand {
 
     /** Starts it; what it prints, on stdout and on stderr, goes there. */
     static Process start(Shell shell, ProcessBuilder.Redirect output, String... arguments) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(words(arguments)).directory(shell.folder().toFile())
+        ProcessBuilder builder = new ProcessBuilder(words(shell, arguments)).directory(shell.folder().toFile())
                 .redirectErrorStream(true).redirectOutput(output);
         builder.environment().putAll(withWorkerOptions(shell).environment());
         return builder.start();
@@ -114,11 +125,16 @@ final class MaelstromCommand {
 
     /** Makes an executable file of it, to be typed in a terminal. */
     static void install(Path file) throws IOException {
-        Shell.program(file, "export %1$s=\"%2$s $%1$s\"; exec %3$s \"$@\"".formatted(Context.JAVA_OPTIONS,
-                WORKER_OPTIONS, String.join(" ", words())));
+        install(file, Shell.in(file.getParent()));
     }
 
-    private static List<String> words(String... arguments) {
+    /** Like the other method, with the time, chance and parity check of this shell. */
+    static void install(Path file, Shell shell) throws IOException {
+        Shell.program(file, "export %1$s=\"%2$s $%1$s\"; exec %3$s \"$@\"".formatted(Context.JAVA_OPTIONS,
+                workerOptions(shell), String.join(" ", words(shell))));
+    }
+
+    private static List<String> words(Shell shell, String... arguments) {
         Path build = Contexts.BUILD.orElseThrow();
         Path archive = build.resolve("bench.aot");
         List<String> words = new ArrayList<>(Shell.SHORT_LIVED_JAVA);
@@ -126,6 +142,7 @@ final class MaelstromCommand {
         if (Files.exists(archive)) {
             words.addAll(List.of("-XX:AOTCache=" + archive, "-Dbench.archive=" + archive));
         }
+        words.addAll(contextOptions(shell));
         words.addAll(List.of("-Xlog:disable",
                 "-Djdk.virtualThreadScheduler.parallelism=1", "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8",
                 "-Dbench.patience=" + SHORT_PATIENCE.toSeconds(), "-Dbench.home=" + Shell.home(),

@@ -1,4 +1,5 @@
 import module java.base;
+import bench.base.TimeAndChance;
 import bench.base.io.FileTree;
 import bench.base.os.Platform;
 
@@ -18,7 +19,11 @@ record Shell(Path folder, Map<String, String> environment) {
     private static final Map<String, String> DEFAULTS = Map.of(
             "MAELSTROM_OTHER_RUNS", "5", // randomized runs after a valid one
             "MAELSTROM_RACES", "off", // only RaceSearchTest pays for a race build
-            "CI", "true"); // searches have a fixed seed
+            "CI", "true"); // searches are thorough, and have a fixed seed
+
+    /** Only the tests' own code reads these variables. As variables, they also reach nested commands. */
+    private static final String PARITY_CHECK = "TESTS_PARITY_CHECK";
+    private static final String REAL_TIME_AND_CHANCE = "TESTS_REAL_TIME_AND_CHANCE";
 
     /** How a command ended. */
     record Result(int status, String out, String err) {
@@ -111,6 +116,24 @@ record Shell(Path folder, Map<String, String> environment) {
         Map<String, String> more = new HashMap<>(environment);
         more.put(name, value.toString());
         return new Shell(folder, more);
+    }
+
+    /** Lets commands compare a Java node with a real process, as they do for users. That costs the start of a JVM. */
+    Shell withParityCheck() {
+        return with(PARITY_CHECK, true);
+    }
+
+    boolean checksParity() {
+        return environment.containsKey(PARITY_CHECK);
+    }
+
+    /** Gives commands random seeds, and deadlines in real time, as users get them. */
+    Shell withRealTimeAndChance() {
+        return with(REAL_TIME_AND_CHANCE, true);
+    }
+
+    TimeAndChance timeAndChance() {
+        return environment.containsKey(REAL_TIME_AND_CHANCE) ? TimeAndChance.REAL : TimeAndChance.REPEATABLE;
     }
 
     /** This shell's variables, and those that it inherits. */

@@ -1,7 +1,6 @@
 import module java.base;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
-import bench.search.Deadline;
 import bench.search.RecordedRun;
 import bench.search.shrink.CandidatePool;
 import bench.search.shrink.CounterexampleSearch;
@@ -13,11 +12,11 @@ record Shrinks(Player player, ShrinkBudget budget, int cores, CounterexampleSear
 
     /** Has the budget of a test that shrinks by itself, which is for one failure. */
     static Shrinks by(Player player) {
-        return new Shrinks(player, ShrinkBudget.ofWork(CostModel.IN_JVM, () -> false), 1, (_, _) -> {});
+        return new Shrinks(player, ShrinkBudget.ofWork(CostModel.IN_JVM, Optional.empty()), 1, (_, _) -> {});
     }
 
     Shrinks outOfTime() {
-        return new Shrinks(player, ShrinkBudget.until(Deadline.in(Duration.ZERO), CostModel.IN_JVM), cores, listener);
+        return new Shrinks(player, ShrinkBudget.until(() -> true, CostModel.IN_JVM), cores, listener);
     }
 
     Shrinks onCores(int count) {

@@ -1,5 +1,6 @@
 //RUNTIME_OPTIONS -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:+UseSerialGC
 
+import bench.engine.CostModel;
 import bench.search.exhaustive.Exhaustive;
 import bench.search.exhaustive.ExhaustiveResult;
 import bench.search.pool.SimulationPool;
@@ -25,7 +26,7 @@ void main(String... args) throws Exception {
         long startNanos = System.nanoTime();
         ExhaustiveResult result;
         try (SimulationPool pool = new SimulationPool(cores, () -> scripts.player(scenario.scriptName()))) {
-            result = new Exhaustive(pool, Scripts.parse(scenario.scenario()), () -> false, _ -> { })
+            result = new Exhaustive(pool, Scripts.parse(scenario.scenario()), () -> false, CostModel.IN_JVM, _ -> { })
                     .explore(bound(scenario));
         }
         failed |= result.counterexample().isPresent();

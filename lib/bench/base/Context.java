@@ -8,12 +8,14 @@ import java.lang.management.ManagementFactory;
 
 /**
  * Everything that a command takes from the process in which it runs. No other class reads the working directory, the
- * environment, the standard streams or a {@code bench.*} property. So several commands can run in one JVM, each with a
- * context of its own.
+ * environment, the standard streams or a {@code bench.*} property, or draws a random seed. So several commands can run
+ * in one JVM, each with a context of its own.
  *
  * @param folder the working directory. The empty path stands for this process's own working directory, so that relative
  *     paths stay as the user typed them
  * @param processors how many test runs may execute in parallel
+ * @param checksParity whether a Java program that runs in-process is compared with a real process. Only the project's
+ *     own tests do without that
  * @param activities receives reports of what the command is busy with
  */
 public record Context(
@@ -25,6 +27,8 @@ public record Context(
         Installation installation,
         int processors,
         NodeLimits limits,
+        TimeAndChance timeAndChance,
+        boolean checksParity,
         ActivityListener activities) {
 
     /** The environment variable with options for the JVM that {@code lib/bin/maelstrom} starts. */
@@ -70,19 +74,6 @@ public record Context(
         public static final NodeLimits DEFAULT = new NodeLimits(Duration.ofSeconds(10), 50);
     }
 
-    /** Creates a context without an {@link ActivityListener}. */
-    public Context(
-            Path folder,
-            Map<String, String> environment,
-            InputStream in,
-            TerminalStream out,
-            TerminalStream err,
-            Installation installation,
-            int processors,
-            NodeLimits limits) {
-        this(folder, environment, in, out, err, installation, processors, limits, ActivityListener.NONE);
-    }
-
     /** Returns the context of this process. */
     public static Context ofProcess() {
         Map<String, String> environment = readEnvironment();
@@ -90,9 +81,18 @@ public record Context(
         boolean isTerminal = hasTerminal && Tty.prepareOutput();
         TerminalStream out = TerminalStream.of(System.out, isTerminal, environment);
         TerminalStream err = out.redirectedTo(System.err);
-        Installation installation = readInstallation(environment);
-        int processors = Runtime.getRuntime().availableProcessors();
-        return new Context(Path.of(""), environment, System.in, out, err, installation, processors, readNodeLimits());
+        return new Context(
+                Path.of(""),
+                environment,
+                System.in,
+                out,
+                err,
+                readInstallation(environment),
+                Runtime.getRuntime().availableProcessors(),
+                readNodeLimits(),
+                Boolean.getBoolean("bench.repeatable") ? TimeAndChance.REPEATABLE : TimeAndChance.REAL,
+                !Boolean.getBoolean("bench.skip-parity"),
+                ActivityListener.NONE);
     }
 
     /**
@@ -132,28 +132,60 @@ public record Context(
 
     /** Returns a copy with another working directory. */
     public Context in(Path newFolder) {
-        return new Context(newFolder, environment, in, out, err, installation, processors, limits, activities);
+        return copy(newFolder, environment, installation, activities);
     }
 
     /** Returns a copy in which an environment variable has this value. */
     public Context with(String variable, String value) {
         Map<String, String> newEnvironment = Platform.copyEnvironment(environment);
         newEnvironment.put(variable, value);
-        return new Context(folder, newEnvironment, in, out, err, installation, processors, limits, activities);
+        return copy(folder, newEnvironment, installation, activities);
     }
 
     public Context withCache(Path cache) {
         Installation newInstallation = installation.withCache(cache);
-        return new Context(folder, environment, in, out, err, newInstallation, processors, limits, activities);
+        return copy(folder, environment, newInstallation, activities);
     }
 
     public Context with(ActivityListener listener) {
-        return new Context(folder, environment, in, out, err, installation, processors, limits, listener);
+        return copy(folder, environment, installation, listener);
+    }
+
+    private Context copy(
+            Path newFolder, Map<String, String> variables, Installation newInstallation, ActivityListener listener) {
+        return new Context(
+                newFolder,
+                variables,
+                in,
+                out,
+                err,
+                newInstallation,
+                processors,
+                limits,
+                timeAndChance,
+                checksParity,
+                listener);
+    }
+
+    /** Returns a copy with other standard streams. */
+    public Context withStreams(InputStream newIn, TerminalStream newOut, TerminalStream newErr) {
+        return new Context(
+                folder,
+                environment,
+                newIn,
+                newOut,
+                newErr,
+                installation,
+                processors,
+                limits,
+                timeAndChance,
+                checksParity,
+                activities);
     }
 
     /** Returns a copy whose stdout and stderr are both this stream. */
     public Context withStdoutAndStderr(TerminalStream stream) {
-        return new Context(folder, environment, in, stream, stream, installation, processors, limits, activities);
+        return withStreams(in, stream, stream);
     }
 
     /** Returns the root folder of this project. It is unrelated to the user's home folder. */

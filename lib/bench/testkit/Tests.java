@@ -3,7 +3,6 @@ package bench.testkit;
 import module java.base;
 import bench.base.shell.Arguments;
 import bench.program.ShellWords;
-import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.CommandReader;
 import bench.verify.TestSpec;
@@ -14,8 +13,6 @@ import bench.verify.WorkloadLoader;
  * {@code Tests.assertPasses("-w BankWorkload.java --node-count 3 --nemesis partition", "bank.java")}.
  */
 public final class Tests {
-
-    private static final long DEFAULT_SEED = 1;
 
     private Tests() {}
 
@@ -30,8 +27,7 @@ public final class Tests {
         TestAssertion.SpecFactory factory =
                 builder -> {
                     TestOptions given = CommandReader.parseUnchecked(arguments);
-                    TestOptions seeded = given.has(TestOption.SEED) ? given : given.withSeed(DEFAULT_SEED);
-                    TestOptions test = WorkloadLoader.withBuild(seeded, builder).validated();
+                    TestOptions test = WorkloadLoader.withBuild(given, builder).validated();
                     test.requireKillsForPowerLoss();
                     return TestSpec.of(program, test).withArgs(new Arguments(arguments).args());
                 };

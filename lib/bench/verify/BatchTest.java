@@ -3,6 +3,7 @@ package bench.verify;
 import module java.base;
 import bench.base.ActivityListener;
 import bench.base.Context;
+import bench.base.TimeAndChance.Stopwatch;
 import bench.base.os.ShutdownHook;
 import bench.check.Status;
 import bench.program.BuildMemo;
@@ -24,14 +25,14 @@ public record BatchTest(TestSpec spec) implements WorkerMessage.Job {
      */
     public TestResult run(Context context, BuildMemo builds, Runnable beforeRealTime) throws InterruptedException {
         Context silent = context.with(ActivityListener.NONE);
-        long beginNanos = System.nanoTime();
+        Stopwatch stopwatch = context.timeAndChance().startStopwatch();
         try {
             return new TestService(silent, builds, beforeRealTime).run(spec, TestListener.NONE);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             rethrowIfOutOfMemory(e);
             UserFacingError benchBug = new UserFacingError(Status.BROKEN, "The bench itself failed: " + e);
             UserFacingError error = UserFacingError.of(e, context).orElse(benchBug);
-            return unfinished(error.status(), error.message(), beginNanos);
+            return unfinished(error.status(), error.message(), stopwatch.elapsed());
         } finally {
             ShutdownHook.haltIfEnding(); // if a signal has killed the nodes, the result means nothing
         }
@@ -48,18 +49,17 @@ public record BatchTest(TestSpec spec) implements WorkerMessage.Job {
 
     /** Runs the test in a worker process, which is killed after the timeout. The test must not be a scenario. */
     public TestResult runIn(Worker worker, Duration timeout) throws IOException, InterruptedException {
-        long beginNanos = System.nanoTime();
+        Stopwatch stopwatch = worker.context().timeAndChance().startStopwatch();
         try {
             return TestResult.fromJson(worker.run(this, timeout));
         } catch (Worker.JobException e) {
-            return unfinished(e.status, e.getMessage(), beginNanos);
+            return unfinished(e.status, e.getMessage(), stopwatch.elapsed());
         } catch (Worker.ExitException e) {
-            return unfinished(Status.BROKEN, e.getMessage() + " " + e.lastLine, beginNanos);
+            return unfinished(Status.BROKEN, e.getMessage() + " " + e.lastLine, stopwatch.elapsed());
         }
     }
 
-    private TestResult unfinished(Status status, String reason, long beginNanos) {
-        Duration elapsed = Duration.ofNanos(System.nanoTime() - beginNanos);
+    private TestResult unfinished(Status status, String reason, Duration elapsed) {
         return TestResult.unfinished(spec.name(), spec.bin(), status, reason.strip(), elapsed);
     }
 }

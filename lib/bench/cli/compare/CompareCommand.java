@@ -189,7 +189,8 @@ public final class CompareCommand extends Subcommand {
 
     private TestResult test(Subject subject, EngineKind kind) throws IOException, InterruptedException {
         TestSpec test = TestSpec.of(subject.file().toString(), TestCommand.parse(subject.test().all()))
-                .withArgs(subject.test().args()).withEngine(kind).with(Policy.ONCE);
+                .withArgs(subject.test().args()).withEngine(kind).with(Policy.ONCE)
+                .withSeed(context().timeAndChance().newSeed());
         try (Worker worker = new Worker(context(), cli.launcher, Worker.Purpose.TESTS, _ -> { })) {
             return new BatchTest(test).runIn(worker, Worker.NO_TIMEOUT);
         }

@@ -168,16 +168,7 @@ public final class WorkerServer {
         OutputStream stdout = forwardingStream(Channel.STDOUT);
         TerminalStream out = TerminalStream.of(stdout, /* isTerminal= */ false, processContext.environment());
         TerminalStream err = out.redirectedTo(forwardingStream(Channel.STDERR));
-        return new Context(
-                processContext.folder(),
-                processContext.environment(),
-                InputStream.nullInputStream(),
-                out,
-                err,
-                processContext.installation(),
-                processContext.processors(),
-                processContext.limits(),
-                new ActivityPrinter(err));
+        return processContext.withStreams(InputStream.nullInputStream(), out, err).with(new ActivityPrinter(err));
     }
 
     /** Returns a stream that collects bytes, and sends them to the parent as one message when it is flushed. */

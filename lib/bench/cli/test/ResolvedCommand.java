@@ -226,7 +226,10 @@ record ResolvedCommand(
     static long chooseSeed(OptionLayers layers, Context context) {
         boolean searches = choosePolicy(layers, context).searches();
         OptionalLong searchSeed = searches ? layers.flags().search.seed(context) : OptionalLong.empty();
-        return searchSeed.orElseGet(layers.options()::givenOrRandomSeed);
+        if (searchSeed.isPresent()) {
+            return searchSeed.getAsLong();
+        }
+        return layers.options().has(TestOption.SEED) ? layers.options().seed() : context.timeAndChance().newSeed();
     }
 
     /** Somebody who names a run, as with {@code --seed} or a scenario, wants only that run, and no search. */

@@ -77,7 +77,7 @@ record SeedSweep(RootCommand cli, TestPlan plan, Seeds seeds, SearchOptions sear
 
         AfterFailure afterFailure = searchOptions.keepsGoing() ? AfterFailure.KEEP_GOING : AfterFailure.STOP;
         try (SeedPool pool = cli.seedPool(service().series(plan).planSeeds(seeds.first()));
-                SeriesRunner runner = new SeriesRunner(bar::update, printSoFar)) {
+                SeriesRunner runner = new SeriesRunner(cli.context.timeAndChance(), bar::update, printSoFar)) {
             runner.run(pool, new SeriesRunner.Task(command.all(), List.of(seeds), afterFailure, _ -> {}));
             SeriesRunner.Result result = runner.result();
             bar.clear();

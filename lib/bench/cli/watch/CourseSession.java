@@ -99,7 +99,7 @@ final class CourseSession implements WatchLoop.Session {
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
 
         Challenge firstLevel = requestedLevel.or(this::lastTriedLevel).orElse(Catalogue.levels().getFirst());
-        this.seed = firstLevel.test().seed();
+        this.seed = context.timeAndChance().newSeed();
         this.environment = SearchOptions.ofEnvironment(context);
         state.enterLevel(Exercise.of(context, firstLevel));
     }

@@ -138,7 +138,10 @@ final class SubmissionRunner {
     private TestSpec specFor(Challenge level) throws IOException {
         TestSpec spec =
                 switch (author) {
-                    case Author.User _ -> level.spec(submission.binRelativeTo(context.folder())).with(Policy.THOROUGH);
+                    case Author.User _ ->
+                            level.spec(submission.binRelativeTo(context.folder()))
+                                    .withSeed(context.timeAndChance().newSeed())
+                                    .with(Policy.THOROUGH);
                     case Author.Student _ -> level.spec(submission.bin()).withSeed(CLASS_SEED).with(Policy.STATELESS);
                 };
         return grader.settings().apply(spec);

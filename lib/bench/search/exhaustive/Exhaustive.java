@@ -1,7 +1,9 @@
 package bench.search.exhaustive;
 
 import module java.base;
+import bench.base.Deadline;
 import bench.check.Status;
+import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Event;
 import bench.history.Journal;
@@ -30,10 +32,11 @@ import bench.search.pool.SimulationPool;
  * quiet period before the final operations, or up to the end of the last operation.
  *
  * @param options    the scenario's, with its plan
- * @param isTimeOver says when to stop
+ * @param deadline   says when to stop
+ * @param costs      calculates the work of a run, of which the deadline is told
  * @param progress   told after each run what has been played of its level, by one thread at a time
  */
-public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSupplier isTimeOver,
+public record Exhaustive(SimulationPool pool, TestOptions options, Deadline deadline, CostModel costs,
                          Consumer<Level> progress) {
 
     /**
@@ -48,7 +51,7 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
             return result;
         }
         Plan later = options.plan().withLaterEnd(Faults.RECOVERY_NANOS);
-        return new Exhaustive(pool, options.withPlan(later), isTimeOver, progress).explore(mostMessages, true);
+        return new Exhaustive(pool, options.withPlan(later), deadline, costs, progress).explore(mostMessages, true);
     }
 
     private ExhaustiveResult explore(int mostMessages, boolean hasLaterEnd) throws InterruptedException {
@@ -94,7 +97,7 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
 
         /** Branches with a smaller number than the failing one go on, so every search finds the same run. */
         private synchronized boolean isOver(long branch) {
-            timeIsOver |= isTimeOver.getAsBoolean();
+            timeIsOver |= deadline.hasPassed();
             return timeIsOver || branch >= failingBranch;
         }
 
@@ -103,6 +106,7 @@ public record Exhaustive(SimulationPool pool, TestOptions options, BooleanSuppli
             sent = messagesSent;
             Reason reason = run.inSearchOf(options).reason();
             runs++;
+            deadline.countWork(costs.workMillis(run));
             if (reason.ending() == Status.UNKNOWN) {
                 undecided++;
             } else if (!reason.isValid() && branch < failingBranch) {

@@ -104,6 +104,10 @@ public final class Worker implements AutoCloseable {
         this.onOutput = onOutput;
     }
 
+    public Context context() {
+        return context;
+    }
+
     /** Sets the consumer for the progress updates of the following jobs. It is called on another thread. */
     public void onUpdate(Consumer<WorkerMessage.Update> consumer) {
         onUpdate = consumer;

@@ -1,6 +1,8 @@
 package bench.search.seeds;
 
 import module java.base;
+import bench.base.TimeAndChance.Stopwatch;
+import bench.base.TimeAndChance;
 import bench.base.os.ShutdownHook;
 import bench.check.Status;
 import bench.search.SearchProgress;
@@ -28,7 +30,8 @@ public final class SeriesRunner implements AutoCloseable {
 
     private final SearchProgress progress;
     private final ShutdownHook signalHandler;
-    private final long startNanos = System.nanoTime();
+    private final TimeAndChance time;
+    private final Stopwatch stopwatch;
 
     /** The runs that wait for a worker, in the order of their numbers. */
     private final BlockingQueue<Runnable> unstarted = new LinkedBlockingQueue<>();
@@ -77,10 +80,12 @@ public final class SeriesRunner implements AutoCloseable {
     /** A run that has been handed to the pool. */
     private record Job(Task task, Seeds piece, Future<EndedRun> future) {}
 
-    private record EndedRun(Tally result, Instant end) {}
+    private record EndedRun(Tally result, Stopwatch sinceEnd) {}
 
     /** @param printOnSignal prints the result so far, if a signal comes before {@link #finish} */
-    public SeriesRunner(SearchProgress progress, Consumer<Result> printOnSignal) {
+    public SeriesRunner(TimeAndChance time, SearchProgress progress, Consumer<Result> printOnSignal) {
+        this.time = time;
+        this.stopwatch = time.startStopwatch();
         this.progress = progress;
         this.signalHandler = ShutdownHook.onSignal(() -> printOnce(() -> printOnSignal.accept(result())));
     }
@@ -113,7 +118,7 @@ public final class SeriesRunner implements AutoCloseable {
     private EndedRun makeRun(SeedPool pool, Task task, long number) throws IOException, InterruptedException {
         Tally result = pool.run(number);
         if (result.failures().isEmpty()) {
-            return new EndedRun(result, Instant.now());
+            return new EndedRun(result, time.startStopwatch());
         }
 
         if (task.afterFailure == AfterFailure.STOP) {
@@ -124,7 +129,7 @@ public final class SeriesRunner implements AutoCloseable {
             String command = failure.repeatCommand().orElseGet(() -> pool.series().repeatCommand(number));
             result = Tally.ofFailure(failure.repeatedBy(command), result.counts());
         }
-        return new EndedRun(result, Instant.now());
+        return new EndedRun(result, time.startStopwatch());
     }
 
     /** Counts the oldest runs as they end, until no more than this many are left, or the series has stopped. */
@@ -133,7 +138,7 @@ public final class SeriesRunner implements AutoCloseable {
             Job job = uncounted.remove();
             EndedRun run = await(job);
             if (run.result.worst().ending() == Status.BROKEN) {
-                Thread.sleep(Duration.between(Instant.now(), run.end.plus(SIGNAL_DELAY)));
+                Thread.sleep(SIGNAL_DELAY.minus(run.sinceEnd.elapsed()));
             }
             ShutdownHook.haltIfEnding();
             count(job, run.result);
@@ -185,7 +190,7 @@ public final class SeriesRunner implements AutoCloseable {
         if (!openRuns.isEmpty()) {
             pieces.add(sumOfOpenRuns());
         }
-        return new Result(pieces, ran, (System.nanoTime() - startNanos) / NANOS_PER_SECOND);
+        return new Result(pieces, ran, stopwatch.elapsed().toNanos() / NANOS_PER_SECOND);
     }
 
     /** Ends the series by printing its result. A signal that comes meanwhile waits until all of it is printed. */

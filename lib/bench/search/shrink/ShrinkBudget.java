@@ -1,13 +1,13 @@
 package bench.search.shrink;
 
 import module java.base;
+import bench.base.Deadline;
 import bench.engine.CostModel;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.search.Deadline;
 
 /**
- * Limits how long a failure is shrunk: by an amount of work, by a deadline in real time, or by both. Work is the
+ * Limits how long a failure is shrunk: by an amount of work, by a deadline, or by both. Work is the
  * processor time that a {@link CostModel} calculates from what the nodes did, so it is the same on every machine.
  *
  * <p>One budget pays for all the shrinking of a failure. Each phase works with a <i>part</i> of it, so that something
@@ -27,7 +27,7 @@ public final class ShrinkBudget {
     private static final int SIZE_SEARCH_RUNS = 6;
 
     private final CostModel costs;
-    private final BooleanSupplier isOutOfTime;
+    private final Optional<Deadline> deadline;
 
     /** Infinite if there is only a deadline. */
     private final double limitMillis;
@@ -38,21 +38,21 @@ public final class ShrinkBudget {
     private double spentMillis;
 
     private ShrinkBudget(
-            CostModel costs, BooleanSupplier isOutOfTime, double limitMillis, Optional<ShrinkBudget> whole) {
+            CostModel costs, Optional<Deadline> deadline, double limitMillis, Optional<ShrinkBudget> whole) {
         this.costs = costs;
-        this.isOutOfTime = isOutOfTime;
+        this.deadline = deadline;
         this.limitMillis = limitMillis;
         this.whole = whole;
     }
 
     /** Returns a budget that allows any amount of work until a deadline. */
     public static ShrinkBudget until(Deadline deadline, CostModel costs) {
-        return new ShrinkBudget(costs, deadline::hasPassed, Double.POSITIVE_INFINITY, Optional.empty());
+        return new ShrinkBudget(costs, Optional.of(deadline), Double.POSITIVE_INFINITY, Optional.empty());
     }
 
     /** Returns a budget with the work of a passing search. It also ends when the user's time limit is over. */
-    public static ShrinkBudget ofWork(CostModel costs, BooleanSupplier isOutOfTime) {
-        return new ShrinkBudget(costs, isOutOfTime, costs.wholeSearchMillis(), Optional.empty());
+    public static ShrinkBudget ofWork(CostModel costs, Optional<Deadline> deadline) {
+        return new ShrinkBudget(costs, deadline, costs.wholeSearchMillis(), Optional.empty());
     }
 
     /** Returns a part with this fraction of the work that is left. */
@@ -74,7 +74,7 @@ public final class ShrinkBudget {
 
     private ShrinkBudget part(double wantedMillis) {
         double millis = Math.max(0, Math.min(wantedMillis, limitMillis - spentMillis));
-        return new ShrinkBudget(costs, isOutOfTime, millis, Optional.of(this));
+        return new ShrinkBudget(costs, deadline, millis, Optional.of(this));
     }
 
     void charge(RunResult run) {
@@ -89,7 +89,11 @@ public final class ShrinkBudget {
 
     private void spend(double millis) {
         spentMillis += millis;
-        whole.ifPresent(budget -> budget.spend(millis));
+        if (whole.isPresent()) {
+            whole.get().spend(millis);
+        } else if (deadline.isPresent()) {
+            deadline.get().countWork(millis);
+        }
     }
 
     /** Whether more than this fraction of the work is spent. Never true if there is only a deadline. */
@@ -104,6 +108,6 @@ public final class ShrinkBudget {
     }
 
     public boolean isOutOfTime() {
-        return isOutOfTime.getAsBoolean();
+        return deadline.isPresent() && deadline.get().hasPassed();
     }
 }

@@ -1,6 +1,7 @@
 package bench.verify.steps;
 
 import module java.base;
+import bench.base.Deadline;
 import bench.base.io.TemporaryFolder;
 import bench.check.Status;
 import bench.engine.CostModel;
@@ -18,7 +19,6 @@ import bench.run.storage.OwnedRun;
 import bench.run.storage.Store;
 import bench.scenario.Scenario;
 import bench.scenario.Steps;
-import bench.search.Deadline;
 import bench.search.RecordedRun;
 import bench.search.exhaustive.Exhaustive;
 import bench.search.exhaustive.ExhaustiveResult;
@@ -157,7 +157,8 @@ public final class Investigation {
     public ExhaustiveResult searchExhaustively(int messages, Duration time, Consumer<ExhaustiveResult.Level> progress)
             throws InterruptedException {
         try (SimulationPool pool = runs.newPool(runs.context.processors(), runs.plan.request().options())) {
-            return new Exhaustive(pool, spec.options(), Deadline.in(time)::hasPassed, progress).explore(messages);
+            Deadline deadline = runs.context.timeAndChance().deadlineIn(time);
+            return new Exhaustive(pool, spec.options(), deadline, runs.costs(), progress).explore(messages);
         }
     }
 
@@ -248,11 +249,11 @@ public final class Investigation {
     }
 
     private ShrinkBudget newBudget() {
-        Optional<Deadline> deadline = spec.timeLimitOfShrinking().map(Deadline::in);
+        Optional<Deadline> deadline = spec.timeLimitOfShrinking().map(runs.context.timeAndChance()::deadlineIn);
         if (spec.asksForShrink()) {
             return ShrinkBudget.until(deadline.orElseThrow(), runs.costs());
         }
-        return ShrinkBudget.ofWork(runs.costs(), () -> deadline.isPresent() && deadline.get().hasPassed());
+        return ShrinkBudget.ofWork(runs.costs(), deadline);
     }
 
     /**

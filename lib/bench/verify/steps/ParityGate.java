@@ -59,7 +59,7 @@ public final class ParityGate implements AutoCloseable {
     private static boolean needsCheck(SimEngine sim, TestPlan plan) {
         boolean usesSimulator = plan.steps().stream().anyMatch(step -> step.engine().isRepeatable());
         boolean isKnownToDiffer = plan.spec().difference().isPresent();
-        if (!usesSimulator || isKnownToDiffer || isExempt(sim, plan)) {
+        if (!sim.context().checksParity() || !usesSimulator || isKnownToDiffer || isExempt(sim, plan)) {
             return false;
         }
         return plan.request().host().isInProcess();

@@ -2,6 +2,7 @@ package bench.verify.steps;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.TimeAndChance.Stopwatch;
 import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.BackgroundTask;
@@ -65,7 +66,7 @@ public final class TestRuns {
     /** How many runs may be in progress at the same time. */
     final int cores;
 
-    private final long beginNanos = System.nanoTime();
+    private final Stopwatch stopwatch;
     private final Set<Finding> reportedFallbacks = new LinkedHashSet<>();
 
     /** The level that stored runs record as that of their test. */
@@ -90,6 +91,7 @@ public final class TestRuns {
         this.cores = cores;
         this.engines = engines;
         this.context = engines.context();
+        this.stopwatch = context.timeAndChance().startStopwatch();
         this.plan = plan;
         this.listener = listener;
         this.parity = parity;
@@ -434,7 +436,7 @@ public final class TestRuns {
 
     /** Completes a result with the fallbacks, the duration of the test, and the size of its search. */
     TestResult finish(TestResult result, SearchResult search) {
-        Duration elapsed = Duration.ofNanos(System.nanoTime() - beginNanos);
+        Duration elapsed = stopwatch.elapsed();
         TestResult.Search size = new TestResult.Search(plan.seed(), search.counts().ended());
         Optional<TestResult.Search> sizeIfAny = plan.hasStep(Step.Kind.SEARCH) ? Optional.of(size) : Optional.empty();
         return result.withFindings(List.copyOf(reportedFallbacks)).withTimeAndSearch(elapsed, sizeIfAny);

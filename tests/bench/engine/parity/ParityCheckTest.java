@@ -7,6 +7,7 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.NodeError;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +17,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Java does not pass on sim if it fails as a process, and does not fail there if it is correct as a process. */
+@Order(1)
 @Tag("slow")
+@Tag("real")
 class ParityCheckTest {
 
     private static final String TEST = "-w echo --node-count 1 --time-limit 2 --bin node.java ";
@@ -85,7 +88,7 @@ class ParityCheckTest {
 
     /** What a command prints, without its line breaks. */
     private String run(int status, String command) {
-        Shell.Result run = maelstrom.apply(Shell.in(folder), command.split(" "));
+        Shell.Result run = maelstrom.apply(Shell.in(folder).withParityCheck(), command.split(" "));
         assertEquals(status, run.status(), run::toString);
         return (run.out() + run.err()).replaceAll("\\s+", " ");
     }

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The correct programs of {@code tests/programs/unusual} pass: in one JVM, or on processes with the reason. */
 @Tag("slow")
+@Tag("real")
 class UnusualJavaTest {
 
     @ParameterizedTest
@@ -33,7 +34,7 @@ zipped_elements      |
         Path script = Shell.home().resolve("tests/programs/unusual/" + name + ".java");
         Shell.Result run =
                 MaelstromCommand.run(
-                        folder,
+                        Shell.in(folder).withParityCheck(),
                         Stream.concat(Stream.of(words.split(" ")), Stream.of(script.toString()))
                                 .toArray(String[]::new));
         assertEquals(0, run.status(), run::toString);

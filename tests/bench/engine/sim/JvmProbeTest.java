@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which Java programs run in the bench's JVM, and how the others go on as processes. */
+@Tag("real")
 class JvmProbeTest {
 
     private static final String JAVA = Build.Jdk.current().java().toString();
@@ -87,6 +88,7 @@ class JvmProbeTest {
 
     private Shell shell() {
         return Shell.in(folder)
+                .withParityCheck()
                 .with(
                         "PATH",
                         String.join(
@@ -122,6 +124,7 @@ class JvmProbeTest {
         assertFalse(printed.contains("Note"), printed);
     }
 
+    @Tag("slow")
     @Test
     void eachFormOfProgramRunsInOneJvmDespiteCodeThatItNeverExecutes() throws IOException {
         build("if (count < 0) " + SOCKET);
@@ -149,6 +152,7 @@ class JvmProbeTest {
         assertSame(host, request.withSeed(2).host());
     }
 
+    @Tag("slow")
     @Test
     void theTrialFitsEveryWorkload() throws IOException {
         build("");
@@ -291,6 +295,7 @@ class JvmProbeTest {
         assertOnce(test(0, "JAVA -Djava.awt.headless=true -jar thin.jar", "--once"), "Engine: sim (in this JVM");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"thin.jar, app/lib/echo.jar", "JAVA -cp classes Echo, classes/Echo.class"})
     void aNewBuildIsNoticed(String command, String watched) throws Exception {

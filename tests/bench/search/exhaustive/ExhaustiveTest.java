@@ -3,6 +3,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.Deadline;
+import bench.engine.CostModel;
 import bench.run.Plan;
 import bench.scenario.Scenario;
 import bench.search.exhaustive.Exhaustive;
@@ -95,9 +97,9 @@ class ExhaustiveTest {
     }
 
     private static ExhaustiveResult explore(Scripts scripts, String name, Scenario scenario, int bound, int threads,
-                                            BooleanSupplier isTimeOver) {
+                                            Deadline deadline) {
         try (SimulationPool pool = new SimulationPool(threads, () -> scripts.player(name))) {
-            return new Exhaustive(pool, Scripts.parse(scenario), isTimeOver, _ -> { }).explore(bound);
+            return new Exhaustive(pool, Scripts.parse(scenario), deadline, CostModel.IN_JVM, _ -> { }).explore(bound);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -200,6 +202,7 @@ class ExhaustiveTest {
                         """, "duplicate", "delay n1 -> n0 #1 until 1.190601 s"));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("cases")
     void findsTheFewestMessagesThatMakeABrokenNodeFail(Case broken) {

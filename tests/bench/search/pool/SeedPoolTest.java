@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.TimeAndChance;
 import bench.base.os.Children;
 import bench.run.result.Reason;
 import bench.search.SearchProgress;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pool ends the processes that it has started. */
+@Tag("real")
 class SeedPoolTest {
 
     private static final Tally VALID =
@@ -52,7 +54,8 @@ class SeedPoolTest {
     /** Sweeps these pieces, and returns the result. */
     private SeriesRunner.Result sweep(SeedPool pool, AfterFailure afterFailure, String... pieces) throws Exception {
         List<Seeds> ranges = Stream.of(pieces).map(Seeds::parse).toList();
-        try (SeriesRunner runner = new SeriesRunner((runs, _) -> shownRuns.add(runs), _ -> { })) {
+        try (SeriesRunner runner = new SeriesRunner(TimeAndChance.REPEATABLE, (runs, _) -> shownRuns.add(runs),
+                _ -> { })) {
             runner.run(pool, new SeriesRunner.Task(List.of("test"), ranges, afterFailure, reportedPieces::add));
             return runner.result();
         }
@@ -149,7 +152,7 @@ class SeedPoolTest {
         List<Long> runsSoFar = new ArrayList<>();
         SearchProgress look = (_, _) -> runsSoFar.add(running.get().result().pieces().getFirst().ran());
         try (SeedPool pool = pool("while read -r order; do printf %%s '%s'; done".formatted(done(ANSWER)));
-                SeriesRunner runner = new SeriesRunner(look, _ -> { })) {
+                SeriesRunner runner = new SeriesRunner(TimeAndChance.REPEATABLE, look, _ -> { })) {
             running.set(runner);
             List<Seeds> pieces = List.of(Seeds.parse("1..3"));
             runner.run(pool, new SeriesRunner.Task(List.of("test"), pieces, AfterFailure.STOP, _ -> { }));
