@@ -42,6 +42,8 @@ class DocsTest {
         assertEquals(script, shown.lines().filter(line -> !line.isEmpty()).toList());
     }
 
+    @Tag("real")
+    @Tag("slow")
     @Test
     void theReadmesFirstCommandGoesFromTheLauncherToAVerdict() throws IOException {
         for (String name : List.of("lib", "broadcast.java")) {
@@ -162,6 +164,7 @@ class DocsTest {
         commands.forEach(command -> assertTrue(guide.contains(command + "\n✗ Invalid"), command));
     }
 
+    @Tag("slow")
     @Test
     void everyCommandAndItsOptionsAreInTheHelp() throws IOException {
         Map<String, String> help = new HashMap<>();
@@ -196,6 +199,7 @@ class DocsTest {
         return help.out();
     }
 
+    @Tag("slow")
     @Test
     void theFirstNodeDoesWhatTheManualShows() throws IOException {
         Path folder = WORKPLACE.folder();
@@ -238,6 +242,8 @@ class DocsTest {
     }
 
     /** Types a line only after the reply to the last one. A request that waits for a slow start would get too old. */
+    @Tag("real")
+    @Tag("slow")
     @Test
     void theLinesToTypeOnTheHelpersPageGetTheirReplies() throws IOException {
         List<String> typed =
@@ -314,6 +320,7 @@ void main() {
 
     /** The first block is a test class, and each other one the body of a test. */
     @Tag("slow")
+    @Tag("real")
     @Test
     void allExamplesOfTheJUnitPagePassWithCorrectNodes() throws IOException {
         Path folder = WORKPLACE.folder();

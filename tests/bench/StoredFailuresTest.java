@@ -126,6 +126,7 @@ class StoredFailuresTest {
         assertEquals("lost", result.codes().getFirst());
     }
 
+    @Tag("real")
     @Test
     void whyExplainsTheReplayOfAnOlderRunIfThatStillFails() throws IOException {
         StoredFiles.copy("runs/unversioned", folder.resolve("store"));

@@ -79,6 +79,7 @@ class StoredFormatsTest {
 
     // ---- runs ----
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -115,6 +116,7 @@ class StoredFormatsTest {
         assertEquals(1, profile.messages().stream().mapToLong(Profile.Row::afterLoss).sum());
     }
 
+    @Tag("real")
     @Test
     void unversionedRunsKeepTheirVerdictsAndStories() throws IOException {
         List<StoredRun> runs = runs("unversioned");
@@ -138,6 +140,7 @@ class StoredFormatsTest {
     }
 
     /** For a while, the stories stood among the results, and {@code why.json} had no sentence. */
+    @Tag("real")
     @Test
     void olderPlacesAreReadToo() throws IOException {
         StoredRun run = runs("unversioned").getFirst();
@@ -152,6 +155,7 @@ class StoredFormatsTest {
                 "the page has both");
     }
 
+    @Tag("real")
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -168,6 +172,7 @@ class StoredFormatsTest {
         assertTrue(reportOf(run).contains(textOfTrace), "the trace is in the page");
     }
 
+    @Tag("real")
     @Test
     void aPassKeepsItsTrace() throws IOException {
         StoredRun run = runs("simulator-6").getLast();
@@ -175,6 +180,7 @@ class StoredFormatsTest {
         assertTrue(reportOf(run).contains("\"pass\":{"), "the trace is in the page");
     }
 
+    @Tag("real")
     @Test
     void aRunKeepsTheAnswerOfWhy() throws IOException {
         StoredRun run = runs("simulator-6").get(1);
@@ -182,6 +188,7 @@ class StoredFormatsTest {
         assertTrue(reportOf(run).contains("\"sentence\":" + why.required("sentence")), "the answer is in the page");
     }
 
+    @Tag("real")
     @Test
     void aShrunkRunKeepsItsLevelAndItsWholeRun() throws IOException {
         List<StoredRun> runs = runs("provenance");

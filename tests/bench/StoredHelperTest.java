@@ -20,6 +20,7 @@ class StoredHelperTest {
             12 s  n0 read nil :final?
             """;
 
+    @Tag("real")
     @Test
     void aBuggyScriptRunsInProcessAndGetsATraceWithSourceLines(@TempDir Path folder) throws IOException {
         StoredFiles.copy("workshop", folder);

@@ -5,6 +5,7 @@ import module java.base;
 import bench.check.Status;
 import bench.check.elle.RwRegister;
 import bench.history.History;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Random histories are worth comparing: some are valid and some are not, and a seed repeats its history. */
 class RandomHistoryTest {
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("workloads")
     void someAreValidAndSomeAreNot(String workload) {

@@ -73,6 +73,7 @@ class GuideTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @ParameterizedTest
     @MethodSource("Chapter#chosen")
     @Execution(ExecutionMode.CONCURRENT)

@@ -21,6 +21,7 @@ class HelperFileTest {
     }
 
     /** A Maven project has the helper in a package, and its other packages see only what is public. */
+    @Tag("slow")
     @Test
     void anotherPackageCanUseTheStores(@TempDir Path folder) throws IOException {
         Path helper =
@@ -40,6 +41,7 @@ class User {
     }
 
     /** Declares a class for each plain capitalized word of the helper, except those that nobody would choose. */
+    @Tag("slow")
     @Test
     void aScriptsOwnClassesHideNoneThatTheHelperUses(@TempDir Path folder) throws IOException {
         String ofJavaLang =

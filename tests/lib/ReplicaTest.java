@@ -363,6 +363,7 @@ class ReplicaTest {
      * values take 0.9 MB in four messages. Each comes several times, because n0 speaks every 60 ms, and hears only
      * after 200 ms what has arrived. But a message that comes twice must not cause two more.
      */
+    @Tag("slow")
     @Test
     void whatACutHeldBackIsNotSentAgainAndAgain(@TempDir Path classes) throws IOException {
         List<Plan.Call> calls = new ArrayList<>(IntStream.range(0, 250).mapToObj(i ->

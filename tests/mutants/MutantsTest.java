@@ -51,6 +51,7 @@ class MutantsTest {
         return tally(Files.writeString(folder.resolve("echo.java"), ECHO), known);
     }
 
+    @Tag("real")
     @Test
     void allMutantsOfTheSmallestScriptAreConvicted() throws Exception {
         assertEquals("| echo | 3 | 3 | 0 | 0 | 0 | 100 % |", tally(Shell.home().resolve("echo.java"), "").row());
@@ -71,6 +72,7 @@ class MutantsTest {
         assertEquals("| echo | 4 | 3 | 0 | 1 | 0 | 100 % |", tally.row());
     }
 
+    @Tag("real")
     @Test
     void whoIsWronglySaidToBeEquivalentIsNamed() throws Exception {
         List<String> complaints = ofEchoThatLogs(REPLY).complaints();

@@ -13,6 +13,7 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Keyword;
 import bench.workload.Counter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On random histories the checkers say what follows from the plain definitions, which compare all with all. */
@@ -98,6 +99,7 @@ class DefinitionsTest {
      * If there is no order, the proof has no order either, but would have one without any of its operations. Only the
      * writes that the reason names may be added to that.
      */
+    @Tag("slow")
     @Test
     void registersAreLinearizableIfAnOrderExplainsThem() {
         List<Status> endings = histories("lin-kv").map(this::checkAgainstEveryOrder).toList();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.check.Violation;
 import bench.check.elle.FinalWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,6 +46,7 @@ class FinalWritesTest {
     }
 
     /** An ambiguous history has failed and indeterminate transactions, and repeated values. It may hide a cycle. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"read-uncommitted, false", "read-committed, false", "read-uncommitted, true", "read-committed, true"})
     void aCycleIsReportedOnlyIfNoOrderAvoidsIt(String model, boolean isAmbiguous) {

@@ -6,11 +6,13 @@ import bench.check.kafka.KafkaChecker;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the checker with the plain definitions of the anomalies, on small histories of very faulty logs. */
 class KafkaOracleTest {
 
+    @Tag("slow")
     @Test
     void theCheckerFindsWhatTheDefinitionsFind() {
         Map<String, Integer> histories = new TreeMap<>();

@@ -8,6 +8,7 @@ import bench.history.Event;
 import bench.history.FaultTarget;
 import bench.history.FaultType;
 import bench.net.Message;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,7 @@ class UncheckedRepliesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void aNodeThatDropsCommitsFails(@TempDir Path folder) throws IOException {
         Path script =

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A test where memory, disk or neighbours are not as they should be: it says so, and never gives a wrong verdict. */
+@Tag("real")
 class BadSurroundingsTest {
 
     @TempDir

@@ -7,6 +7,7 @@ import bench.base.io.FileTree;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a clone gets JBang and its libraries. Each test has an empty home, few tools, and servers on loopback. */
+@Order(1)
 @Tag("slow")
+@Tag("real")
 class DownloadTest {
 
     private static final String VERSION = "0.132.1";

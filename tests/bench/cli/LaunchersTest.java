@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands in lib/bin build what is missing; tests/expected/launchers.txt has what else they do. */
 @Order(1)
 @Tag("slow")
+@Tag("real")
 class LaunchersTest {
 
     private static final Path BIN = BareMachine.BIN;

@@ -2,10 +2,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shell commands recognize processes on systems whose {@code ps} is another one. */
+@Tag("real")
 class LocksTest {
 
     /** A Mac's, which writes dates as its user does. */

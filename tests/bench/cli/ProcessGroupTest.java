@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * session of its own, so that a bug cannot end the tests.
  */
 @Tag("slow")
+@Tag("real")
 class ProcessGroupTest {
 
     private static final String TRAP = "trap 'kill 0' EXIT\n";

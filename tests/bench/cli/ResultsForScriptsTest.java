@@ -45,6 +45,7 @@ class ResultsForScriptsTest {
     }
 
     /** {@code UserJavaOptionsTest} covers the other cause of 255, which is a JVM that refuses its options. */
+    @Tag("real")
     @ParameterizedTest
     @MethodSource("promisedStatuses")
     void eachExitStatusHasItsMeaning(int status) throws IOException {

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The JVMs that we start accept a collector or a heap size in the user's environment. */
 @Tag("slow")
+@Tag("real")
 class UserJavaOptionsTest {
 
     private static final Path MAELSTROM = BareMachine.BIN.resolve("maelstrom");

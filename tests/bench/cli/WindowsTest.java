@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What Linux can imitate of Windows: its name, its code page, and the arguments that its shells pass on. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the imitation is written for Linux")
 @Tag("slow")
+@Tag("real")
 class WindowsTest {
 
     private static final String WINDOWS = "-Dos.name=Windows 11";

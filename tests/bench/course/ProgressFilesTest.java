@@ -63,6 +63,7 @@ class ProgressFilesTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void twoCommandsAtOnceLoseNoUpdate() throws IOException {
         List<String> levels = List.of("1", "2", "4");

@@ -9,6 +9,7 @@ import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.finding.Finding;
 import bench.report.explain.advice.Advice;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,6 +49,7 @@ class SpoilerTest {
         assertEquals(List.of(), foundIn(statement, idea), statement);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("ideas")
     void theAdviceKeepsItBack(String level, List<String> idea) {

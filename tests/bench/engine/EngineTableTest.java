@@ -22,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("real")
 class EngineTableTest {
 
     /**

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each fallback prints its true reason and what is lost, once per command. */
+@Tag("real")
 class FallbackTest {
 
     private static final String BRIEF = " -w broadcast --node-count 1 --time-limit 1 --rate 50";
@@ -260,6 +261,7 @@ class FallbackTest {
                 "the preloaded library that /");
     }
 
+    @Tag("slow")
     @Test
     void versionNamesAGoThatCannotBeStarted() throws IOException {
         Files.writeString(Shell.program(TOOLS.resolve("go"), ""), "#!/no/such/interpreter\n");

@@ -16,6 +16,7 @@ import bench.scenario.Scenario;
 import bench.scenario.Steps;
 import bench.search.RecordedRun;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class AimedFaultsTest {
         return steps.times().stream().filter(nanos -> steps.at(nanos).stream().anyMatch(kind)).toList();
     }
 
+    @Tag("slow")
     @Test
     void aPartitionBeginsRightAfterAMessageAndEndsWhileClientsWork() {
         LongSummaryStatistics lengths = new LongSummaryStatistics();
@@ -82,6 +84,7 @@ class AimedFaultsTest {
         assertTrue(Collections.max(waits) > SECOND / 5);
     }
 
+    @Tag("slow")
     @Test
     void aWrittenScenarioRepeatsTheRun() {
         boolean hasKillPoints = false;

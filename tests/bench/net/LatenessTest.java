@@ -12,10 +12,12 @@ import bench.net.Network.Receiver;
 import bench.net.Network;
 import bench.net.nemesis.Fates.Latency;
 import bench.net.nemesis.Fates;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The bench measures how late its own events are. */
+@Tag("real")
 class LatenessTest {
 
     private static final long LATE_NANOS = 20_000_000;

@@ -49,6 +49,7 @@ class ClockBackTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void aProgramWithThePreloadedLibrarySeesIt() throws IOException {
         assertOnlyTheWallClockGoesBack(programInC());
@@ -56,6 +57,7 @@ class ClockBackTest {
 
     @Tag("slow")
     @Tag("go")
+    @Tag("real")
     @Test
     void aProgramWithThePatchedGoRuntimeSeesIt() throws IOException {
         Shell.assumeThereIs("go");
@@ -80,6 +82,7 @@ class ClockBackTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void theNemesisFindsIdsThatRepeatAndTheShrunkScenarioKeepsTheFault() {
         List<String> test =

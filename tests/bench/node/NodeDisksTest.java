@@ -64,6 +64,7 @@ class NodeDisksTest {
     private final Path folder = WORKPLACE.folder();
 
     @Tag("slow")
+    @Tag("real")
     @ParameterizedTest
     @CsvSource({"python3 starter.py, sim", "python3 starter.py, live", "node.java, sim", "node.java, live"})
     void aNodeThatStartsAgainFindsItsFiles(String bin, String engine) throws IOException {

@@ -160,6 +160,7 @@ class PowerLossReportTest {
     }
 
     /** The node crashes if it finds many pins. They lie beside the folder for its reports. */
+    @Tag("real")
     @Test
     void aProcessDoesNotKeepItsReplacedFilesButMayLinkAnOpenOne() throws IOException {
         Python.assumeSimulated();

@@ -109,6 +109,7 @@ class PowerLossTest {
                         + "provider moved-in not-the-folder not-afterwards");
     }
 
+    @Tag("real")
     @Test
     void thePreloadedLibrary() throws IOException {
         Python.assumeSimulated();
@@ -140,6 +141,7 @@ class PowerLossTest {
     }
 
     /** Rust gives each thread such a stack, to report an overflow of its usual one. */
+    @Tag("real")
     @Test
     void aProgramWithASmallStackForSignals() throws IOException {
         Shell.assumeThereIs("cc");
@@ -174,6 +176,7 @@ class PowerLossTest {
         assertSeesSyncs("python3 node.py", "fdatasync none sync");
     }
 
+    @Tag("real")
     @Test
     @Tag("go")
     void goWithThePatchedRuntime() throws IOException {
@@ -221,6 +224,7 @@ class PowerLossTest {
                 "node.go", "fsync none fdatasync raw rawest osync sync msync child not-the-folder not-afterwards");
     }
 
+    @Tag("real")
     @Test
     @Tag("go")
     void aGoProgramWithASyncInAssemblyIsRefused() throws IOException {

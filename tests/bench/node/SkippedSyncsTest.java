@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** No sync of a simulated node reaches the kernel, and its files are as they would be otherwise. */
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
+@Tag("real")
 class SkippedSyncsTest {
 
     private static final Pattern SYNC = Pattern.compile("sync\\w*\\(.*/n0/.*= 0$|/n0/.*O_D?SYNC|MS_SYNC.*= 0$");

@@ -45,6 +45,7 @@ class ProgramTest {
     }
 
     /** As in a shell, but a path may have blanks. npm and make must not print on stdout, which is for messages. */
+    @Tag("real")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -79,6 +80,7 @@ class ProgramTest {
                         .replaceFirst("[/\\w]*/env,", "/env,"));
     }
 
+    @Tag("real")
     @Test
     void onlyACommandStartsWhereItWasTyped() throws IOException {
         assertTrue(BinParser.isCommand("python3 -m kv", Contexts.in(folder)));
@@ -102,6 +104,7 @@ class ProgramTest {
         assertComplaint(complaint.replace("HOME", System.getProperty("user.home")), bin);
     }
 
+    @Tag("real")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -162,6 +165,7 @@ class ProgramTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void whatCannotBeRunIsSaidInOneLine() {
         for (String bin :
@@ -211,6 +215,7 @@ class ProgramTest {
     }
 
     /** People who work under WSL type what they know; a shell may have taken the backslashes away. */
+    @Tag("real")
     @ParameterizedTest
     @CsvSource(
             quoteCharacter = '`',
@@ -237,6 +242,7 @@ class ProgramTest {
 
     /** Some universities mount homes like this. */
     @Tag("slow")
+    @Tag("real")
     @Test
     void aFileSystemThatStartsNoProgramsIsNamed() throws IOException {
         Shell.assumeThereIs("mount", "umount");
@@ -359,6 +365,8 @@ class ProgramTest {
     }
 
     /** The compiler only says that it does not know a name. */
+    @Tag("real")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

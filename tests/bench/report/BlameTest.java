@@ -26,6 +26,7 @@ class BlameTest {
         return screen;
     }
 
+    @Tag("slow")
     @Test
     void aTimerThatThrowsLeadsOnlyIfTheValueWasNotPassedOn() throws IOException {
         assertFindings("exception lost", "", FAILING_TIMER);

@@ -172,6 +172,7 @@ new News(request.message())               | new BroadcastOk()                 | 
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void theLineThatANodePrintedBeforeItEndedLeads() throws IOException {
         assertTrue(

@@ -6,6 +6,7 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.run.result.RunResult;
 import bench.workload.larger.Dimension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ class AllowSlowTest {
         return run(script, "--allow-slow " + options, Journal.NOBODY).reason().toString();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Processes in real time get the same verdicts as instances in the simulator, in any language. */
 @Order(1)
 @Tag("slow")
+@Tag("real")
 class LiveVerdictsTest {
 
     private static final Set<String> SCRIPTS = Set.of("counter_in_lin_kv", "ids_from_the_oracle", "broadcast_to_itself",

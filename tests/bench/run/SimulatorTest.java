@@ -166,6 +166,7 @@ class SimulatorTest {
         return library;
     }
 
+    @Tag("slow")
     @Test
     void theScriptsOfThisRepositoryAreFoundPure() throws Exception {
         List<Path> files = new ArrayList<>(Stream.of("good", "broken").flatMap(name -> Specimen.in(name).stream())
@@ -432,6 +433,7 @@ class SimulatorTest {
 
     /** The script reads a named pipe, which uses no processor time, while another thread of the JVM computes. */
     @Tag("slow")
+    @Tag("real")
     @Test
     void aScriptIsNotChargedForTheWorkOfOtherThreads() throws Exception {
         Duration patience = Duration.ofMillis(300);
@@ -458,6 +460,7 @@ class SimulatorTest {
 
     /** Only a process of its own can be ended. */
     @Tag("slow")
+    @Tag("real")
     @Test
     void aScriptThatEndsTheBenchByReflectionHasNotPassed() throws Exception {
         Path file = Files.writeString(folder.resolve("script.java"), """

@@ -62,6 +62,7 @@ class ClusterHostTest {
         }
     }
 
+    @Tag("real")
     @Test
     void withThatSettingTheNodeRuns() throws IOException {
         Shell.assumeThereIs("cc");

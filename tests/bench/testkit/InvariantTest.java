@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each test runs a user's test file, because the test kit works in the folder of its JVM. */
 @Tag("slow")
+@Tag("real")
 class InvariantTest {
 
     private static final Path EXAMPLES = Shell.home().resolve("lib/examples");

@@ -50,6 +50,7 @@ class ByteLimitStopTest {
 
     @TempDir private Path folder;
 
+    @Tag("real")
     @ParameterizedTest
     @ValueSource(strings = {"sim", "live"})
     void aLevelEndsWithoutAVerdictAndWithoutAnotherRun(String engine) throws IOException {
@@ -63,6 +64,7 @@ class ByteLimitStopTest {
         assertEquals(1, StoredRun.allIn(folder.resolve("store")).size());
     }
 
+    @Tag("real")
     @Test
     void otherCommandsOpenTheStoppedRun() throws IOException {
         writeNode(KEEPS_ALL, TOO_MANY_MEGABYTES);

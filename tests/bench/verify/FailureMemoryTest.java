@@ -57,6 +57,7 @@ class FailureMemoryTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void aRandomizedRunIsReplayedUntilItIsFixed() throws IOException {
         write("tests/broken/broadcast_remembers_the_latest.java");
@@ -143,6 +144,7 @@ class FailureMemoryTest {
     }
 
     /** The fix tells only half of the peers, and so needs more nodes than the bug did. */
+    @Tag("slow")
     @Test
     void aScenarioWithTooFewNodesForTheFixFailsOnlyWhileItsBugIsThere() throws IOException {
         write("lib/examples/flooding.java");
@@ -167,6 +169,7 @@ class FailureMemoryTest {
 
     /** The node never ends its turn if it has a peer, so the simulator gives up on the remembered run alone. */
     @Tag("slow")
+    @Tag("real")
     @Test
     void aReplayWithoutAVerdictFixesNothing() throws IOException {
         Python.assumeSimulated();
@@ -192,6 +195,7 @@ class FailureMemoryTest {
     }
 
     /** The saved run has no transactions that depend on each other, and so gives the checker nothing to judge. */
+    @Tag("slow")
     @Test
     void aRunWithNothingToCheckFixesNothing() throws IOException {
         write("txn.java");
@@ -252,6 +256,7 @@ class FailureMemoryTest {
         assertEquals(scenario, Files.readString(remembered().getLast()));
     }
 
+    @Tag("slow")
     @Test
     void anOfficialRunIsRepeatedWithItsSeed() throws IOException {
         write("lib/examples/flooding.java");

@@ -92,6 +92,7 @@ class MessageLimitStopTest {
         assertNotEquals(stopped.size(), lastHistory().size());
     }
 
+    @Tag("real")
     @Test
     void otherCommandsShowTheStopButNoRateAsAResult() throws IOException {
         writeNode(KEEPS_ALL, WASTEFUL_COPIES);

@@ -88,6 +88,7 @@ class PlainTestTest {
     }
 
     /** The node does not use the helper, and so replies to a client that has left during the pause. */
+    @Tag("real")
     @Test
     void aLateReplyAfterAPauseIsOnlyAWarning() throws IOException {
         Python.assumeInstalled();
@@ -99,6 +100,7 @@ class PlainTestTest {
         assertTrue(result.codes().contains("deaf-node"), result::toString);
     }
 
+    @Tag("real")
     @Test
     void aFailureInTheSearchFailsTheTestAlthoughUpstreamAcceptsItsRun() throws IOException {
         Shell.program(folder.resolve("upstream/maelstrom"), "echo Everything looks good!");

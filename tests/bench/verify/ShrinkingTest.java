@@ -29,6 +29,7 @@ class ShrinkingTest {
         return ExplanationFile.read(folder.resolve("store/latest")).firstTrace();
     }
 
+    @Tag("slow")
     @Test
     void theOfficialRunIsShrunkAndStaysStored() throws IOException {
         String out = run(1, "challenge 3c --engine sim --seed 1", NEVER_RETRIES);
@@ -42,6 +43,7 @@ class ShrinkingTest {
         assertEquals(sentences.stream().distinct().toList(), sentences);
     }
 
+    @Tag("slow")
     @Test
     void theHeadlineAndTheCommandComeBeforeShrinking() {
         String out = run(1, "challenge 3c --engine sim --seed 1", NEVER_RETRIES);
@@ -51,6 +53,7 @@ class ShrinkingTest {
     }
 
     /** A limit of 0 s is over at once on any machine. Without it, shrinking leaves two operations. */
+    @Tag("slow")
     @Test
     void theTimeLimitAlsoEndsTheShrinkingThatATestStartsByItself() {
         String command = "challenge 3c --engine sim --search-seed 1 --shrink-time ";
@@ -71,6 +74,7 @@ class ShrinkingTest {
         assertEquals(Trace.Extent.SELECTION, trace().extent());
     }
 
+    @Tag("slow")
     @Test
     void theQuietRunKeepsOneChangeAndTheReadThatMissesIt() throws IOException {
         String out =
@@ -84,6 +88,7 @@ class ShrinkingTest {
 
     @Tag("slow")
     @Tag("go")
+    @Tag("real")
     @Test
     void aGoroutineThatTheBenchHoldsUpIsAStep() {
         Shell.assumeThereIs("go");

@@ -109,6 +109,7 @@ class StuckNodesTest {
         assertEquals(!hasStorm, result.codes().contains("failed-requests"));
     }
 
+    @Tag("real")
     @Test
     void theTestKitFailsIt() {
         String node = Shell.home().resolve("tests/broken/claims/lists_with_a_key_that_stays_locked.java").toString();

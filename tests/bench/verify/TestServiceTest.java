@@ -69,6 +69,7 @@ class TestServiceTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void aTestWithoutAListenerPrintsNothing() throws Exception {
         TestSpec loud = throwing().withFlags(Set.of(RunFlag.LOG_STDERR, RunFlag.LOG_NET_SEND));
@@ -134,6 +135,7 @@ class TestServiceTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void aStormStaysAWarningAfterTheRestartInRealTime() throws Exception {
         TestOptions options = TestOptions.builder("broadcast").nodeCount(2).timeLimitSeconds(1).seed(1).build();

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A failure that no replay shows still comes with the exception of the run that had it. */
 @Tag("slow")
+@Tag("real")
 class ValidReplayTest {
 
     /** Fails once in all runs together, the first time that the condition holds. */

@@ -212,6 +212,7 @@ class QuietRunTest {
         assertEquals(run.operations(), checked(run));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             textBlock =

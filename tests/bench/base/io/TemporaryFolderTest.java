@@ -6,9 +6,11 @@ import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.os.ShutdownHook;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("real")
 class TemporaryFolderTest {
 
     @TempDir private Path parent;
@@ -22,6 +24,7 @@ class TemporaryFolderTest {
     }
 
     /** The signal meets folders at every stage, and one that a child keeps writing to. */
+    @Tag("slow")
     @Test
     void aSignalLeavesNoneBehind() throws Exception {
         Process process = new ProcessBuilder(Shell.java(Busy.class.getName())).directory(parent.toFile()).start();

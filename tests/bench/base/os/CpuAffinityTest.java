@@ -10,6 +10,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("other simulations may have taken all processors")
 @Tag("slow")
+@Tag("real")
 class CpuAffinityTest {
 
     private static final Path THREAD = Path.of("/proc/thread-self");

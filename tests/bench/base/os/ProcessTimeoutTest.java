@@ -12,6 +12,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** A process runs out of time by being idle or by computing, but not by the clock on the wall. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere this needs ps")
+@Tag("real")
 class ProcessTimeoutTest {
 
     private static final Duration SHORT = Duration.ofMillis(250);

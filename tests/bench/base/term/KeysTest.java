@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys on JLine's terminal for Windows, which runs on any system if its console is a mock. */
+@Tag("real")
 class KeysTest {
 
     @Tag("slow")

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Colours are for terminals that have them, and for people who want them. */
 @Tag("slow")
+@Tag("real")
 class StyleTest {
 
     @TempDir

@@ -32,6 +32,7 @@ class LineWrapperTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void theExplanationFitsTheTerminalAndIsNotFaint(@TempDir Path folder) throws IOException {
         MaelstromCommand.install(folder.resolve("maelstrom"));

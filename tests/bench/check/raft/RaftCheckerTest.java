@@ -8,6 +8,7 @@ import bench.check.raft.ForgottenVote;
 import bench.check.raft.RaftChecker;
 import bench.check.raft.RaftTable;
 import bench.history.Event;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -364,6 +365,7 @@ request_vote_ok has vote_granted, but needs vote_granted as a JSON boolean \
         assertEquals(0, checker.requestCount());
     }
 
+    @Tag("slow")
     @Test
     void noMessageCrashesIt() {
         List<String> names =

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A workshop folder as an IDE uses it: with its jars, a JVM of its own, and a formatter. */
+@Tag("real")
 class IdeTest {
 
     private static final Path JDK = Path.of(System.getProperty("java.home"), "bin");
@@ -92,6 +93,7 @@ class IdeTest {
         assertTrue(error.contains("\"// " + named + "\" has a space"), error);
     }
 
+    @Tag("slow")
     @Test
     void aHelperThatLacksAMethodIsNamed() throws IOException {
         MaelstromCommand.run(folder, "init", ".");

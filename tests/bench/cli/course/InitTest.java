@@ -60,6 +60,7 @@ class InitTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void theJUnitExampleFailsOnTheStarterAndPassesOnASolution() throws IOException {
         Path folder = init("java");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * JBang's own commands know the scripts and the starters. This writes a starter and the helper without the bench:
  * {@code jbang init -t broadcast@CLONE/.jbang/jbang-catalog.json my_broadcast.java}.
  */
+@Tag("real")
 class JBangCatalogTest {
 
     private static final Path CATALOG = Shell.home().resolve(".jbang/jbang-catalog.json");

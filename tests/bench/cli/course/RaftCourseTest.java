@@ -125,6 +125,7 @@ class RaftCourseTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void watchFollowsTheHeaderFromSaveToSave() throws IOException {
         Path file = starter("lin_kv.java");

@@ -83,6 +83,7 @@ class StarterTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @ParameterizedTest
     @MethodSource("workloads")
     void inPythonEachExampleIsUnderstoodAndLeftToDo(String workload) {
@@ -91,6 +92,7 @@ class StarterTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @ParameterizedTest
     @MethodSource("workloads")
     void inJavaScriptEachExampleIsUnderstoodAndLeftToDo(String workload) {
@@ -101,6 +103,7 @@ class StarterTest {
     /** Go takes a second to build one, so one workload stands for all. */
     @Tag("slow")
     @Tag("go")
+    @Tag("real")
     @Test
     void inGoEachExampleIsUnderstoodAndLeftToDo() {
         Shell.assumeThereIs("go");

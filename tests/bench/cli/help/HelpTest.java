@@ -74,6 +74,8 @@ class HelpTest {
                 .collect(Collectors.toSet()), named);
     }
 
+    @Tag("real")
+    @Tag("slow")
     @Test
     void versionSaysWhatItRunsOn() {
         Shell.Result result = MaelstromCommand.run(folder, "version");

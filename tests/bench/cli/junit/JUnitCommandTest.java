@@ -14,6 +14,7 @@ class JUnitCommandTest {
     @TempDir Path folder;
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void theManualsExampleFailsWithABuggyNodeAndNamesReports() throws IOException {
         String[] command =
@@ -36,6 +37,7 @@ class JUnitCommandTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -6,12 +6,14 @@ import bench.cli.print.CounterexampleSection;
 import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is printed beside the explanation of a failed randomized run. */
 class CounterexampleSectionTest {
 
+    @Tag("slow")
     @Test
     void aShortenedRunShowsAllMetricsBesideTheOfficialLimits(@TempDir Path folder) {
         String options =

@@ -101,6 +101,7 @@ class LongFailureTest {
         assertTrue(Files.readString(folder.resolve("out.xml")).contains("trace.txt</failure>"));
     }
 
+    @Tag("real")
     @Test
     void aFailedAssertionNamesThatFile() throws IOException {
         writeNode(TOO_MANY_LINES);

@@ -44,6 +44,7 @@ class ResultPageTest {
         assertTrue(only("✗ Invalid: ", again).contains(verdict.split("[ ,]")[0]), again);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"--once", "--search-seed 1 --log-net-send"})
     void aShrunkFailureHasTheSameFormWithoutASearchAndWithLogs(String options) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1)
 @Tag("slow")
+@Tag("real")
 class PackageTest {
 
     private static final Path JDK = Path.of(System.getProperty("java.home"));

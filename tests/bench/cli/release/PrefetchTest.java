@@ -29,6 +29,7 @@ class PrefetchTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void itGoesOnAfterABrokenScriptAndLeavesUpstreamMaelstromOut(@TempDir Path temporary) throws Exception {
         Path folder = temporary.toRealPath();

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code maelstrom package} packs nothing private. The project here is a tiny one, with a stand-in for its jar. */
 @Tag("slow")
+@Tag("real")
 class PublicFilesTest {
 
     private static final String NAME = "gossip-glomers-" + Version.PROJECT;

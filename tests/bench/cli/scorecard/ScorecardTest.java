@@ -45,6 +45,7 @@ class ScorecardTest {
         assertEquals(2, rows(folder).stream().map(row -> row.path("store")).distinct().count());
     }
 
+    @Tag("real")
     @Test
     void aCloneWithItsProgramsInOneFolderIsNoClass(@TempDir Path folder) throws IOException {
         copySolution("echo.java", folder.resolve("mine/echo.java"));
@@ -56,6 +57,7 @@ class ScorecardTest {
 
     /** Without the option, the node would count as stuck after 10 s, which is reported differently. */
     @Tag("slow")
+    @Tag("real")
     @Test
     void patienceLimitsEachTestOfAStudent(@TempDir Path folder) throws IOException {
         Path script = folder.resolve("ada/echo.java");
@@ -76,6 +78,7 @@ class ScorecardTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void onATerminalItFits(@TempDir Path folder) throws IOException {
         String echo = Files.readString(Shell.home().resolve("echo.java")).replace("lib/Maelstrom.java",

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A breakpoint stops a script in the simulator, and then the run continues to its verdict. */
 @Tag("slow")
+@Tag("real")
 class DebugTest {
 
     private static final Pattern PORT = Pattern.compile("Listening for transport dt_socket at address: (\\d+)");

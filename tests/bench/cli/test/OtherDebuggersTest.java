@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program in any language may stand still in its own debugger, which may also print on stdout. */
+@Tag("real")
 class OtherDebuggersTest {
 
     /** Waits at its first request for longer than a client has patience otherwise. */

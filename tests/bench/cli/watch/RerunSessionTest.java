@@ -10,10 +10,12 @@ import bench.cli.watch.FinishedTest;
 import bench.cli.watch.RerunSession;
 import bench.program.BinParser;
 import bench.verify.TestResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which of its runs decides the exit status of {@code --watch}. */
+@Tag("real")
 class RerunSessionTest {
 
     private static final FinishedTest PASS =

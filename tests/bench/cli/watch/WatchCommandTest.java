@@ -7,6 +7,7 @@ import bench.course.Lesson;
 import bench.report.StoredRun;
 import bench.run.storage.Store;
 import bench.scenario.SeedText;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code maelstrom watch} as a participant sees it in a real terminal. */
+@Order(1)
+@Tag("real")
 class WatchCommandTest {
 
     @TempDir private Path folder;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code --watch} as a user sees it at a terminal while saving files in an editor. */
 @Tag("slow")
+@Tag("real")
 class WatchTest {
 
     private static final String READY = "q quit";

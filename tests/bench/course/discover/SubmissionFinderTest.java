@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which levels each program of a repository gets: from names, from probing, and after a build. */
+@Tag("real")
 class SubmissionFinderTest {
 
     /** Acknowledges init and the given types of requests, and exits on any other, as Maelstrom's Go library does. */
@@ -92,6 +93,7 @@ class SubmissionFinderTest {
     }
 
     /** The programs are in Java, because the finder need not start those. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

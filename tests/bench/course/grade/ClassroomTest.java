@@ -138,6 +138,7 @@ class ClassroomTest {
         assertEquals(0, grade(0).passedLevelCount());
     }
 
+    @Tag("slow")
     @Test
     void onlyWhatHasChangedIsTestedAgain() throws Exception {
         handIn("echo.java", "//SOURCES lib/Part.java\n" + solution("echo.java").replace("request", "message"));
@@ -152,6 +153,7 @@ class ClassroomTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void anUnchangedProgramIsNotEvenProbed() throws Exception {
         Python.assumeInstalled();
@@ -191,6 +193,7 @@ class ClassroomTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void aTimeoutIsNotCached() throws Exception {
         handIn("echo.java", solution("echo.java").replace("request", "message"));
@@ -202,6 +205,7 @@ class ClassroomTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void aFailureInRealTimeIsNotCached() throws Exception {
         handIn("echo.java", solution("echo.java").replace("request.echo()", "1"));

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Levels and scorecards, run without the command line. */
+@Tag("real")
 class GraderTest {
 
     private static final UnaryOperator<TestSpec> QUICK = test -> test.withEngine(EngineKind.SIM).withRandomizedRuns(1);
@@ -53,6 +54,7 @@ class GraderTest {
         assertEquals("1", result.test());
     }
 
+    @Tag("slow")
     @Test
     void gradesARepository() throws Exception {
         copy("echo.java", "echo.java");

@@ -3,9 +3,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 import bench.course.grade.LevelScheduler;
 import bench.verify.TestResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which tests of a scorecard run at the same time. */
+@Tag("real")
 class LevelSchedulerTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
 

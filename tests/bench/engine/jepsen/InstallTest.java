@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The real Maelstrom is installed completely or not at all, and is then found. */
 @Tag("slow")
+@Tag("real")
 class InstallTest {
 
     @TempDir

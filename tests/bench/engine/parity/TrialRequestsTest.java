@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The process of a parity check gets every type of request. */
+@Tag("real")
 class TrialRequestsTest {
 
     /** Copies the stdin of a process to a file. A direct call of setIn would keep the script out of this JVM. */
@@ -35,6 +36,7 @@ class TrialRequestsTest {
 
     @TempDir private Path folder;
 
+    @Tag("slow")
     @Test
     void ofALog() throws IOException {
         ofOtherWorkloads(

@@ -11,6 +11,7 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.node.LaunchSpec;
 import bench.program.java.JavaCommand;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which shell scripts only start Java, and what they give it. */
+@Tag("real")
 class JavaStandInTest {
 
     private static final String JDK = System.getProperty("java.home");
@@ -36,6 +38,7 @@ class JavaStandInTest {
         return examine(script, args) instanceof OnlyJava only ? Optional.of(only.command()) : Optional.empty();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -56,6 +59,7 @@ class JavaStandInTest {
         assertEquals(Optional.of("Main"), commandOf(script).map(JavaCommand::mainClass));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Programs in any language live in virtual time: runs are quick, can be repeated exactly, and made small. */
 @Order(1)
 @Tag("slow")
+@Tag("real")
 class SimulationProbeTest {
 
     private static final List<String> IN_A_CUT =

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The listing of a Go node has the lines that each step has executed, or else the functions that have sent. */
 @Tag("slow")
 @Tag("go")
+@Tag("real")
 class GoLinesTest {
 
     private static final Path MODULE = Shell.home().resolve("tests/programs/lines");

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Programs in Go live in virtual time without a C compiler, on Linux and on macOS. */
 @Tag("slow")
 @Tag("go")
+@Tag("real")
 class GoProgramsTest {
 
     private static final List<String> ECHO =

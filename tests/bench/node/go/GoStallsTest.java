@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Where a stall goes in a line of Go. It must change nothing but the timing. */
 @Tag("slow")
 @Tag("go")
+@Tag("real")
 class GoStallsTest {
 
     @TempDir static Path folder;

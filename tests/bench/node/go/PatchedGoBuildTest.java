@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A simulator's clock fits into each Go that is at hand, for Linux and for macOS. */
 @Tag("slow")
 @Tag("go")
+@Tag("real")
 class PatchedGoBuildTest {
 
     /** More of them, separated as in PATH: folders with bin/go. */

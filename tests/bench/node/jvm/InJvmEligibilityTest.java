@@ -19,6 +19,7 @@ class InJvmEligibilityTest {
     private final Path folder = WORKPLACE.folder();
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void whatOnlyAProcessCanDoWorksOnSim() throws IOException {
         Shell.assumeThereIs("cc");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "programs are simulated on Linux only")
 @Tag("slow")
+@Tag("real")
 class PipeSizeTest {
 
     private static final int PAGE_BYTES = 4096;

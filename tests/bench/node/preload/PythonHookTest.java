@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A Python node gets its source lines wherever it lies, however it starts, and however it encodes its messages. */
 @Tag("slow")
+@Tag("real")
 class PythonHookTest {
 
     private static final String PRINT = "print(json.dumps(reply), flush=True)";

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What programs get from the library that gives them virtual time. The programs themselves say what is wrong. */
 @Tag("slow")
+@Tag("real")
 class ShimBuildTest {
 
     @RegisterExtension static final Workplace WORKPLACE = new Workplace();

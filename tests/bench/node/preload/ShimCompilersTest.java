@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The preloaded library works with any compiler, and where it cannot do all of its job, the bench says why. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "programs are simulated on Linux only")
 @Tag("slow")
+@Tag("real")
 class ShimCompilersTest {
 
     private static final List<String> COMPILERS =

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** How the simulator and a program with the preloaded library take turns. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "programs are simulated on Linux only")
 @Tag("slow")
+@Tag("real")
 class ShimConnectionTest {
 
     @RegisterExtension static final Workplace WORKPLACE = new Workplace();

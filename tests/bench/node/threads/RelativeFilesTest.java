@@ -44,6 +44,7 @@ void main() throws Exception {
         return new SampleProgram("Scratch", Stream.concat(Stream.of(folder), Stream.of(libraries)).toList()).load();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -100,6 +101,7 @@ class OurLogger {
         assertTrue(reason.contains("our-logger.properties") && reason.contains("log to stderr"), reason);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -115,6 +117,7 @@ class OurLogger {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void onlyACommandReachesTheFilesOfTheUser() throws IOException {
         Shell.assumeThereIs("cc");

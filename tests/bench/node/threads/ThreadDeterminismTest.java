@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** The seed alone decides what a program with races does. */
 @Tag("slow")
+@Tag("real")
 class ThreadDeterminismTest {
     private static final int SEEDS = 200;
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Popular libraries work on simulated threads, and keep nothing of a node that has ended. */
 @Tag("slow")
 @Isolated("it measures the memory of this JVM")
+@Tag("real")
 class ThreadedLibrariesTest {
     private static final int SEEDS = 3;
     private static final List<String> JSON_SAMPLES = List.of("jackson2", "jackson3", "gson");

@@ -6,10 +6,12 @@ import bench.base.Context;
 import bench.program.discover.ProgramFinder;
 import bench.program.discover.PythonEnvironment;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Python program that the scorecard finds is started in its project's virtual environment. */
+@Tag("real")
 class PythonEnvironmentTest {
 
     @TempDir private Path folder;

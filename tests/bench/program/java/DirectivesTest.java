@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A script's lines for JBang, its aliases and its project mean here what they mean there. */
+@Tag("real")
 class DirectivesTest {
 
     @RegisterExtension static final Workplace WORKPLACE = new Workplace();

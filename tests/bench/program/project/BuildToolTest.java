@@ -2,12 +2,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
 import bench.program.project.BuildTool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the errors of Gradle are read. A script stands in for it. */
+@Tag("real")
 class BuildToolTest {
 
     @TempDir private Path folder;

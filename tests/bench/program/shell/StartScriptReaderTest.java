@@ -8,6 +8,7 @@ import bench.program.shell.StartScriptReader;
 import bench.program.shell.StartScriptReader.OnlyStartsJava;
 import bench.program.shell.StartScriptReader.Refused;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which texts show that a script only starts Java. No script is run here. */
+@Tag("real")
 class StartScriptReaderTest {
 
     /** One script a line, with ¶ for its line breaks. */
@@ -156,6 +158,7 @@ class StartScriptReaderTest {
         assertTrue(reason.startsWith(place + " ("), reason);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("admitted")
     void theseOnlyStartJava(String script) throws IOException {
@@ -165,6 +168,7 @@ class StartScriptReaderTest {
                 assertInstanceOf(OnlyStartsJava.class, result, result::toString).mayRedirectStderr());
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("refused")
     void anythingElseIsRefusedWithItsLine(String script) throws IOException {
@@ -191,6 +195,7 @@ class StartScriptReaderTest {
     }
 
     /** Whatever a typing error makes of a script, the reader ends, and without an exception. */
+    @Tag("slow")
     @Test
     void aDamagedScriptIsAdmittedOnlyIfItStillStartsJava() throws IOException {
         Random random = new Random(1);

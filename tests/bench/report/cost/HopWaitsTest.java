@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hops of a slow value name the line that it has waited for. Each node here gossips every 700 ms. */
 @Tag("slow")
+@Tag("real")
 class HopWaitsTest {
     private static final String SCRIPT =
             """

@@ -5,6 +5,7 @@ import module java.base;
 import bench.history.Journal;
 import bench.report.explain.Explanation;
 import bench.report.explain.trace.print.ExplanationLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ class FactsTest {
 
     @TempDir private Path folder;
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -66,6 +68,7 @@ node.send("n9", request); return null;                           | had stopped r
         assertTrue(text.contains("n0 sent its client " + reply + ", but in_reply_to must be 1."), text);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -19,6 +19,7 @@ import bench.report.explain.source.SourceAnnotator;
 import bench.report.explain.source.SourceFiles;
 import bench.report.explain.trace.Trace;
 import bench.report.index.RunIndex;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class SourceAnnotatorTest {
         assertEquals(List.of("n0 sent \"write\" to lin-kv at node.py:15, reached from node.py:25."), sentences());
     }
 
+    @Tag("real")
     @Test
     void anotherGoModuleIsALibrary() throws IOException {
         source("main.go", "code\n".repeat(30));

@@ -26,6 +26,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The report's view of the cluster, and the moment that it shares with the page's address, in a real browser. */
 @Tag("slow")
+@Tag("real")
 class ClusterViewBrowserTest {
 
     private static final String GRID =

@@ -47,6 +47,7 @@ import org.openqa.selenium.logging.LogType;
 
 /** What a user sees and does in a report, in a real browser. */
 @Tag("slow")
+@Tag("real")
 class ReportBrowserTest {
 
     private static final String HOSTILE = "</script><img src=x onerror=document.title='taken'>\u2028\u0007";

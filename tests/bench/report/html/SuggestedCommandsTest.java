@@ -7,12 +7,14 @@ import bench.report.explain.Explanations;
 import bench.report.html.Headline;
 import bench.run.storage.Store.StoredCommand;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A command that a report offers works when somebody pastes it into a shell, in the folder of the run. */
+@Tag("real")
 class SuggestedCommandsTest {
 
     @TempDir private Path here;

@@ -9,6 +9,7 @@ import bench.node.NodeFailure;
 import bench.run.TestOption;
 import bench.run.result.RunResult;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,6 +96,7 @@ class QuietStormTest {
                 .outcome();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"50 storm store", "500 storm store", "60000 storm store", "500 storm", "60000 storm"})
     void questionsThatGoInCirclesAreAStorm(String habits) {

@@ -81,6 +81,7 @@ class RunBudgetTest {
 
     @Tag("slow")
     @Tag("go")
+    @Tag("real")
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
     @CsvSource(

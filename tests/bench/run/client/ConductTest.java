@@ -144,6 +144,7 @@ class ConductTest {
     }
 
     /** Each message has all that its receiver knows, twice. */
+    @Tag("slow")
     @Test
     void messagesThatGrowAndGrowEndTheTest() {
         Scripts.Run run = FakeNode.run("-w broadcast --node-count 2 --rate 10 --time-limit 20 --latency 10",

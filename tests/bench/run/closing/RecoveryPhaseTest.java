@@ -13,6 +13,7 @@ import bench.net.Message;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -212,6 +213,7 @@ class RecoveryPhaseTest {
                 + "9 s  heal\n";
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"1234, invalid: failed-requests", "5000, valid"})
     void eachKeyIsRepeated(int stuckKey, String verdict) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * a timeout, there is a warning.
  */
 @Tag("slow")
+@Tag("real")
 class HandlerCheckerTest {
 
     private static final String PYTHON =

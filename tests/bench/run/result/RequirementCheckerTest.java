@@ -250,6 +250,7 @@ class RequirementCheckerTest {
         assertTrue(anomalies(servesAgain ? plain.outcome().advice() : plain.verdicts()).contains(anomaly));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             textBlock =

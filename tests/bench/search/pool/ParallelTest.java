@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** GNU parallel spreads the parts of an experiment over machines: here over this one, by an ssh server of its own. */
 @Tag("slow")
+@Tag("real")
 class ParallelTest {
 
     private static final Path SSHD = Path.of("/usr/sbin/sshd");

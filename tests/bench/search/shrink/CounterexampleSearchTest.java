@@ -58,6 +58,7 @@ class CounterexampleSearchTest {
     }
 
     /** With two nodes, the value is lost without the partition, too. */
+    @Tag("slow")
     @Test
     void nodesAreRemovedAsLongAsTheFailureNeedsItsFault() {
         Specimen buggy = Specimen.of(Shell.home().resolve("tests/broken/broadcast_around_a_ring_once.java"));
@@ -101,6 +102,7 @@ class CounterexampleSearchTest {
         correct.assertOnlyFailedBy(buggy, Optional.empty(), large.result(), stored);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"throw new IllegalStateException(), failed-requests", "return null, no-answers"})
     void aViolationOfLivenessStays(String failure, String anomaly) throws IOException {
@@ -139,6 +141,7 @@ class CounterexampleSearchTest {
         assertOnlyFailedBy(player, large, shrink(large, player).orElseThrow());
     }
 
+    @Tag("slow")
     @Test
     void aCasThatNeverSucceedsKeepsTheWriteThatProvesItWrong() throws IOException {
         Player player =

@@ -15,6 +15,7 @@ import bench.search.shrink.Evidence;
 import bench.search.shrink.Lookahead;
 import bench.search.shrink.ShrinkResult;
 import bench.search.shrink.Shrinker;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shrinking leaves few operations, also where the failure needs one particular message to be lost or late. */
@@ -43,6 +44,7 @@ class ShrinkerTest {
                 + "12 s  n1 read nil :final?\nlose n0 -> n1 #17"));
     }
 
+    @Tag("slow")
     @Test
     void theListenerGetsEachSmallerFailureAsAScenarioThatCanBeStored() {
         Player player = Specimen.compiled().player("broadcast_sent_once");
@@ -79,6 +81,7 @@ class ShrinkerTest {
         assertEquals(shown.stream().sorted(Comparator.reverseOrder()).toList(), shown);
     }
 
+    @Tag("slow")
     @Test
     void theNumberOfCoresChangesNeitherTheResultNorTheCandidatesThatCount() {
         Player player = Specimen.compiled().player("broadcast_sent_once");
@@ -105,6 +108,7 @@ class ShrinkerTest {
     }
 
     /** No message is lost by its number, so the stored scenario is the last candidate, which has failed once. */
+    @Tag("slow")
     @Test
     void aScenarioThatFailsOnlyOnceIsNotGiven() {
         Player buggy = Specimen.compiled().player("broadcast_sent_once");

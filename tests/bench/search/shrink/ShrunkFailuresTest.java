@@ -77,6 +77,7 @@ class ShrunkFailuresTest {
         }
     }
 
+    @Tag("real")
     @ParameterizedTest
     @ValueSource(
             strings = {

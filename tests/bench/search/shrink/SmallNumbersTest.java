@@ -50,6 +50,7 @@ class SmallNumbersTest {
         return scenario.plan().calls().getFirst().invocation();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

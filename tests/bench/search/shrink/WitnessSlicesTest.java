@@ -9,6 +9,7 @@ import bench.run.result.RunResult;
 import bench.search.shrink.DeliveryTimes;
 import bench.search.shrink.Evidence;
 import bench.search.shrink.WitnessSlices;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,6 +49,7 @@ class WitnessSlicesTest {
     }
 
     /** Otherwise a guess could ask more of a node than the run did, such as a final read without quiet before it. */
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("broken")
     void eachGuessIsAPartOfTheRunAndNoSmallerThanTheLast(Specimen broken) {

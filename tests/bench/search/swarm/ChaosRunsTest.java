@@ -66,6 +66,7 @@ class ChaosRunsTest {
                         .anyMatch(test -> player.play(test, Journal.NOBODY).asVariant().ending().isFailure()));
     }
 
+    @Tag("slow")
     @Test
     void runsKeepToTheirLevelsFaultsAndReplayExactly() throws IOException {
         Player player = raft(RaftBug.NONE, 200);

@@ -9,6 +9,7 @@ import bench.run.TestOptions;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class DuplicateIdsTest {
         return Scripts.compile("ids", NODE.formatted(id, repeatsLastId), folder).player("ids");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Randomized runs come before an official run that takes long, and run beside each other. */
 @Tag("slow")
+@Tag("real")
 class EarlySwarmTest {
 
     /**

@@ -11,6 +11,7 @@ import bench.search.pool.SimulationPool;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,6 +152,7 @@ class RunTableTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"0, 7a", "1, 7b", "2, 7c", "3, 7d", "4, 8", "5, 9"})
     void aWrongNodeOfEachLevelBeyondIsConvicted(int index, String level) throws InterruptedException {
@@ -178,6 +180,7 @@ class RunTableTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void twoWritesDetectANodeThatComparesOnlyTheSizesOfSets(int seed) throws InterruptedException {

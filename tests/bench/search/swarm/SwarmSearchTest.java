@@ -119,6 +119,7 @@ class SwarmSearchTest {
 
     /** The topology comes late only under stress, and no scenario says when, if it has no operation. */
     @Tag("slow")
+    @Tag("real")
     @Test
     void aRunThatBreaksBeforeItsFirstOperationIsShownAsItIs() throws IOException {
         Python.assumeSimulated();
@@ -258,6 +259,7 @@ void main() {
         }
     }
 
+    @Tag("slow")
     @Test
     void theirNumberCanBeChosen() {
         JsonResult result = test("broadcast.java", "--other-runs", "12");

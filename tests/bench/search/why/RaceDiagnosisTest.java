@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Under stress, goroutines stall before locks and in maps. That shows the races of a program in Go. */
 @Tag("slow")
 @Tag("go")
+@Tag("real")
 class RaceDiagnosisTest {
 
     @RegisterExtension static final Workplace WORKPLACE = new Workplace();

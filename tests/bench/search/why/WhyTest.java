@@ -149,6 +149,7 @@ class WhyTest {
         assertEquals(FUTURES, answer.after().failures(), answer::toString);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"broadcast_to_itself", "broadcast_never_read"})
     void aBugThatNeedsNothingIsCertainFromTheStart(String script) {

@@ -16,6 +16,7 @@ import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
 import bench.verify.plan.TestPlan;
 import bench.verify.plan.Transitions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The steps of each kind of test, and what follows each outcome. A step runs on the simulator unless it names another
  * engine.
  */
+@Tag("real")
 class PlannerTest {
 
     private static final String ECHO = Shell.home().resolve("echo.java").toString();
@@ -34,6 +36,7 @@ class PlannerTest {
     @TempDir private Path folder;
 
     /** The columns are the command, its engine, whether upstream Maelstrom is installed, and the plan. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -88,6 +91,7 @@ Levels                  | sim    | both | Quiet early official search quiet
      * After the columns of a plan come the steps that do not pass, each with its outcome, and the steps that follow the
      * last of them.
      */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

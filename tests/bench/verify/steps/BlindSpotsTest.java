@@ -39,6 +39,7 @@ class BlindSpotsTest {
         return MaelstromCommand.run(folder, (command + " --bin node.py --json out.json -- " + habit).split(" "));
     }
 
+    @Tag("real")
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -106,6 +107,7 @@ class BlindSpotsTest {
         assertEquals(isListed, result.codes().contains("commits-across-nodes"), result::toString);
     }
 
+    @Tag("real")
     @Test
     void aSeedThatHasBegunOnTheSimulatorDoesNotRestartInRealTime() throws IOException {
         Shell.Result run = run("test -w echo --time-limit 3 --nodes n0 --seed 1", "loops");

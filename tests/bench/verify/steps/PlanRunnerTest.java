@@ -41,6 +41,7 @@ class PlanRunnerTest {
                 out);
     }
 
+    @Tag("slow")
     @Test
     void aWrongAnswerInTheSearchLeadsAnExceededLimit() throws IOException {
         String out = run(1, OVER_LIMIT + Shell.home().resolve("tests/broken/broadcast_throttled.java")).out();
@@ -113,6 +114,7 @@ class PlanRunnerTest {
         assertInOrder(out, "no wrong", " 40 randomized runs", "Analysis invalid", "limit is 300 ms");
     }
 
+    @Tag("slow")
     @Test
     void theJsonOfAFailedOfficialRunDescribesThatRunAndHasAKeyForTheShrunkOne() throws IOException {
         String node = Shell.home().resolve("lib/examples/flooding.java").toString();
@@ -171,6 +173,7 @@ class PlanRunnerTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void aSeedRunsAProgramInRealTimeIfItCannotBeSimulated() throws IOException {
         Python.assumeInstalled();
@@ -181,6 +184,7 @@ class PlanRunnerTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void aProgramThatStartsOnNoEngineGetsOnlyItsOwnError() throws IOException {
         Shell.program(folder.resolve("run.sh"), "echo no such module >&2; exit 1");

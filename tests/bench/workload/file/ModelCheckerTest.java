@@ -128,6 +128,7 @@ class ModelCheckerTest {
         assertEquals(Status.INVALID, check(QUEUE).valid());
     }
 
+    @Tag("slow")
     @Test
     void aKeyWithTooManyOrdersHasNoVerdictAndHidesNoOtherKey() throws IOException {
         int overlap = 12;

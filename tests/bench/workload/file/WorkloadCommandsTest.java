@@ -36,6 +36,7 @@ class WorkloadCommandsTest {
         SumSystem.assertEnds(1, MaelstromCommand.run(folder, "test", "--scenario", scenario, "--bin", node), "lacks");
     }
 
+    @Tag("real")
     @Test
     void theStarterCompilesWithoutTheBench() {
         MaelstromCommand.run(folder, "new", "BankWorkload.java");
@@ -67,6 +68,7 @@ class WorkloadCommandsTest {
         SumSystem.assertEnds(1, system.run("why"), "the run's copy, because there is no SumWorkload.java");
     }
 
+    @Tag("real")
     @Test
     void commandsThatOnlyReadRunsLoadNoWorkload() throws IOException {
         SumSystem system = SumSystem.in(folder).withBug();
@@ -109,6 +111,7 @@ class WorkloadCommandsTest {
         SumSystem.assertEnds(0, system.test("--other-runs 1"), "Maybe not fixed", "no longer fits the workload");
     }
 
+    @Tag("real")
     @Test
     void workerProcessesGetTheWorkloadAndTheStepsOfAScenario() throws IOException {
         SumSystem system = SumSystem.in(folder);
@@ -120,6 +123,7 @@ class WorkloadCommandsTest {
         SumSystem.assertEnds(0, system.test("--seeds 1..3"));
     }
 
+    @Tag("real")
     @Test
     void watchPicksUpAnEditOfTheWorkload() throws IOException {
         SumSystem system = SumSystem.in(folder);
@@ -134,6 +138,7 @@ class WorkloadCommandsTest {
         }
     }
 
+    @Tag("real")
     @Test
     void watchWaitsForAWorkloadThatDoesNotCompile() throws IOException {
         SumSystem system = SumSystem.in(folder).editWorkload("== sum", "== misspelled");
@@ -147,6 +152,7 @@ class WorkloadCommandsTest {
         }
     }
 
+    @Tag("real")
     @Test
     void itRunsInRealTime() throws IOException {
         SumSystem system = SumSystem.in(folder).editWorkload("return List.of(new Read());", "return List.of();");
@@ -155,6 +161,7 @@ class WorkloadCommandsTest {
         SumSystem.assertEnds(1, system.test("--engine live --node-count 1 --rate 20"), "Checked OK");
     }
 
+    @Tag("real")
     @Test
     void aJUnitTestNeedsOneLineAndMayAddInvariants() throws IOException {
         SumSystem.in(folder);

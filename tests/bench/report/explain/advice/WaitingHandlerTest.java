@@ -182,6 +182,7 @@ class WaitingHandlerTest {
     }
 
     @Tag("slow")
+    @Tag("real")
     @Test
     void anotherLanguageGetsItInGeneralWords() throws IOException {
         String out = failure(python(PYTHON), "broadcast", PARTITION + BROADCAST);
@@ -189,6 +190,8 @@ class WaitingHandlerTest {
         assertFalse(out.contains("node.after"), out);
     }
 
+    @Tag("real")
+    @Tag("slow")
     @Test
     void aCallThatFollowsARetryBelongsToTheRequest() throws IOException {
         String steps = "1.5 s  cut n0 | n1 n2\n" + BROADCAST + "2.4 s  heal\n2.5 s  cut n0 n1 | n2\n";
@@ -196,6 +199,8 @@ class WaitingHandlerTest {
         assertTrue(out.contains("n2 had not confirmed it yet"), out);
     }
 
+    @Tag("real")
+    @Tag("slow")
     @Test
     void aNodeThatAnswersNobodyGetsNone() throws IOException {
         assertNoAdvice(failure(python(PYTHON) + " mute", "broadcast", BROADCAST));

@@ -263,6 +263,7 @@ class ScenarioTraceTest {
     }
 
     /** A process does not tell for which request it goes on after a sleep. */
+    @Tag("real")
     @Test
     void aRequestOfTheProofHasAllItsCallsAlsoInALargeRun() throws IOException {
         Shell.assumeThereIs("cc");

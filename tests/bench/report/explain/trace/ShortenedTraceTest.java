@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A long trace of a crash or of a logged exception prints the steps that led to it, and not its aftermath. */
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
+@Tag("real")
 class ShortenedTraceTest {
 
     /**
