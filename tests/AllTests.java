@@ -5,7 +5,7 @@
 //COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES runner/BenchBuild.java runner/Coverage.java runner/SlowGroup.java runner/TestBuild.java
-//SOURCES runner/TestPart.java runner/TestProject.java
+//SOURCES runner/TestCache.java runner/TestPart.java runner/TestProject.java ../lib/bench/base/os/Platform.java
 
 // Compiles the tests with what they use, against the bench that lib/bin/maelstrom has built. Then
 // runner/TestLauncher.java runs them.
@@ -18,17 +18,21 @@ static final String USAGE = """
           CLASS#METHOD  one of its methods
           quick         the tests of the helper, of the scripts, and of what people type and save
           go            the tests that need Go
+          real          the tests that need real time, processes, a terminal or a browser
           slow          all tests that are tagged as slow
           slow:GROUP    those of one part of CI: %s
           --all         the short and the slow tests
 
           --verbose     prints a line for each test, instead of one for each class
           --coverage    reports which lines of the bench the tests have executed
+          --slowest     runs nothing, but lists the slowest tests from the last run of each part of CI
 
         If no test ends for three minutes, it prints the stacks of those that are running.
         """;
 
 static final String COVERAGE = "--coverage";
+static final String SLOWEST = "--slowest";
+static final int SLOWEST_COUNT = 20;
 static final Set<String> OPTIONS = Set.of(COVERAGE, TestPart.VERBOSE);
 
 /** Tests choose the options of their JVMs, and compare stderr, where a JVM announces these variables. */
@@ -43,9 +47,15 @@ static final List<String> THRIFTY_COMPILER = List.of("-XX:Tier4InvocationThresho
         "-XX:Tier4BackEdgeThreshold=120000", "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=100",
         "-XX:InlineSmallCode=800");
 
+final TestCache cache = TestCache.find();
+
 void main(String... arguments) throws Exception {
     if (Stream.of(arguments).anyMatch(Set.of("--help", "-h")::contains)) {
         IO.print(USAGE.formatted(String.join(", ", SlowGroup.arguments()).replace("slow:", "")));
+        return;
+    }
+    if (List.of(arguments).contains(SLOWEST)) {
+        printSlowest();
         return;
     }
     List<String> names = Stream.of(arguments).filter(argument -> !OPTIONS.contains(argument)).toList();
@@ -56,30 +66,52 @@ void main(String... arguments) throws Exception {
         System.err.println("There is no test class " + name);
         System.exit(2);
     }
+    boolean isWholePart = names.isEmpty() || part.hasSlowPart();
+    TestBuild build = orExit(TestBuild.ofBench(project, cache, isWholePart));
     List<Path> sources = new ArrayList<>(part.sources());
     sources.add(project.home().resolve("tests/runner/TestLauncher.java"));
-    boolean isWholePart = names.isEmpty() || part.hasSlowPart();
-    Optional<TestBuild> build = TestBuild.of(project, sources, System.getProperty("java.class.path"), isWholePart);
-    if (build.isEmpty()) {
-        System.exit(1);
-    }
+    build = orExit(build.with(sources));
+    build = orExit(build.with(part.furtherSources()));
     if (part.hasSlowPart()) {
-        awaitStartupArchive(build.get().bench());
+        awaitStartupArchive(build.bench());
     }
-    List<String> options = new ArrayList<>(List.of("-cp", build.get().classpath(),
+    List<String> options = new ArrayList<>(List.of("-cp", build.classpath(),
+            "-D" + TestPart.JARS_PROPERTY + "=" + TestBuild.joined(build.jars()),
+            "-D" + TestPart.TIMES_PROPERTY + "=" + cache.times().resolve(part.label()),
             "-D" + TestPart.UNCOMPILED_PROPERTY + "=" + part.uncompiledMethods()));
     // Some classes end before Java's slower compiler (C2) has saved the time that it takes. A part takes long enough.
     options.add("-XX:TieredStopAtLevel=" + (isWholePart ? 4 : 1));
     int status;
     if (List.of(arguments).contains(COVERAGE)) {
         Coverage coverage = new Coverage(project);
-        options.addAll(coverage.begin(build.get().bench().resolve("bench.jar")));
+        options.addAll(coverage.begin(build.bench().resolve("bench.jar")));
         status = run(options, forLauncher);
         coverage.report();
     } else {
         status = run(options, forLauncher);
     }
     System.exit(status);
+}
+
+TestBuild orExit(Optional<TestBuild> build) {
+    if (build.isEmpty()) {
+        System.exit(1);
+    }
+    return build.get();
+}
+
+void printSlowest() throws IOException {
+    List<String> lines = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(Files.createDirectories(cache.times()))) {
+        for (Path file : files) {
+            if (!file.endsWith(TestPart.OTHER_LABEL)) {
+                lines.addAll(Files.readAllLines(file));
+            }
+        }
+    }
+    IO.println("The slowest tests. All times are in " + cache.times());
+    lines.sort(Comparator.reverseOrder()); // each begins with its time, aligned to the right
+    lines.stream().limit(SLOWEST_COUNT).forEach(IO::println);
 }
 
 /** The command makes its archive at low priority, and would not finish beside the tests, which start it very often. */
@@ -108,6 +140,7 @@ int run(List<String> moreOptions, List<String> arguments) throws IOException, In
     command.add("TestLauncher");
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    cache.applyTo(builder);
     for (String variable : JVM_VARIABLES) {
         if (builder.environment().remove(variable) != null) {
             System.err.println("The tests run without " + variable);

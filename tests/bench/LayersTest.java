@@ -36,9 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LayersTest {
 
     /** The bench, and what scripts include. */
-    private static final JavaClasses CLASSES = new ClassFileImporter().importUrls(
-            Stream.of(Bench.class, Replica.class)
-                    .map(type -> type.getProtectionDomain().getCodeSource().getLocation()).toList());
+    private static final JavaClasses CLASSES = new ClassFileImporter().importUrls(Stream.concat(
+            Stream.of(Bench.class.getProtectionDomain().getCodeSource().getLocation()),
+            Stream.of(Replica.class, Rhythm.class).flatMap(type -> Stream.of(type.getNestMembers()))
+                    .map(type -> type.getResource("/" + type.getName() + ".class"))).toList());
 
     /** Its group is the outermost class of an import from the bench. */
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?(bench[a-z.]*\\.[A-Z]\\w*)");

@@ -12,8 +12,9 @@ final class BenchBuild {
      *
      * @param trains whether a new build gets its start-up archive, which pays off only if many commands follow
      */
-    static Optional<Path> of(Path home, boolean trains) {
+    static Optional<Path> of(Path home, TestCache cache, boolean trains) {
         ProcessBuilder command = new ProcessBuilder(home.resolve("lib/bin/maelstrom").toString(), "--help");
+        cache.applyTo(command);
         command.environment()
                 .put(
                         "MAELSTROM_JAVA_OPTIONS",

@@ -4,13 +4,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The parts of CI together run every test. Here, {@code .ci/run} meets programs that only record their calls. */
+@Tag("real")
 class CiPartsTest {
 
     private static final String TESTS = "jbang tests/AllTests.java";
+    private static final String LIST_SLOWEST = TESTS + " --slowest";
     private static final Pattern TABLE_ROW = Pattern.compile("(?m)^(\\S+) +(passed|FAILED|skipped) +\\d+ s$");
 
     @TempDir private Path folder;
@@ -95,7 +98,7 @@ class CiPartsTest {
     void aFailureStopsNothingAndShowsInTheTable() throws IOException {
         run("");
         List<String> all = takeCalls();
-        for (String call : all) {
+        for (String call : all.subList(0, all.indexOf(LIST_SLOWEST))) {
             Shell.Result result = run(call);
             assertEquals(1, result.status(), call);
             assertEquals(1, parts(result, "FAILED").size(), result::out);
@@ -106,7 +109,7 @@ class CiPartsTest {
     @Test
     void aNamedPartRunsAlone() throws IOException {
         assertEquals(List.of("gate"), parts(run("", "gate"), "passed"));
-        assertEquals(List.of("lint.sh", TESTS, TESTS + " slow:gate"), takeCalls());
+        assertEquals(List.of("lint.sh", TESTS, TESTS + " slow:gate", LIST_SLOWEST), takeCalls());
     }
 
     @Test

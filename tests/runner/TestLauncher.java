@@ -53,17 +53,20 @@ final class TestLauncher {
     }
 
     /** @param arguments the names for a {@link TestSelection}, and perhaps {@code --verbose} */
-    static void main(String... arguments) throws IOException, URISyntaxException {
+    static void main(String... arguments) throws IOException {
         try {
             Stream.of(TestSwitch.values()).forEach(TestSwitch::isOn);
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
             System.exit(BAD_ARGUMENTS);
         }
-        Path jar = Path.of(TestLauncher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Set<Path> jars =
+                Stream.of(System.getProperty(TestPart.JARS_PROPERTY).split(File.pathSeparator))
+                        .map(Path::of)
+                        .collect(Collectors.toSet());
         LauncherDiscoveryRequestBuilder tests =
                 LauncherDiscoveryRequestBuilder.request()
-                        .selectors(selectClasspathRoots(Set.of(jar)))
+                        .selectors(selectClasspathRoots(jars))
                         .filters(ClassNameFilter.includeClassNamePatterns(".*Test"))
                         .configurationParameters(SETTINGS);
         Thread earlyEnd =
@@ -77,7 +80,10 @@ final class TestLauncher {
                                 System.out,
                                 TestSwitch.REQUIRE_TOOLS.isOn(),
                                 Integer.getInteger(TestPart.UNCOMPILED_PROPERTY, 0))
-                        .run(tests, List.of(arguments));
+                        .run(
+                                tests,
+                                List.of(arguments),
+                                new TestTimes(Path.of(System.getProperty(TestPart.TIMES_PROPERTY))));
         if (TestSwitch.REWRITE.isOn()) {
             IO.println("With REWRITE=1, expected results were written, not checked. Read the diff.");
         }
@@ -86,7 +92,8 @@ final class TestLauncher {
     }
 
     /** Runs the named ones among these tests, and returns the exit status. */
-    int run(LauncherDiscoveryRequestBuilder tests, List<String> arguments) throws IOException {
+    int run(LauncherDiscoveryRequestBuilder tests, List<String> arguments, TestExecutionListener... listeners)
+            throws IOException {
         List<String> names = arguments.stream().filter(argument -> !argument.equals(TestPart.VERBOSE)).toList();
         Launcher launcher = LauncherFactory.create();
         TestSelection selection = new TestSelection(new TestPart(TestProject.find(), names));
@@ -99,8 +106,16 @@ final class TestLauncher {
         SkippedTests skipped = new SkippedTests();
         TestExecutionListener progress =
                 arguments.contains(TestPart.VERBOSE) ? new TestProgress(out) : new ClassProgress(out, plan);
-        launcher.execute(plan, results, skipped, progress, new SilenceWatchdog(out, MAX_SILENCE));
-        int status = summarize(results.getSummary(), skipped);
+        Stream.of(listeners).forEach(launcher::registerTestExecutionListeners);
+        int status;
+        try (UntaggedProcesses processes = new UntaggedProcesses()) {
+            launcher.execute(plan, results, skipped, progress, processes, new SilenceWatchdog(out, MAX_SILENCE));
+            status = summarize(results.getSummary(), skipped);
+            if (!processes.isEmpty()) {
+                processes.print(out);
+                status = FAILED;
+            }
+        }
         if (names.isEmpty()) {
             out.printf(
                     "Left out: %d slow test methods. To run them: %s %s%n",

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -60,6 +61,17 @@ class TestLauncherTest {
         }
 
         @Test
+        void startsProcess() throws IOException {
+            assertEquals(0, new ProcessBuilder("true").start().onExit().join().exitValue());
+        }
+
+        @Tag("real")
+        @Test
+        void startsProcessOnPurpose() throws IOException {
+            startsProcess();
+        }
+
+        @Test
         void needsRoot() {
             abort("there is no root");
         }
@@ -91,6 +103,31 @@ class TestLauncherTest {
             throws IOException {
         assertEquals(status, launch(methods, requiresTools), printed::toString);
         assertTrue(printed.toString().contains(text), printed::toString);
+    }
+
+    @Tag("real")
+    @Test
+    void onlyATaggedTestMayStartAProcess() throws IOException {
+        assertEquals(0, launch("startsProcessOnPurpose", false), printed::toString);
+        assertEquals(1, launch("startsProcess", false), printed::toString);
+        assertTrue(printed.toString().contains("TestLauncherTest#startsProcess: \"true\""), printed::toString);
+    }
+
+    @Test
+    void theTimeOfEachMethodIsKept(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("times");
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectMethod(Sample.class, "passes"), selectMethod(Sample.class, "fails"))
+                                .configurationParameter(SAMPLE, "true")
+                                .build(),
+                        new TestTimes(file));
+        assertEquals(
+                Set.of("TestLauncherTest", "TestLauncherTest#passes", "TestLauncherTest#fails"),
+                Files.readAllLines(file).stream()
+                        .map(line -> line.replaceFirst(" *\\d+\\.\\d\\d s  ", ""))
+                        .collect(Collectors.toSet()));
     }
 
     @ParameterizedTest

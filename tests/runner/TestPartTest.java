@@ -18,22 +18,21 @@ class TestPartTest {
         for (Path file : part().sources()) {
             assertEquals(List.of(), TestProject.directive("DEPS", file), file + " must be tagged as slow");
         }
+        assertEquals(List.of(), part().furtherSources());
         assertTrue(part().uncompiledMethods() > 0);
     }
 
     @Test
     void theSlowPartCompilesEveryClass() throws IOException {
-        assertEquals(Set.copyOf(project.testClasses().values()), Set.copyOf(part("slow").sources()));
         assertEquals(0, part("slow").uncompiledMethods());
     }
 
     @Test
-    void aGroupCompilesOnlyItsOwnClasses() throws IOException {
+    void aGroupSharesTheClassesOfTheShortPartAndAddsOnlyItsOwn() throws IOException {
+        assertEquals(part().sources(), part("slow:gate").sources());
         assertEquals(
-                Stream.of("DeterminismRulesTest", "LayersTest", "RecordedRunsTest", "ExpectedOutputTest")
-                        .map(project.testClasses()::get)
-                        .toList(),
-                part("slow:gate").sources());
+                Stream.of("DeterminismRulesTest", "LayersTest").map(project.testClasses()::get).toList(),
+                part("slow:gate").furtherSources());
     }
 
     @Test

@@ -1,25 +1,17 @@
 import module java.base;
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.TestPlan;
 
-/**
- * Prints one line for each test as it ends, with the reason if it failed and the time if it was long, and finally
- * the slowest classes.
- */
+/** Prints one line for each test as it ends, with the reason if it failed and the time if it was long. */
 final class TestProgress implements TestExecutionListener {
 
-    private static final int SLOWEST = 10;
     private static final long LONG_NANOS = 5_000_000_000L;
     private static final int LONGEST_NAME = 110;
 
     private final PrintStream out;
-    private final long beganNanos = System.nanoTime();
     private final Map<String, Long> startedNanos = new ConcurrentHashMap<>();
-    private final Map<String, Long> nanosByClass = new ConcurrentHashMap<>();
 
     TestProgress(PrintStream out) {
         this.out = out;
@@ -37,9 +29,6 @@ final class TestProgress implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        if (test.getSource().orElse(null) instanceof ClassSource source) {
-            nanosByClass.put(source.getClassName(), System.nanoTime() - startedNanos.get(test.getUniqueId()));
-        }
         switch (result.getStatus()) {
             case SUCCESSFUL -> {
                 if (test.isTest()) {
@@ -72,15 +61,5 @@ final class TestProgress implements TestExecutionListener {
                     case null, default -> arguments;
                 };
         return name.length() <= LONGEST_NAME ? name : name.substring(0, LONGEST_NAME - 1) + "…";
-    }
-
-    @Override
-    public void testPlanExecutionFinished(TestPlan finished) {
-        out.println("\nThe slowest classes:");
-        nanosByClass.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .limit(SLOWEST)
-                .forEach(entry -> out.println("%6.1f s  %s".formatted(entry.getValue() / 1e9, entry.getKey())));
-        out.println("%6.1f s  all together".formatted((System.nanoTime() - beganNanos) / 1e9));
     }
 }

@@ -1,11 +1,9 @@
 import module java.base;
-import bench.base.os.Platform;
-import bench.engine.jepsen.RealMaelstrom;
 
 /** An upstream Maelstrom on this machine would take over the official runs of the tests' commands. */
 final class InstalledUpstream {
 
-    /** The variables that hide it in the three places where the bench looks. There are none if it is not installed. */
+    /** The variables that hide it, if it is installed. One in the developer's cache is not in that of the tests. */
     static final Map<String, String> HIDING_VARIABLES = hidingVariables();
 
     private InstalledUpstream() {}
@@ -22,10 +20,6 @@ final class InstalledUpstream {
                     path.stream()
                             .filter(entry -> !hasOtherCommand(entry))
                             .collect(Collectors.joining(File.pathSeparator)));
-        }
-        Path cache = Platform.cacheFolder(System.getenv());
-        if (RealMaelstrom.inCache(Contexts.cache(cache)).isPresent()) {
-            variables.put("XDG_CACHE_HOME", cache.resolve("without-upstream").toString());
         }
         return Map.copyOf(variables);
     }

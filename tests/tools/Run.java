@@ -2,7 +2,8 @@
 //JAVA 25+
 //COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
-//SOURCES ../runner/BenchBuild.java ../runner/TestBuild.java ../runner/TestProject.java ../support/TestSwitch.java
+//SOURCES ../runner/BenchBuild.java ../runner/TestBuild.java ../runner/TestCache.java ../runner/TestProject.java
+//SOURCES ../support/TestSwitch.java ../../lib/bench/base/os/Platform.java
 
 // Runs a tool of this folder that uses classes of the bench. It is compiled against the bench that lib/bin/maelstrom
 // has built, and gets the libraries and JVM options of its own //DEPS and //RUNTIME_OPTIONS lines.
@@ -18,8 +19,9 @@ void main(String... args) throws IOException, InterruptedException {
     String first = args.length > 0 ? args[0] : "";
     List<String> arguments = Stream.of(args).skip(1).toList();
     if (first.equals("--compile")) {
+        Optional<TestBuild> bench = buildBench();
         for (String file : arguments) { // each alone, so that none can use the libraries of another
-            build(List.of(Path.of(file).toAbsolutePath()));
+            build(bench, List.of(Path.of(file).toAbsolutePath()));
         }
         return;
     }
@@ -31,8 +33,9 @@ void main(String... args) throws IOException, InterruptedException {
         System.exit(2);
     }
     Path file = tools.get(name);
+    String classpath = build(buildBench(), List.of(file)).classpath();
     List<String> command = Stream.of(List.of(System.getProperty("java.home") + "/bin/java"),
-            TestProject.directive("RUNTIME_OPTIONS", file), List.of("-cp", build(List.of(file)).classpath(), name),
+            TestProject.directive("RUNTIME_OPTIONS", file), List.of("-cp", classpath, name),
             arguments).flatMap(List::stream).toList();
     ProcessBuilder java = new ProcessBuilder(new ArrayList<>(command)).inheritIO();
     TestSwitch.REWRITE.keepFromTests(java); // the tool writes its baseline, but tests must compare their results
@@ -55,9 +58,13 @@ SortedMap<String, Path> tools() throws IOException {
     return tools;
 }
 
-/** Ends this program if the files do not compile. */
-TestBuild build(List<Path> files) throws IOException, InterruptedException {
-    Optional<TestBuild> build = TestBuild.of(project, files, System.getProperty("java.class.path"), true);
+Optional<TestBuild> buildBench() {
+    return TestBuild.ofBench(project, TestCache.find(), true);
+}
+
+/** Ends this program if the bench or the files do not compile. */
+TestBuild build(Optional<TestBuild> bench, List<Path> files) throws IOException, InterruptedException {
+    Optional<TestBuild> build = bench.isPresent() ? bench.get().with(files) : bench;
     if (build.isEmpty()) {
         System.exit(1);
     }
