@@ -125,11 +125,7 @@ final class MaelstromCommand {
 
     /** Makes an executable file of it, to be typed in a terminal. */
     static void install(Path file) throws IOException {
-        install(file, Shell.in(file.getParent()));
-    }
-
-    /** Like the other method, with the time, chance and parity check of this shell. */
-    static void install(Path file, Shell shell) throws IOException {
+        Shell shell = Shell.in(file.getParent());
         Shell.program(file, "export %1$s=\"%2$s $%1$s\"; exec %3$s \"$@\"".formatted(Context.JAVA_OPTIONS,
                 workerOptions(shell), String.join(" ", words(shell))));
     }

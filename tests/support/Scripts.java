@@ -131,7 +131,7 @@ final class Scripts {
         return new Player(new Script(classpath, name, List.of()), PATIENCE);
     }
 
-    /** Simulates a test on the first seeds, each of which must be valid. */
+    /** Simulates a test with the seed 1, which must be valid. */
     void assertValid(String name, List<String> options) {
         Run run = run(name, options, 1);
         assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());

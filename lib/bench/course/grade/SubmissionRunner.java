@@ -138,10 +138,11 @@ final class SubmissionRunner {
     private TestSpec specFor(Challenge level) throws IOException {
         TestSpec spec =
                 switch (author) {
-                    case Author.User _ ->
-                            level.spec(submission.binRelativeTo(context.folder()))
-                                    .withSeed(context.timeAndChance().newSeed())
-                                    .with(Policy.THOROUGH);
+                    case Author.User _ -> {
+                        String bin = submission.binRelativeTo(context.folder());
+                        long seed = context.timeAndChance().newSeed();
+                        yield level.spec(bin).withSeed(seed).with(Policy.THOROUGH);
+                    }
                     case Author.Student _ -> level.spec(submission.bin()).withSeed(CLASS_SEED).with(Policy.STATELESS);
                 };
         return grader.settings().apply(spec);
