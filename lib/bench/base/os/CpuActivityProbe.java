@@ -88,10 +88,7 @@ public final class CpuActivityProbe {
      */
     public static boolean hasState(Path processOrThread, char state) {
         try {
-            // The line begins like "1234 (name) R". The name may contain parentheses itself. It need not be UTF-8,
-            // because Linux cuts it after 15 bytes, even inside a character.
-            String stat = Files.readString(processOrThread.resolve("stat"), StandardCharsets.ISO_8859_1);
-            return stat.startsWith(") " + state, stat.lastIndexOf(')'));
+            return ProcessStat.read(processOrThread).hasState(state);
         } catch (IOException e) {
             return false; // the process or thread has ended
         }

@@ -18,8 +18,8 @@ public final class CpuAffinity {
     /** Finds a line such as {@code Cpus_allowed_list: 0-3,8} in a thread's file {@code status}. */
     private static final Pattern ALLOWED_LINE = Pattern.compile("(?m)^Cpus_allowed_list:\\s*(?<ranges>.+)$");
 
-    /** The index of "processor" among the fields after the name in a thread's file {@code stat}; see proc(5). */
-    private static final int PROCESSOR_FIELD = 36;
+    /** The number of the field "processor" in a thread's file {@code stat}; see proc_pid_stat(5). */
+    private static final int PROCESSOR_FIELD = 39;
 
     /** Maps the number of a processor to the thread that has claimed it. A claim lasts until that thread ends. */
     private static final Map<String, Thread> OWNERS = new HashMap<>();
@@ -114,8 +114,7 @@ public final class CpuAffinity {
 
     /** Returns the number of the processor on which this thread has last run. */
     private static String currentProcessor() throws IOException {
-        String afterName = Files.readString(THREAD_FOLDER.resolve("stat")).replaceFirst(".*\\) ", "");
-        return afterName.split(" ")[PROCESSOR_FIELD];
+        return Long.toString(ProcessStat.read(THREAD_FOLDER).field(PROCESSOR_FIELD));
     }
 
     /** Returns the processors on which the current thread may run. Empty if this is not Linux. */

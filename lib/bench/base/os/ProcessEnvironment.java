@@ -12,7 +12,6 @@ import module java.base;
 final class ProcessEnvironment {
 
     // The numbers of fields in /proc/PID/stat; see proc_pid_stat(5).
-    private static final int STATE_FIELD = 3;
     private static final int MEMORY_SIZE_FIELD = 23; // vsize
     private static final int CODE_START_FIELD = 26; // startcode, which exec sets after the environment
     private static final int ENVIRONMENT_START_FIELD = 50; // env_start
@@ -35,10 +34,10 @@ final class ProcessEnvironment {
     static String of(ProcessHandle process) {
         Path folder = Path.of("/proc/" + process.pid());
         try {
-            String variables = read(folder.resolve("environ"));
+            String variables = readVariables(folder);
             for (int attempt = 1; attempt < MAX_ATTEMPTS && !isComplete(variables, folder); attempt++) {
                 LockSupport.parkNanos(PAUSE.toNanos());
-                variables = read(folder.resolve("environ"));
+                variables = readVariables(folder);
             }
             return variables;
         } catch (IOException e) {
@@ -50,7 +49,7 @@ final class ProcessEnvironment {
         if (variables.endsWith("\0") || !HAS_MEMORY_LAYOUT) {
             return true;
         }
-        Stat stat = Stat.of(folder);
+        ProcessStat stat = ProcessStat.read(folder);
         if (stat.field(MEMORY_SIZE_FIELD) == 0) {
             return true; // a zombie, or a thread of the kernel
         }
@@ -61,28 +60,13 @@ final class ProcessEnvironment {
 
     private static boolean hasMemoryLayout() {
         try {
-            return Stat.of(Path.of("/proc/self")).field(ENVIRONMENT_END_FIELD) != 0;
+            return ProcessStat.read(Path.of("/proc/self")).field(ENVIRONMENT_END_FIELD) != 0;
         } catch (IOException e) {
             return false;
         }
     }
 
-    private static String read(Path file) throws IOException {
-        return Files.readString(file, StandardCharsets.ISO_8859_1);
-    }
-
-    /** The fields of {@code /proc/PID/stat} from the state on. The name before them may contain anything. */
-    private record Stat(List<String> fields) {
-
-        static Stat of(Path folder) throws IOException {
-            String line = read(folder.resolve("stat"));
-            return new Stat(List.of(line.substring(line.lastIndexOf(')') + 1).strip().split(" ")));
-        }
-
-        /** Returns 0 for a field that this kernel does not have. */
-        long field(int number) {
-            int index = number - STATE_FIELD;
-            return index < fields.size() ? Long.parseUnsignedLong(fields.get(index)) : 0;
-        }
+    private static String readVariables(Path folder) throws IOException {
+        return Files.readString(folder.resolve("environ"), StandardCharsets.ISO_8859_1);
     }
 }
