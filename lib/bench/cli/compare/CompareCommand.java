@@ -188,9 +188,9 @@ public final class CompareCommand extends Subcommand {
     }
 
     private TestResult test(Subject subject, EngineKind kind) throws IOException, InterruptedException {
-        TestSpec test = TestSpec.of(subject.file().toString(), TestCommand.parse(subject.test().all()))
-                .withArgs(subject.test().args()).withEngine(kind).with(Policy.ONCE)
-                .withSeed(context().timeAndChance().newSeed());
+        TestOptions defaults = TestOptions.DEFAULTS.withSeed(context().timeAndChance().newSeed());
+        TestSpec test = TestSpec.of(subject.file().toString(), TestCommand.parse(subject.test().all(), defaults))
+                .withArgs(subject.test().args()).withEngine(kind).with(Policy.ONCE);
         try (Worker worker = new Worker(context(), cli.launcher, Worker.Purpose.TESTS, _ -> { })) {
             return new BatchTest(test).runIn(worker, Worker.NO_TIMEOUT);
         }

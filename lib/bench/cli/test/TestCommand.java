@@ -30,6 +30,11 @@ public final class TestCommand extends Subcommand {
 
     /** Unlike {@code CommandReader}, this takes all that a test line may have, such as {@code --engine}. */
     public static TestOptions parse(List<String> words) {
-        return TestFlags.parse(words, Path::of).test.over(TestOptions.DEFAULTS).validated();
+        return parse(words, TestOptions.DEFAULTS);
+    }
+
+    /** Parses a test line, and takes what it leaves open from these defaults. */
+    public static TestOptions parse(List<String> words, TestOptions defaults) {
+        return TestFlags.parse(words, Path::of).test.over(defaults).validated();
     }
 }

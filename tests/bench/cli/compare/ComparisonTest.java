@@ -8,8 +8,10 @@ import bench.check.Status;
 import bench.cli.compare.Comparison.Judgement;
 import bench.cli.compare.Comparison;
 import bench.cli.compare.ComparisonTable;
+import bench.cli.test.TestCommand;
 import bench.history.format.Edn;
 import bench.history.format.EdnMap;
+import bench.run.TestOptions;
 import bench.run.result.Figures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +54,13 @@ class ComparisonTest {
     void aVerdictMustBeThatOfSomeRun(String judge, String runs, String disagreement) {
         assertEquals(Stream.ofNullable(disagreement).toList(), disagreements(run(judge),
                 Stream.of(runs.split(", ")).map(ComparisonTest::run).toArray(Judgement[]::new)));
+    }
+
+    @Test
+    void theSeedOfATestLineWinsOverTheDefault() {
+        TestOptions defaults = TestOptions.DEFAULTS.withSeed(5);
+        assertEquals(5, TestCommand.parse(List.of("-w", "echo"), defaults).seed());
+        assertEquals(7, TestCommand.parse(List.of("-w", "echo", "--seed", "7"), defaults).seed());
     }
 
     @Test
