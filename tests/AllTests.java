@@ -5,7 +5,8 @@
 //COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES runner/BenchBuild.java runner/Coverage.java runner/SlowGroup.java runner/TestBuild.java
-//SOURCES runner/TestCache.java runner/TestPart.java runner/TestProject.java ../lib/bench/base/os/Platform.java
+//SOURCES runner/TestCache.java runner/TestPart.java runner/TestProject.java
+//SOURCES ../lib/bench/base/io/FileTree.java ../lib/bench/base/os/Platform.java
 
 // Compiles the tests with what they use, against the bench that lib/bin/maelstrom has built. Then
 // runner/TestLauncher.java runs them.

@@ -1,4 +1,5 @@
 import module java.base;
+import bench.base.io.FileTree;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
@@ -105,7 +106,7 @@ record TestBuild(TestProject project, TestCache cache, Path bench, List<Path> ja
                 throw e;
             }
         } finally {
-            TestCache.delete(work);
+            FileTree.delete(work);
         }
         return true;
     }

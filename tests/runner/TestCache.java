@@ -1,4 +1,5 @@
 import module java.base;
+import bench.base.io.FileTree;
 import bench.base.os.Platform;
 
 /**
@@ -34,16 +35,8 @@ record TestCache(Path folder) {
         wanted.toFile().setLastModified(System.currentTimeMillis());
         long oldestMillis = System.currentTimeMillis() - MAX_UNUSED.toMillis();
         for (File entry : all.toFile().listFiles(each -> each.lastModified() < oldestMillis)) {
-            delete(entry.toPath());
+            FileTree.delete(entry.toPath());
         }
         return wanted;
-    }
-
-    /** Deletes a folder that has only files, unless another run of the tests has just done so. */
-    static void delete(Path entry) {
-        for (File file : Objects.requireNonNullElse(entry.toFile().listFiles(), new File[0])) {
-            file.delete();
-        }
-        entry.toFile().delete();
     }
 }
