@@ -29,6 +29,7 @@ class RandomHistoryTest {
     }
 
     /** Under Adya's name for a model, the checker takes no shortcut. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"read-uncommitted, PL-1", "read-committed, PL-2"})
     void skippingAntiDependenciesChangesNoResult(String model, String alias) {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("quick")
 class HelperFileTest {
 
+    @Tag("slow")
     @Test
     void aScriptNeedsNoOtherFile(@TempDir Path folder) throws IOException {
         Files.createDirectory(folder.resolve("lib"));

@@ -94,6 +94,7 @@ class CiPartsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void aFailureStopsNothingAndShowsInTheTable() throws IOException {
         run("");

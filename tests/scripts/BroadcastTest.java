@@ -35,6 +35,7 @@ class BroadcastTest extends BroadcastPromise {
         assertFewMessages("3e", "1.3");
     }
 
+    @Tag("slow")
     @Test
     void costsNoMoreInALongRun() {
         assertCostDoesNotGrow("broadcast", "-w broadcast --node-count 5 --rate 20 --latency 100");

@@ -22,6 +22,7 @@ class CounterScriptTest extends CounterPromise {
         assertFewMessages("4", "8");
     }
 
+    @Tag("slow")
     @Test
     void costsNoMoreInALongRun() {
         assertCostDoesNotGrow("counter", "-w g-counter --node-count 3 --rate 20");

@@ -66,6 +66,7 @@ class ShrinkingTest {
         assertFalse(patient.contains("--shrink-time"), patient);
     }
 
+    @Tag("slow")
     @Test
     void aSeedWithoutALevelShowsItsOwnRunAndSaysThatStepsAreSelected() throws IOException {
         String out = run(1, "test -w broadcast --nemesis partition --time-limit 20 --rate 10 --seed 1", NEVER_RETRIES);

@@ -34,6 +34,7 @@ class TemporaryFolderTest {
         assertEquals(List.of(), FileTree.children(parent).toList());
     }
 
+    @Tag("slow")
     @Test
     void aFolderThatIsClosedWhileTheJvmEndsCannotComeBack() throws Exception {
         Process process = new ProcessBuilder(Shell.java(LateOwner.class.getName())).directory(parent.toFile()).start();

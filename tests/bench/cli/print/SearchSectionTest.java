@@ -6,18 +6,22 @@ import bench.base.Context;
 import bench.cli.print.ResultPage;
 import bench.engine.EngineKind;
 import bench.scenario.CommandReader;
+import bench.search.swarm.Coverage;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmResult.Ending;
 import bench.verify.TestListener;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.TestState;
+import bench.workload.larger.Sizes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The number of randomized runs is printed once, and counts only runs that got a verdict. */
 class SearchSectionTest {
+
+    private static final String BROADCAST = Shell.home().resolve("broadcast.java").toString();
 
     @TempDir private Path folder;
 
@@ -40,48 +44,41 @@ class SearchSectionTest {
         assertTrue(result.out().contains("--search-seed"), result::toString);
     }
 
-    /** The node sends its whole set all the time, so the budget cuts the larger runs short. */
-    @Tag("slow")
     @Test
     void runsThatWereCutShortDoNotSpeakForANodeThatExceedsALimit() throws IOException, InterruptedException {
-        Path script =
-                Files.writeString(
-                        folder.resolve("wasteful.java"),
-                        """
-                        //JAVA 25+
-                        //DEPS tools.jackson.core:jackson-databind:3.3.1
-                        //SOURCES %s/lib/Maelstrom.java
-                        //SOURCES %<s/tests/broken/Messages.java
-                        void main() {
-                            Maelstrom.serve(node -> new Messages(node) {
-                                {
-                                    node.every(20, () -> node.sendAll(node.peers(), new News(messages)));
-                                }
-
-                                @Override
-                                void accept(long message) {
-                                    messages.add(message);
-                                }
-                            });
-                        }
-                        """
-                                .formatted(Shell.home()));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Context context =
                 Contexts.of(Shell.in(folder), out, OutputStream.nullOutputStream(), 1, Context.NodeLimits.DEFAULT);
-        String options = "-w broadcast --node-count 5 --rate 10 --time-limit 5 --max-msgs-per-op 1 --seed 1";
+        String options = "-w broadcast --node-count 2 --rate 10 --time-limit 2 --max-msgs-per-op 0.01 --seed 1";
         TestSpec spec =
-                TestSpec.of(script.toString(), CommandReader.parse(List.of(options.split(" "))))
-                        .withEngine(EngineKind.SIM);
+                TestSpec.of(BROADCAST, CommandReader.parse(List.of(options.split(" "))))
+                        .withEngine(EngineKind.SIM)
+                        .withRandomizedRuns(1);
+        TestState official = new TestService(context).runToEnd(spec, TestListener.NONE);
+        SwarmResult search = writtenSearch(Map.of(Ending.VALID, 3, Ending.STOPPED_FOR_COST, 2));
 
-        TestState test = new TestService(context).runToEnd(spec, TestListener.NONE);
+        TestState test = official.with(official.search().withSwarm(search));
         ResultPage.Invocation invocation = new ResultPage.Invocation(LocalDateTime.now(), List.of(), Optional.empty());
         ResultPage.of(context, test, invocation).summary().print(context.out());
 
-        SwarmResult search = test.search().swarm().orElseThrow();
-        assertTrue(search.count(Ending.STOPPED_FOR_COST) > 0, search::toString);
         String printed = out.toString(StandardCharsets.UTF_8);
-        assertTrue(printed.contains("no wrong answer in " + search.judgedRuns() + " "), printed);
-        assertEquals(search.endedRuns(), test.result().search().orElseThrow().runs(), "the JSON counts every run");
+        assertTrue(printed.contains("no wrong answer in 3 randomized runs"), printed);
+    }
+
+    /** With so few requests, some runs give the checker nothing to check. */
+    @Tag("slow")
+    @Test
+    void onlyTheJsonCountsRunsWithoutAVerdict() {
+        String test = "test -w broadcast --node-count 2 --rate 1 --time-limit 3 --other-runs 40 --bin " + BROADCAST;
+
+        JsonResult result = JsonResult.run(folder, test.split(" "));
+
+        assertEquals(40, result.json().required("randomized-runs").asInt());
+        assertTrue(result.output().out().matches("(?s).*Valid, also in [123]\\d randomized runs.*"), result::toString);
+    }
+
+    private static SwarmResult writtenSearch(Map<Ending, Integer> counts) {
+        Coverage nothing = new Coverage(Sizes.NONE, Set.of(), false);
+        return new SwarmResult(counts, nothing, List.of(), List.of(), List.of(), false, Optional.empty());
     }
 }

@@ -399,6 +399,7 @@ class BuildTest {
     }
 
     /** A test may use a build for as long as the largest time limit, almost 12 days. */
+    @Tag("slow")
     @Test
     void onlyTheNewestBuildsAreKeptAndThoseOfTheLastDays() throws IOException {
         Path builds = builder.build(script).jar().getParent().getParent();

@@ -107,6 +107,7 @@ class QuietStormTest {
         assertTrue(sent.get() < 30_000, sent + " messages");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"500 polls store", "500 pings"})
     void muchWorkForAWaitingClientPasses(String habits) {

@@ -225,6 +225,7 @@ class RecoveryPhaseTest {
         assertEquals(verdict, run.reason().essential().toString());
     }
 
+    @Tag("slow")
     @Test
     void thePhaseEndsIfThousandsOfKeysAreSlow() {
         Set<JsonNode> refused = new HashSet<>();

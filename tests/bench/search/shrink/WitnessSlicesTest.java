@@ -31,6 +31,7 @@ class WitnessSlicesTest {
         assertEquals(5, first.settings().nodes().size());
     }
 
+    @Tag("slow")
     @Test
     void oneOfTheFirstThreeShowsMostBugs() {
         List<Specimen> missed =
