@@ -95,10 +95,17 @@ final class NodeReplay {
         } else if (step.event() instanceof Event.NodeChange change && change.state() == Event.State.STARTED) {
             hasPrinted = false;
         }
-        if (remaining.isEmpty() && hasPrinted) {
+        if (hasPrinted && isOnlyCrashLeft()) {
             onLastStep.run();
         }
         return step;
+    }
+
+    /** Whether nothing is left to replay, apart from the crash that the journal records when a loop is stopped. */
+    private boolean isOnlyCrashLeft() {
+        return remaining.stream()
+                .allMatch(step ->
+                        step.event() instanceof Event.NodeChange change && change.state() == Event.State.CRASHED);
     }
 
     // ---- inputs ----
