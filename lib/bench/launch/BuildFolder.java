@@ -165,14 +165,9 @@ record BuildFolder(Path lib, Path folder) {
         }
     }
 
-    /** Compiles only the files that differ from the newest intact build. Returns false if that is not enough. */
+    /** Compiles only the files that differ from an earlier build. Returns false if that is not enough. */
     private boolean tryIncrementalBuild(SourceChecksums sources, Path work, Consumer<String> notes) throws IOException {
-        Optional<Path> newest =
-                siblingsNewestFirst(BUILD_PREFIX).filter(other -> new BuildFolder(lib, other).isIntact()).findFirst();
-        if (newest.isEmpty()) {
-            return false;
-        }
-        Optional<IncrementalBuild> build = IncrementalBuild.after(newest.get(), lib, sources);
+        Optional<IncrementalBuild> build = planIncrementalBuild(sources);
         if (build.isEmpty()) {
             return false;
         }
@@ -180,6 +175,19 @@ record BuildFolder(Path lib, Path folder) {
         notes.accept("maelstrom: compiling the edited files of the bench");
         Files.createFile(work.resolve(INCREMENTAL_MARKER));
         return build.get().buildIn(work);
+    }
+
+    /** Plans a build on the newest intact one that allows it. The very newest may be of another checkout. */
+    private Optional<IncrementalBuild> planIncrementalBuild(SourceChecksums sources) throws IOException {
+        for (Path earlier : siblingsNewestFirst(BUILD_PREFIX).toList()) {
+            if (new BuildFolder(lib, earlier).isIntact()) {
+                Optional<IncrementalBuild> build = IncrementalBuild.after(earlier, lib, sources);
+                if (build.isPresent()) {
+                    return build;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Compiles all files, by running {@code BenchJar.java} in a JVM of its own. */
