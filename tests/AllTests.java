@@ -6,7 +6,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES runner/BenchBuild.java runner/Coverage.java runner/SlowGroup.java runner/TestBuild.java
 //SOURCES runner/TestCache.java runner/TestPart.java runner/TestProject.java
-//SOURCES ../lib/bench/base/io/FileTree.java ../lib/bench/base/os/Platform.java
+//SOURCES ../lib/bench/base/io/FileTree.java
 
 // Compiles the tests with what they use, against the bench that lib/bin/maelstrom has built. Then
 // runner/TestLauncher.java runs them.
@@ -48,7 +48,8 @@ static final List<String> THRIFTY_COMPILER = List.of("-XX:Tier4InvocationThresho
         "-XX:Tier4BackEdgeThreshold=120000", "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=100",
         "-XX:InlineSmallCode=800");
 
-final TestCache cache = TestCache.find();
+final TestProject project = TestProject.find();
+final TestCache cache = TestCache.find(project.home());
 
 void main(String... arguments) throws Exception {
     if (Stream.of(arguments).anyMatch(Set.of("--help", "-h")::contains)) {
@@ -61,7 +62,6 @@ void main(String... arguments) throws Exception {
     }
     List<String> names = Stream.of(arguments).filter(argument -> !OPTIONS.contains(argument)).toList();
     List<String> forLauncher = Stream.of(arguments).filter(argument -> !argument.equals(COVERAGE)).toList();
-    TestProject project = TestProject.find();
     TestPart part = new TestPart(project, names);
     for (String name : part.unknownClasses()) {
         System.err.println("There is no test class " + name);
@@ -109,6 +109,10 @@ void printSlowest() throws IOException {
                 lines.addAll(Files.readAllLines(file));
             }
         }
+    }
+    if (lines.isEmpty()) {
+        IO.println("There are no times yet. Run a whole part of the tests first.");
+        return;
     }
     IO.println("The slowest tests. All times are in " + cache.times());
     lines.sort(Comparator.reverseOrder()); // each begins with its time, aligned to the right

@@ -1,6 +1,5 @@
 import module java.base;
 import bench.base.io.FileTree;
-import bench.base.os.Platform;
 
 /**
  * The cache folder of the tests, inside that of the bench. Commands that tests start use it in place of the developer's
@@ -13,9 +12,19 @@ record TestCache(Path folder) {
     /** Compiled tests are deleted when they have not been used for this long. Most are outdated by the next edit. */
     private static final Duration MAX_UNUSED = Duration.ofDays(1);
 
-    /** Finds the cache from outside the tests' JVM. */
-    static TestCache find() {
-        return new TestCache(Platform.cacheFolder(System.getenv()).resolve("tests"));
+    /** Finds the cache from outside the tests' JVM. It asks the scripts, which also know where to go without a home. */
+    static TestCache find(Path home) {
+        String functions = home.resolve("lib/bin/common.sh").toString();
+        ProcessBuilder script = new ProcessBuilder("sh", "-c", ". \"$0\" && find_cache && echo \"$cache\"", functions);
+        try (BufferedReader output = script.redirectError(ProcessBuilder.Redirect.INHERIT).start().inputReader()) {
+            String folder = output.readLine();
+            if (folder == null) {
+                System.exit(1); // the script has said why
+            }
+            return new TestCache(Path.of(folder, "tests"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Makes a process, and all that it starts, use this cache. */

@@ -3,7 +3,7 @@
 //COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES ../runner/BenchBuild.java ../runner/TestBuild.java ../runner/TestCache.java ../runner/TestProject.java
-//SOURCES ../support/TestSwitch.java ../../lib/bench/base/os/Platform.java
+//SOURCES ../support/TestSwitch.java ../../lib/bench/base/io/FileTree.java
 
 // Runs a tool of this folder that uses classes of the bench. It is compiled against the bench that lib/bin/maelstrom
 // has built, and gets the libraries and JVM options of its own //DEPS and //RUNTIME_OPTIONS lines.
@@ -14,6 +14,7 @@
 // The second form only checks that files compile. A tool that begins like this file is a JBang script by itself.
 
 final TestProject project = TestProject.find();
+final TestCache cache = TestCache.find(project.home());
 
 void main(String... args) throws IOException, InterruptedException {
     String first = args.length > 0 ? args[0] : "";
@@ -38,6 +39,7 @@ void main(String... args) throws IOException, InterruptedException {
             TestProject.directive("RUNTIME_OPTIONS", file), List.of("-cp", classpath, name),
             arguments).flatMap(List::stream).toList();
     ProcessBuilder java = new ProcessBuilder(new ArrayList<>(command)).inheritIO();
+    cache.applyTo(java);
     TestSwitch.REWRITE.keepFromTests(java); // the tool writes its baseline, but tests must compare their results
     Process tool = java.start();
     Runtime.getRuntime().addShutdownHook(new Thread(tool::destroy));
@@ -59,7 +61,7 @@ SortedMap<String, Path> tools() throws IOException {
 }
 
 Optional<TestBuild> buildBench() {
-    return TestBuild.ofBench(project, TestCache.find(), true);
+    return TestBuild.ofBench(project, cache, true);
 }
 
 /** Ends this program if the bench or the files do not compile. */

@@ -71,7 +71,8 @@ public final class Platform {
 
     /**
      * Returns the bench's folder for downloads and builds, usually {@code ~/.cache/gossip-glomers}. The function {@code
-     * find_cache} of {@code lib/bin/common.sh} follows the same rule, because it needs the folder before Java runs.
+     * find_cache} of {@code lib/bin/common.sh} follows the same rule, because it needs the folder before Java runs. If
+     * that folder cannot be written, the script chooses a temporary one, and passes it to the bench.
      */
     public static Path cacheFolder(Map<String, String> environment) {
         Path root =
