@@ -216,22 +216,19 @@ class HelperProcessTest {
         }
     }
 
-    /** It begins to grow old when the node reads it. On a busy machine that may be long after it was written. */
     @Test
     void aRequestGrowsOldWhileAHandlerBeforeItComputes() throws Exception {
-        assertTrue(growsOldWithin(3_500) || growsOldWithin(60_000), "the client of request 3 has given up");
-    }
-
-    /** Whether only request 4, which is not a client's, is answered by a node that has computed for so long. */
-    private boolean growsOldWithin(long millis) throws Exception {
         try (Talk node = new Talk()) {
-            Path file = folder.resolve("go on after " + millis);
+            Path file = folder.resolve("go on");
             node.say(computeThenEcho(file));
+            // A request begins to grow old when the node reads it. No pipe holds this line, so by its end it has.
+            node.say(message("{'type': 'echo', 'msg_id': 5, 'echo': '" + "x".repeat(1_000_000) + "'}"));
             node.hear();
-            Thread.sleep(millis);
+            Thread.sleep(3_500);
             Files.createFile(file);
+
             assertTrue(node.hear().contains("'type':'compute_ok'"));
-            return node.hear().contains("'in_reply_to':4");
+            assertTrue(node.hear().contains("'in_reply_to':4"), "the client of request 3 has given up");
         }
     }
 

@@ -45,9 +45,6 @@ class ExpectedOutputTest {
     private static final String LINUX_ONLY = " # Linux only";
     private static final String WITH_PROCESSES = " # with processes";
 
-    /** The files of the short part, which are quick and need only a JDK. */
-    private static final Set<String> SAMPLE = Set.of("exhaustive.txt", "mistakes.txt", "new.txt");
-
     /** A command's first line, its other lines, and what it is expected to print. */
     private static final Pattern COMMANDS = Pattern.compile("(?m)^\\$ (.*)((?:\n> .*)*)\n((?s:.*?))(?=^\\$ |\\z)");
 
@@ -73,37 +70,18 @@ class ExpectedOutputTest {
         FileTree.delete(folder);
     }
 
-    private static List<String> files(boolean isSlow) {
+    static List<String> files() {
         return FileTree.children(EXPECTED)
                 .map(file -> file.getFileName().toString())
                 .sorted()
-                .filter(name -> CHOSEN.matcher(name).find() && SAMPLE.contains(name) != isSlow)
+                .filter(name -> CHOSEN.matcher(name).find())
                 .toList();
     }
 
-    static List<String> shortFiles() {
-        return files(false);
-    }
-
-    static List<String> slowFiles() {
-        return files(true);
-    }
-
     @Tag("slow")
     @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("shortFiles")
+    @MethodSource("files")
     void commandsPrintWhatIsExpected(String file) throws IOException {
-        runCommands(file);
-    }
-
-    @Tag("slow")
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("slowFiles")
-    void slowCommandsPrintWhatIsExpected(String file) throws IOException {
-        runCommands(file);
-    }
-
-    private void runCommands(String file) throws IOException {
         try (Stream<Path> all = Files.list(Shell.home())) {
             for (Path part : all.filter(each -> each.toString().matches(".*(\\.java|\\.md|/lib|/tests)")).toList()) {
                 Files.createSymbolicLink(folder.resolve(part.getFileName()), part);

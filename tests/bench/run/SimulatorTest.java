@@ -413,6 +413,7 @@ class SimulatorTest {
 
     /** A watchdog that waits only a fraction of a second names the line, and the message that the node handles. */
     @Tag("slow")
+    @Tag("real")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             throw new OutOfMemoryError("no heap left");               | EXITED       | .*no heap left at script.java:7

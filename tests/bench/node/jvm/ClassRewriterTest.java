@@ -144,6 +144,7 @@ class ClassRewriterTest {
                         .collect(Collectors.toSet()));
     }
 
+    @Tag("real")
     @ParameterizedTest
     @ValueSource(
             strings = {
