@@ -91,6 +91,7 @@ class StoredFormatsTest {
                     power-loss,          invalid
                     simulator-6,         invalid invalid valid
                     workload-file,       invalid
+                    sessions,            invalid
                     provenance,          invalid invalid
                     repeats-after-loss,  valid
                     test-verdict,        valid

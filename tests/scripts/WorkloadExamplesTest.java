@@ -27,12 +27,17 @@ class WorkloadExamplesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "bank, failed-check, 1", "bank, failed-check, 2", "bank, failed-check, 7",
-        "lock, unlike-model, 1", "lock, unlike-model, 2", "lock, unlike-model, 3"
+        "bank, failed-check, 1",
+        "bank, failed-check, 2",
+        "bank, failed-check, 7",
+        "queue, failed-check, 1",
+        "lock, unlike-model, 1",
+        "lock, unlike-model, 2",
+        "lock, unlike-model, 3"
     })
     void theFixedNodePassesTheShrunkScenarioOfTheBuggyOne(String example, String anomaly, String seed)
             throws IOException {
-        Shell.Result failure = test(example, example, "--search-seed", seed);
+        Shell.Result failure = test(example, example, "--search-seed", seed, "--other-runs", "60");
         SumSystem.assertEnds(1, failure, "Invalid: " + anomaly);
         long steps = STEP.matcher(failure.out()).results().count();
         assertTrue(steps > 0 && steps <= MAX_STEPS, failure::toString);
@@ -43,7 +48,7 @@ class WorkloadExamplesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"bank", "lock"})
+    @CsvSource({"bank", "queue", "lock"})
     void theFixedNodePassesASearchThatRequiresLiveness(String example) {
         SumSystem.assertEnds(0, test(example, example + "_fixed", "--search-seed", "1", "--require", "liveness"));
     }
@@ -56,13 +61,22 @@ class WorkloadExamplesTest {
     }
 
     @Test
+    void aStoredRunWithSessionsStillReplays() throws IOException {
+        Path store = StoredFiles.copy("runs/sessions", folder.resolve("store"));
+        String scenario = StoredRun.allIn(store).getFirst().folder().resolve("test.scenario").toString();
+
+        SumSystem.assertEnds(1, test("queue", "queue", "--scenario", scenario), "came back after its ack");
+    }
+
+    @Test
     void theManualShowsTheWorkloadsAsTheyAre() throws IOException {
         String page = Files.readString(Shell.home().resolve("lib/docs/workloads.md"));
         List<String> blocks =
                 Pattern.compile("(?s)```java\n(.*?)```").matcher(page).results().map(found -> found.group(1)).toList();
         String sources =
                 Files.readString(EXAMPLES.resolve("bank/BankWorkload.java"))
+                        + Files.readString(EXAMPLES.resolve("queue/QueueWorkload.java"))
                         + Files.readString(EXAMPLES.resolve("lock/LockWorkload.java"));
-        assertEquals(2, blocks.stream().filter(sources::contains).count());
+        assertEquals(3, blocks.stream().filter(sources::contains).count());
     }
 }

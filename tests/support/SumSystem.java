@@ -77,7 +77,8 @@ record SumSystem(Path folder) {
         return editNode("sum += tell.amount()", "{}");
     }
 
-    private SumSystem edit(String name, String old, String now) throws IOException {
+    /** Replaces a text, which must be there, in a file of the folder. */
+    SumSystem edit(String name, String old, String now) throws IOException {
         String text = Files.readString(folder.resolve(name));
         if (!text.contains(old)) {
             throw new IllegalArgumentException(name + " lacks " + old);

@@ -8,6 +8,9 @@ import bench.history.format.Json;
 /** Quotes a node's values and errors in the sentences of checkers and explanations. */
 public final class Phrases {
 
+    private static final String UNKNOWN_CODE =
+            " (the bench does not know this code, so it counts as an unknown outcome; to refuse, send error 11)";
+
     /** The longest value that is quoted whole: one line of a terminal. */
     private static final int MAX_VALUE_LENGTH = 120;
 
@@ -51,9 +54,15 @@ public final class Phrases {
             case null -> "";
             case OpError.Timeout _ -> ", which got no answer in time";
             case OpError.Malformed(String reason) -> ", which got a malformed reply: " + plain(reason);
+            case OpError.Reply reply when isUnknownNumber(reply) -> ", which got " + describe(reply) + UNKNOWN_CODE;
             case OpError.Reply reply -> ", which got " + describe(reply);
+            case OpError.Other _ when failure.isStillOpen() -> ", which was still waiting at the end";
             case OpError.Other(Object error) -> ", which ended with " + brief(error);
         };
+    }
+
+    private static boolean isUnknownNumber(OpError.Reply error) {
+        return !error.isKnown() && error.code() != OpError.UNKNOWN_CODE;
     }
 
     /** An error by its code and its text, such as {@code error 20: no such key}. */

@@ -48,6 +48,9 @@ public sealed interface OpError {
     /** How a history names a {@link Malformed} reply. */
     String MALFORMED = "malformed-rpc-response";
 
+    /** How a history says that a request, which may wait for another client, was still waiting at the end. */
+    String STILL_OPEN = "still-open";
+
     /** No reply came in time. */
     record Timeout() implements OpError {}
 
@@ -56,6 +59,11 @@ public sealed interface OpError {
         /** Whether the code says that the operation certainly did not happen. */
         public boolean isDefinite() {
             return DEFINITE_CODES.contains(code);
+        }
+
+        /** Whether the code is in Maelstrom's list of errors. Any other counts as indefinite. */
+        public boolean isKnown() {
+            return isDefinite() || code == TIMED_OUT || code == CRASH;
         }
 
         /** Returns the body of the reply, as far as a history knows it: its type, code and text. */
@@ -89,6 +97,15 @@ public sealed interface OpError {
 
     default boolean isUnavailable() {
         return this instanceof Reply(int code, _) && code == TEMPORARILY_UNAVAILABLE;
+    }
+
+    /** Whether the node has replied that it has waited in vain. */
+    default boolean isTimeoutOfNode() {
+        return this instanceof Reply(int code, _) && code == TIMED_OUT;
+    }
+
+    default boolean isStillOpen() {
+        return this instanceof Other(Object value) && STILL_OPEN.equals(value);
     }
 
     default boolean isNotSupported() {

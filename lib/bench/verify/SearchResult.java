@@ -57,6 +57,12 @@ public record SearchResult(
         return new SearchResult(counts, swarm, races, evidence, extended, failure);
     }
 
+    /** Returns a copy in which this function has replaced each finding about a saved failure. */
+    public SearchResult replacingRemembered(UnaryOperator<Finding> replace) {
+        List<Finding> replaced = remembered.stream().map(replace).distinct().toList();
+        return new SearchResult(counts, swarm, races, evidence, replaced, failure);
+    }
+
     public SearchResult withFailure(RecordedRun run) {
         return new SearchResult(counts, swarm, races, evidence, remembered, Optional.of(run));
     }

@@ -6,6 +6,7 @@ import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
 import bench.cli.print.Block.Extent;
 import bench.cli.print.Block.Tone;
+import bench.finding.Code;
 import bench.finding.Finding;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
@@ -132,6 +133,18 @@ public record Page(List<Block> blocks) {
         public Builder unchecked(Explanations findings) {
             List<String> labels = findings.with(Finding.Kind.UNCHECKED).stream().map(Explanation::label).toList();
             return labels.isEmpty() ? this : fact("Unchecked", String.join("; ", labels));
+        }
+
+        /** Adds what a workload file has reached in a whole test, and what it has missed. */
+        public Builder reach(List<Explanation> findings) {
+            for (Explanation found : findings) {
+                if (found.finding().is(Code.REACHED)) {
+                    fact("Reached", found.title());
+                } else {
+                    add(new Block.Prose(Tone.DOUBTFUL, "! " + found.title(), /* indent= */ 2));
+                }
+            }
+            return this;
         }
 
         /** Adds the errors and warnings among these findings, if there are any. */

@@ -285,7 +285,8 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             if (official.isPresent() && (other.isEmpty() || official.get().report().run().ending() == Status.VALID)) {
                 addRun(page, official.get());
             }
-            page.add(search.summary(result.isValid()));
+            page.reach(findingsOnReach());
+            page.add(search.summary(result.ending()));
             if (result.isValid()) {
                 page.problems(warningsOfOtherRuns(), Extent.UNABRIDGED); // they are not stored, so have no trace file
             }
@@ -313,6 +314,14 @@ public record ResultPage(Page summary, Page explanation, Page commands, Page nex
             }
             addWhyCommand(page);
             return page.build();
+        }
+
+        /** Returns what a workload file has reached or missed, except for errors, which the explanation shows. */
+        private List<Explanation> findingsOnReach() {
+            Set<Code> codes = Set.of(Code.REACHED, Code.NEVER_REACHED, Code.REQUIRE_NEVER_CALLED);
+            return result.findings().ranked().stream()
+                    .filter(found -> codes.stream().anyMatch(found.finding()::is))
+                    .toList();
         }
 
         private boolean isOfficial(ShownRun run) {

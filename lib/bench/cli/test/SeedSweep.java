@@ -10,6 +10,7 @@ import bench.cli.RootCommand;
 import bench.cli.options.SearchOptions;
 import bench.cli.print.Page;
 import bench.cli.print.series.SeriesPrinter;
+import bench.finding.Finding;
 import bench.run.TestOptions;
 import bench.search.pool.SeedPool;
 import bench.search.seeds.Seeds;
@@ -18,6 +19,7 @@ import bench.search.seeds.SeriesRunner.AfterFailure;
 import bench.search.seeds.Tally;
 import bench.verify.TestService;
 import bench.verify.plan.TestPlan;
+import bench.workload.file.FileWorkload;
 
 /**
  * Runs and prints a <i>sweep</i>, which is the same test on the range of seeds that {@code --seeds} names.
@@ -84,9 +86,18 @@ record SeedSweep(RootCommand cli, TestPlan plan, Seeds seeds, SearchOptions sear
 
             Tally tally = Tally.sum(command.all(), seeds, result.pieces());
             SequencedMap<Long, Path> stored = pool.storeFirstFailures(tally.failures());
-            runner.finish(() -> printer.printSweep(tally, result, stored));
+            runner.finish(() -> printer.printSweep(tally, result, stored, judgeReach(tally)));
             return new SweepResult(tally, stored, planOfFirstFailure(pool, tally, stored));
         }
+    }
+
+    /** Returns what a workload file has reached or missed in a sweep without failures. */
+    private List<Finding> judgeReach(Tally tally) {
+        Optional<FileWorkload> workload = plan.spec().options().fileWorkload();
+        if (workload.isEmpty() || isScenario() || !tally.failures().isEmpty()) {
+            return List.of();
+        }
+        return workload.get().judge(tally.counts().reach(), /* hasSearched= */ false);
     }
 
     /** Returns the plan of the first stored run, or of the first failure if no run could be stored. */

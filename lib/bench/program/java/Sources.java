@@ -199,6 +199,19 @@ public final class Sources {
         return List.copyOf(contents.keySet());
     }
 
+    /** These sources without the included files that are in this package. */
+    Sources withoutPackage(String name) {
+        Sources rest = new Sources(script, context);
+        rest.directives.addAll(directives);
+        contents.forEach((file, content) -> {
+            Stream<String> lines = new String(content, StandardCharsets.UTF_8).lines().map(String::strip);
+            if (file.equals(script) || lines.noneMatch(("package " + name + ";")::equals)) {
+                rest.contents.put(file, content);
+            }
+        });
+        return rest;
+    }
+
     /** The content of one of the {@link #files}. */
     byte[] content(Path file) {
         return contents.get(file);

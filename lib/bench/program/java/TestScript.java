@@ -28,8 +28,10 @@ public final class TestScript {
 
     static void compile(Context context, Sources sources, List<Path> libraries, Path classes) throws IOException {
         List<Path> classpath = Stream.concat(benchClasspath(), libraries.stream()).toList();
+        // A workload includes a copy of its API for an IDE. That may be of another release than the API it runs on.
+        Sources ownSources = sources.withoutPackage("bench.spec");
         try {
-            new Compiler(context, sources, classpath, Compiler.DEFAULT_OPTIONS).compileToFolder(classes);
+            new Compiler(context, ownSources, classpath, Compiler.DEFAULT_OPTIONS).compileToFolder(classes);
         } catch (BuildException e) {
             throw new BuildException(Compiler.firstErrors(e.getMessage()));
         }

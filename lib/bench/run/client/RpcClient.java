@@ -112,6 +112,11 @@ public final class RpcClient {
         });
     }
 
+    /** Stops waiting for the answer to the latest request. If it still comes, it is late. */
+    void stopWaiting() {
+        waiting = null;
+    }
+
     /** Stops waiting a second or two after the node has gone deaf: what it said before has arrived by then. */
     public void giveUpOnceDeaf(String node, boolean wasDeaf) {
         loop.after(LOOK_NANOS, () -> {

@@ -21,7 +21,10 @@ public final class RunClassifier {
         RunResult run = origin == Origin.REQUEST ? played : played.asVariant();
         Tally.Counts counts =
                 new Tally.Counts(
-                        run.history().invocations().count(), run.stats().sent(), run.history().faults().count());
+                        run.history().invocations().count(),
+                        run.stats().sent(),
+                        run.history().faults().count(),
+                        run.reach());
 
         boolean fails =
                 switch (origin) {

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Version;
 import bench.base.text.Printable;
 import bench.run.result.Reason;
+import bench.workload.file.Reach;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import tools.jackson.core.JacksonException;
@@ -33,12 +34,13 @@ public record TallyLine(
         Integer version,
         Long operations,
         Long messages,
-        Long faults) {
+        Long faults,
+        Reach reach) {
 
     /** The value of {@code cause} by which the format marks a failure that may be chance. */
     private static final String CHANCE_MARK = "a single duplicate can be chance";
 
-    private static final List<String> COUNT_FIELDS = List.of("operations", "messages", "faults");
+    private static final List<String> COUNT_FIELDS = List.of("operations", "messages", "faults", "reach");
     private static final int SHOWN_CHARACTERS = 60;
     private static final JsonMapper JSON = JsonMapper.builder().enable(JsonReadFeature.ALLOW_TRAILING_COMMA).build();
 
@@ -105,7 +107,8 @@ public record TallyLine(
                 Version.FILES,
                 tally.counts().operations(),
                 tally.counts().messages(),
-                tally.counts().faults());
+                tally.counts().faults(),
+                tally.counts().reach().equals(Reach.NONE) ? null : tally.counts().reach());
     }
 
     /** Reads what {@link #write} has made. Throws an {@link IllegalArgumentException} for anything else. */
@@ -134,8 +137,15 @@ public record TallyLine(
                 Seeds.parse(seeds).shard(shard),
                 ran,
                 failures.stream().map(FailedRun::toFailure).toList(),
-                operations == null ? Tally.Counts.NONE : new Tally.Counts(operations, messages, faults),
+                toCounts(),
                 Objects.requireNonNullElseGet(warnings, TreeMap::new));
+    }
+
+    private Tally.Counts toCounts() {
+        if (operations == null) {
+            return Tally.Counts.NONE;
+        }
+        return new Tally.Counts(operations, messages, faults, Objects.requireNonNullElse(reach, Reach.NONE));
     }
 
     /** Returns the JSON in a line that people or tools may have changed, such as a log with the time in front. */

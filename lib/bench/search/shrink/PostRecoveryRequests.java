@@ -2,6 +2,7 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.check.KeyAccess;
+import bench.check.SessionStep;
 import bench.check.Stats;
 import bench.check.Violation;
 import bench.check.liveness.Coordination;
@@ -48,7 +49,7 @@ final class PostRecoveryRequests {
     /** Whether {@link ScenarioRepair} adds a final phase to the candidates afterwards. */
     private final boolean getsFinalPhase;
 
-    /** The calls of the original run. */
+    /** The calls of the original run that can be added to any candidate. */
     private final Map<RequestKind, List<Plan.Call>> originalCalls;
 
     /** How often the original run writes each value to each key. */
@@ -65,11 +66,19 @@ final class PostRecoveryRequests {
         this.workload = original.newWorkload();
         this.coordination = workload.coordination();
         this.getsFinalPhase = getsFinalPhase;
-        this.originalCalls = groupByKind(original.plan().calls());
+        this.originalCalls = groupByKind(original.plan().calls().stream().filter(this::needsNoReply).toList());
         this.originalWriteCounts =
                 original.plan().calls().stream()
                         .flatMap(this::writes)
                         .collect(Collectors.toMap(write -> write, _ -> 1, Integer::sum));
+    }
+
+    /**
+     * Whether a call depends on no earlier one. A later call of a session cannot be added, because no replies may lead
+     * to it. If such a request fails, the recovery phase repeats it instead.
+     */
+    private boolean needsNoReply(Plan.Call call) {
+        return SessionStep.in(call.invocation().value()).map(SessionStep::isFirst).orElse(true);
     }
 
     /**
@@ -190,7 +199,7 @@ final class PostRecoveryRequests {
         if (getsFinalPhase) {
             ScenarioRepair.finalOperations(candidate).forEach(operation -> exemptOperations.add(operation.f()));
         }
-        return groupByKind(calls).values().stream()
+        return groupByKind(calls.stream().filter(this::needsNoReply).toList()).values().stream()
                 .filter(callsOfKind -> !exemptOperations.contains(callsOfKind.getLast().invocation().f()))
                 .toList();
     }

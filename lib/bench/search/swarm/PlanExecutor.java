@@ -15,6 +15,7 @@ import bench.run.result.ServiceUseChecker;
 import bench.search.RecordedRun;
 import bench.search.swarm.SwarmResult.Ending;
 import bench.search.swarm.WorkBudget.Cost;
+import bench.workload.file.WorkloadException;
 import bench.workload.larger.Dimension;
 import bench.workload.larger.Sizes;
 
@@ -83,13 +84,26 @@ record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
         TestOptions options = largest;
         double earlierSizeMillis = 0;
         while (true) {
-            RunOutcome outcome = runLarger(RunKind.Size.END_OF_RANGE, options, player, earlierSizeMillis);
+            RunOutcome outcome = runUnlessCheckIsSlow(options, player, earlierSizeMillis);
             Optional<TestOptions> smaller = LargerRuns.withFewerWrites(options);
             if (outcome.ending() != Ending.STOPPED_FOR_COST || smaller.isEmpty()) {
                 return outcome;
             }
             options = smaller.get();
             earlierSizeMillis = outcome.cost().sizeMillis();
+        }
+    }
+
+    /** A workload file may have been written for the usual sizes, so here its slowness is no mistake. */
+    private RunOutcome runUnlessCheckIsSlow(TestOptions options, Player player, double earlierSizeMillis) {
+        try {
+            return runLarger(RunKind.Size.END_OF_RANGE, options, player, earlierSizeMillis);
+        } catch (WorkloadException e) {
+            if (!e.isTimeout()) {
+                throw e;
+            }
+            RunFinding note = new RunFinding(Finding.of(Code.SLOW_WORKLOAD).with("where", e.place()), options);
+            return RunOutcome.withoutVerdict(Ending.UNCHECKABLE, new Cost(0, 0), List.of(note));
         }
     }
 

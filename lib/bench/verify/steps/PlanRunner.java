@@ -25,6 +25,7 @@ public final class PlanRunner {
     private final TestPlan plan;
     private final Transitions transitions;
     private final TestRuns runs;
+    private final RememberedRuns remembered;
     private final QuietCheck quiet;
     private final OfficialRun official;
     private final FailureSearch search;
@@ -40,7 +41,7 @@ public final class PlanRunner {
         this.plan = plan;
         this.transitions = new Transitions(plan, engines.live());
         this.runs = new TestRuns(engines, plan, listener, parity, cores);
-        RememberedRuns remembered = new RememberedRuns(runs);
+        this.remembered = new RememberedRuns(runs);
         this.quiet = new QuietCheck(runs);
         this.search = new FailureSearch(runs, remembered);
         this.official = new OfficialRun(runs, remembered, search);
@@ -83,6 +84,9 @@ public final class PlanRunner {
             runs.awaitHtmlReports();
         }
         TestResult verdict = finalResult(state);
+        if (verdict.isValid() && state.search().swarm().isPresent()) {
+            state = state.with(state.search().replacingRemembered(remembered::confirmAfterSearch));
+        }
         runs.storeVerdict(verdict);
         return state.with(verdict).endStep(Outcome.of(verdict));
     }
@@ -119,6 +123,7 @@ public final class PlanRunner {
         result = result.withFindings(BlindSpots.of(runs, state)).withFindings(noteOnUpstream(state));
         if (result.isValid()) {
             result = result.withFindings(BlindSpots.missingEvidence(plan.spec(), state.search()));
+            result = result.withFindings(runs.warnings.judgeReach(state.search().swarm().isPresent()));
         }
         return runs.finish(result, state.search());
     }

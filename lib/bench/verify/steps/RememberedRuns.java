@@ -23,7 +23,8 @@ import bench.verify.TestResult;
  *
  * <p>A saved failure has up to two parts, which are replayed in this order: the original run, and the scenario to which
  * that run was shrunk. The failure is forgotten only if both parts pass. A replay without a verdict is not enough, and
- * neither is the pass of a failure that only another simulator has seen.
+ * neither is the pass of a failure that only another simulator has seen. If the sessions of a scenario take another
+ * course than it shows, a search must pass, too.
  */
 record RememberedRuns(TestRuns runs) {
 
@@ -153,6 +154,11 @@ record RememberedRuns(TestRuns runs) {
     private Replay checkScenario(Entry entry, Result ofOriginal) {
         Optional<RecordedRun> replay = replayScenario(entry);
         Result ofScenario = replay.map(this::classify).orElse(Result.PASSES);
+        boolean bothPass = ofOriginal == Result.PASSES && ofScenario == Result.PASSES;
+        if (bothPass && replay.filter(RememberedRuns::deviates).isPresent()) {
+            Finding note = Finding.of(Code.REMEMBERED_REPLAY_DEVIATES);
+            return new Replay(note.with(new Detail.Remembered(entry.scenarioFile())), Optional.empty());
+        }
         if (ofScenario != Result.FAILS) {
             return new Replay(reportAndForgetIfFixed(entry, ofOriginal, ofScenario), Optional.empty());
         }
@@ -164,6 +170,21 @@ record RememberedRuns(TestRuns runs) {
         }
         Finding warning = Finding.of(Code.REMEMBERED_SCENARIO_FAILS).with(new Detail.Remembered(entry.scenarioFile()));
         return new Replay(warning, Optional.empty());
+    }
+
+    /** Whether the sessions of a replay have taken another course, so that its pass may only have missed the bug. */
+    private static boolean deviates(RecordedRun replay) {
+        return replay.result().findings().stream().anyMatch(finding -> finding.is(Code.REPLAY_DEVIATES));
+    }
+
+    /** Returns what a finding about a saved failure becomes when the test's search has passed. */
+    Finding confirmAfterSearch(Finding finding) {
+        if (!finding.is(Code.REMEMBERED_REPLAY_DEVIATES)) {
+            return finding;
+        }
+        Path file = finding.detail(Detail.Remembered.class).orElseThrow().file();
+        Entry entry = savedFailures().stream().filter(it -> it.scenarioFile().equals(file)).findFirst().orElseThrow();
+        return reportAndForgetIfFixed(entry, Result.PASSES, Result.PASSES);
     }
 
     /** Returns the finding about a failure of which no part fails any more. Forgets the failure if it is fixed. */

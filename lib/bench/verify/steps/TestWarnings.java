@@ -19,6 +19,7 @@ import bench.search.swarm.RunFinding;
 import bench.search.swarm.SwarmResult;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
+import bench.workload.file.Reach;
 
 /**
  * Collects the warnings of all runs of a test, and adds to its result those that the deciding run lacks. Each warning
@@ -36,6 +37,7 @@ final class TestWarnings {
     private final List<Explanation> ofFailedRuns = new ArrayList<>();
 
     private final Set<String> succeededTypes = new HashSet<>();
+    private Reach reach = Reach.NONE;
 
     TestWarnings(TestSpec spec, RunExplainer explainer) {
         this.spec = spec;
@@ -57,10 +59,12 @@ final class TestWarnings {
         List<Explanation> problems = run.ending() == Status.VALID ? ofPassedRuns : ofFailedRuns;
         report.findings().problems().forEach(problem -> problems.add(problem.shownBy(command)));
         succeededTypes.addAll(run.succeededTypes());
+        reach = reach.plus(run.reach());
     }
 
     void add(SwarmResult search) {
         add(search.runFindings(), search.coverage().succeededTypes());
+        reach = reach.plus(search.coverage().reach());
     }
 
     /** Takes the findings of runs that have passed, and the types of request that have succeeded in them. */
@@ -89,6 +93,15 @@ final class TestWarnings {
             }
         }
         return completed;
+    }
+
+    /** Returns what a workload file has reached in all runs, or has missed. A scenario claims nothing of that kind. */
+    List<Finding> judgeReach(boolean hasSearched) {
+        TestOptions options = spec.options();
+        if (options.hasPlan() || options.isQuietRun()) {
+            return List.of();
+        }
+        return options.fileWorkload().map(workload -> workload.judge(reach, hasSearched)).orElse(List.of());
     }
 
     /** Whether a warning says that a type of request never succeeded, although it did in another run. */

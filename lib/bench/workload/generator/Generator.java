@@ -30,6 +30,11 @@ public interface Generator {
         return false;
     }
 
+    /** Returns the generator that goes back to earlier keys after all faults; empty if none does. */
+    default Optional<Generator> revisitKeys() {
+        return Optional.empty();
+    }
+
     /** Returns an endless generator that takes each operation from a random one of the choices, all equally likely. */
     static Generator mix(RandomGenerator random, List<Supplier<Invocation>> choices) {
         return (_, _) -> choices.get(random.nextInt(choices.size())).get();

@@ -56,7 +56,7 @@ public final class SizeMeter {
     }
 
     private void countRequest(Op op) {
-        String node = settings.nodeOf(op.process());
+        String node = settings.nodeOf(op);
         int requestsInFlight = requestsInFlightByNode.merge(node, op.isInvoke() ? 1 : -1, Integer::sum);
         noteSize(Dimension.OVERLAP, requestsInFlight);
         if (op.isInvoke()) {

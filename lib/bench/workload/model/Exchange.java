@@ -25,12 +25,12 @@ public record Exchange(Request request, Op end) {
         return new Exchange(new Request(node, body, invocation.time()), completion);
     }
 
-    String node() {
+    public String node() {
         return request.node();
     }
 
     /** Returns the body of the reply, which may be an error. It is an empty map if no reply came in time. */
-    Map<?, ?> reply() {
+    public Map<?, ?> reply() {
         if (end.error() instanceof OpError.Reply error) {
             return error.body();
         }

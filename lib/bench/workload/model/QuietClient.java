@@ -101,8 +101,13 @@ public final class QuietClient {
      * @throws StopException if the reply is a mismatch, or the run has ended
      */
     Map<?, ?> sendUntilAccepted(String node, Map<String, Object> request) {
+        return exchangeUntilAccepted(node, request).<Map<?, ?>>map(Exchange::reply).orElse(Map.of());
+    }
+
+    /** Does what {@link #sendUntilAccepted} does, but returns the whole last exchange; empty if there is none. */
+    Optional<Exchange> exchangeUntilAccepted(String node, Map<String, Object> request) {
         if (skippedTypes.contains(request.get("type"))) {
-            return Map.of();
+            return Optional.empty();
         }
         String target = node;
         Duration retryPause = FIRST_RETRY;
@@ -112,11 +117,11 @@ public final class QuietClient {
                 case CHANGED -> {
                     transport.accepted(exchange);
                     delayNextRequest(settlingTime(coordination));
-                    return exchange.reply();
+                    return Optional.of(exchange);
                 }
                 case READ -> {
                     transport.accepted(exchange);
-                    return exchange.reply();
+                    return Optional.of(exchange);
                 }
                 case TRY_NEXT_NODE -> target = nodeForTurn(nodes.indexOf(target) + 1);
                 case TRY_LATER -> {

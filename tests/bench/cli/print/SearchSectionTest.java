@@ -13,6 +13,7 @@ import bench.verify.TestListener;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.TestState;
+import bench.workload.file.Reach;
 import bench.workload.larger.Sizes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,7 @@ class SearchSectionTest {
     }
 
     private static SwarmResult writtenSearch(Map<Ending, Integer> counts) {
-        Coverage nothing = new Coverage(Sizes.NONE, Set.of(), false);
+        Coverage nothing = new Coverage(Sizes.NONE, Set.of(), false, Reach.NONE);
         return new SwarmResult(counts, nothing, List.of(), List.of(), List.of(), false, Optional.empty());
     }
 }

@@ -1,7 +1,10 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.check.Phrases;
+import bench.history.OpError;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,86 @@ class FileVerdictsTest {
         String command = "test --scenario a.scenario --bin sum.java --require liveness";
         SumSystem.assertEnds(0, system.run(command));
         SumSystem.assertEnds(1, system.withBug().run(command), "The sum is not 7");
+    }
+
+    @Test
+    void aNodeThatServesAlmostNothingHasNoVerdict() throws IOException {
+        system.editNode(ADD, errorIf("add.amount() > 2", "ABORT") + ADD);
+        SumSystem.assertEnds(2, system.test("--seed 1 --rate 100"), "the nodes served only 2 of");
+    }
+
+    @Test
+    void aTypeThatOnlyFallsIntoFaultsFailsNoNode() throws IOException {
+        String oneRead = "return client.number() == 20 ? new Read() : new Add(";
+        system.editWorkload("return new Add(", oneRead)
+                .editWorkload("return List.of(new Read());", "return List.of();")
+                .editWorkload("long sum =", "require(true, \"\", calls); if (true) return; long sum =");
+        system.editNode(READ, errorIf("age < 10", "CRASH") + READ);
+
+        SumSystem.assertEnds(1, system.test("--seed 1 --rate 20"), "never-succeeded");
+        SumSystem.assertEnds(0, system.test("--seed 1 --rate 20 --nemesis pause --nemesis-interval 0.1"));
+    }
+
+    @Test
+    void anUnknownErrorCodeIsExplained() {
+        String sentence = Phrases.because(new OpError.Reply(40, "no"));
+
+        assertTrue(sentence.contains("counts as an unknown outcome"), sentence);
+        assertEquals(", which got error 13: no", Phrases.because(new OpError.Reply(OpError.CRASH, "no")));
+    }
+
+    @Test
+    void aNodeThatIsNoMemberNeedNotServe() throws IOException {
+        String onN1 = errorIf("node.id().equals(\"n1\")", "TEMPORARILY_UNAVAILABLE");
+        system.editNode(READ, onN1 + READ).editNode(ADD, onN1 + ADD);
+        String isMember = "public boolean isMember(String node, List<Call> calls) { return node.equals(\"n0\"); }";
+        system.editWorkload("record AddOk() {}", "record AddOk() {} " + isMember);
+
+        SumSystem.assertEnds(0, system.test("--time-limit 30 --require liveness --search-seed 1 --other-runs 2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"contains(0L), 0", "getFirst() > 0, 1"})
+    void aNullInACollectionFailsTheNodeOnlyIfTheWorkloadTripsOverIt(String use, int status) throws IOException {
+        String record = "ReadOk(long sum, List<Long> parts)";
+        system.editNode("ReadOk(long sum)", record).editNode("ReadOk(sum)", "ReadOk(sum, Arrays.asList(null, 1L))");
+        system.editWorkload("ReadOk(long sum)", record)
+                .editWorkload("require(", "boolean _ = read.reply(ReadOk.class).parts()." + use + "; require(");
+
+        Shell.Result result = system.test("--seed 1");
+
+        SumSystem.assertEnds(status, result);
+        assertEquals(status == 1, result.out().contains("\"parts\":[null,1]"), result::toString);
+    }
+
+    @Test
+    void aRequireThatIsNeverCalledDrawsAWarning() throws IOException {
+        system.editWorkload("require(", "if (sum < 0) require(");
+        SumSystem.assertEnds(0, system.test("--seed 1"), "the workload's require at SumWorkload.java:16");
+    }
+
+    // ---- keys ----
+
+    @Test
+    void aLockServiceThatForgetsOldLocksFails() throws IOException {
+        Path example = Shell.home().resolve("lib/examples/lock");
+        String forgetting =
+                "new LinkedHashMap<>() { protected boolean removeEldestEntry(Map.Entry<Long, String> e) {"
+                        + " return size() > 100; } }";
+        String node = Files.readString(example.resolve("lock_fixed.java")).replace("new HashMap<>()", forgetting);
+        Files.writeString(system.folder().resolve("lock.java"), node.replace("../../", "lib/"));
+
+        String test = "test --bin lock.java --node-count 2 --search-seed 1 --shrink-time 1 -w ";
+        SumSystem.assertEnds(1, system.run(test + example.resolve("LockWorkload.java")), "unlike-model");
+    }
+
+    @Tag("real")
+    @Test
+    void aCheckThatIsSlowWithManyKeysOnlyLeavesThatRunWithoutAVerdict() throws IOException {
+        String slowWithManyKeys = "while (calls.stream().map(Call::request).distinct().count() > 300) {}";
+        system.editWorkload("client.number()", "client.key()")
+                .editWorkload("long sum =", slowWithManyKeys + " long sum =");
+        SumSystem.assertEnds(0, system.test("--search-seed 1 --other-runs 12"), "runs with hundreds of keys");
     }
 
     // ---- shrinking ----

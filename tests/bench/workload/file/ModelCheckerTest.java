@@ -61,7 +61,7 @@ class ModelCheckerTest {
     }
 
     private void endPush(int process, long key, long item) {
-        history.ok(process, new FileOperation(push(key, item), Map.of("type", "push_ok")).value());
+        history.ok(process, FileOperation.ofRequest(push(key, item)).withReply(Map.of("type", "push_ok")).value());
     }
 
     private void pushAtOnce(long key, long item) {
@@ -72,7 +72,7 @@ class ModelCheckerTest {
     private void pop(long key, long item) {
         Map<String, Object> request = Map.of("type", "pop", "key", key);
         history.invoke(0, "pop", FileOperation.ofRequest(request).value());
-        history.ok(0, new FileOperation(request, Map.of("type", "pop_ok", "item", item)).value());
+        history.ok(0, FileOperation.ofRequest(request).withReply(Map.of("type", "pop_ok", "item", item)).value());
     }
 
     @Test
@@ -140,6 +140,43 @@ class ModelCheckerTest {
 
         pop(1, 7);
         assertEquals(Status.INVALID, check(QUEUE).valid());
+    }
+
+    /** A push may go to either end of the queue, which only a later pop reveals. */
+    @Test
+    void aModelWithChoicesKeepsAllItsStates() throws IOException {
+        String next =
+                """
+                public List<List<Long>> next(List<Long> items, Record request, Record reply) {
+                    if (request instanceof Push(_, long item)) {
+                        return List.of(Stream.concat(items.stream(), Stream.of(item)).toList(),
+                                Stream.concat(Stream.of(item), items.stream()).toList());
+                    }
+                    boolean fits = !items.isEmpty() && new PopOk(items.getFirst()).equals(reply);
+                    return fits ? List.of(items.subList(1, items.size())) : List.of();
+                }
+                """;
+        String eitherEnd = QUEUE.substring(0, QUEUE.indexOf("public Step")) + next + "}";
+        LongStream.of(1, 2, 3).forEach(item -> pushAtOnce(0, item));
+        LongStream.of(2, 1, 3).forEach(item -> pop(0, item));
+        assertEquals(Status.VALID, check(eitherEnd).valid());
+
+        LongStream.of(4, 5, 6).forEach(item -> pushAtOnce(0, item));
+        LongStream.of(4, 6).forEach(item -> pop(0, item));
+        String complaint = check(eitherEnd).complaints().getFirst();
+        assertTrue(complaint.endsWith("In the state [5, 6], the model does not allow that reply."), complaint);
+    }
+
+    @Test
+    void theModelDoesNotSeeAnUnmodeledRequestWhichNeedsNoKey() throws IOException {
+        Map<String, Object> compact = Map.of("type", "compact");
+        pushAtOnce(0, 1);
+        history.invoke(0, "compact", FileOperation.ofRequest(compact).value());
+        history.ok(0, FileOperation.ofRequest(compact).withReply(Map.of("type", "compact_ok")).value());
+        pop(0, 1);
+
+        String records = "record Compact() implements Unmodeled {} record CompactOk() {} record PushOk";
+        assertEquals(Status.VALID, check(QUEUE.replace("record PushOk", records)).valid());
     }
 
     @Test

@@ -46,6 +46,15 @@ class WorkloadCommandsTest {
     }
 
     @Test
+    void aCopyOfTheApiFromAnotherReleaseIsIgnored() throws IOException {
+        String oldApi = "package bench.spec;\npublic interface WorkloadSpec { record Client(long number) {} }";
+        Files.writeString(folder.resolve("WorkloadSpec.java"), oldApi);
+        SumSystem system = SumSystem.in(folder);
+        system.editWorkload("import module", "//SOURCES WorkloadSpec.java\nimport module");
+        SumSystem.assertEnds(0, system.test("--seed 1"));
+    }
+
+    @Test
     void aScenarioFindsTheWorkloadBesideItAndNamesItBeforeItIsLoaded() throws IOException {
         SumSystem system = SumSystem.in(folder.resolve("far"));
         system.editWorkload("record AddOk() {}", "record AddOk() {} static { Integer.parseInt(\"x\"); }");

@@ -49,9 +49,21 @@ class WorkloadMistakesTest {
                     require(                 | List.of(                           | it checks nothing
                     List.of(new Read())      | List.of()                          | finalRequests() returns none
                     List.of(read)            | List.of(calls.get(1000))           | java:16: java.lang.ArrayIndex
+                    Record request(          | Record ask(                        | it sends nothing
+                    return new Add(          | client.sleep(1); return new Add(   | request() only returns a request
+                    record AddOk() {}        | record AddOk() {} public void session(Client c) {} | Keep one of the two
+                    record Read() {}         | record Read() implements Blocking {} | it cannot be Blocking
+                    long sum =               | sometimes(true, "" + calls); long sum = | must be a constant
                     """)
     void aMistakeIsNamed(String old, String now, String reason) throws IOException {
         assertRefused(system.editWorkload(old, now).test("--seed 1"), reason);
+    }
+
+    @Tag("real")
+    @Test
+    void anEndlessLoopIsStoppedAtItsLine() throws IOException {
+        system.editWorkload("for (Call read : finals) {", "for (Call read = finals.getFirst(); ; ) {");
+        assertRefused(system.test("--seed 1"), "SumWorkload.java:16: it has computed for 10 s");
     }
 
     @Test

@@ -60,14 +60,16 @@ public record SeriesPrinter(Context context, boolean isShard) {
      * Prints the result of a sweep that this command has run to its end.
      *
      * @param stored the folders of the first failing runs, by seed
+     * @param reach  the findings on what a workload file has reached or missed
      */
-    public void printSweep(Tally tally, SeriesRunner.Result result, Map<Long, Path> stored) {
+    public void printSweep(Tally tally, SeriesRunner.Result result, Map<Long, Path> stored, List<Finding> reach) {
         if (isShard) {
             context.out().println(TallyLine.write(tally));
             return;
         }
 
         Page.Builder page = describeSweep(tally, tally.unseen(), stored);
+        page.reach(reach.stream().map(FindingText::of).toList());
         page.add(speed(result.ran(), result.seconds()));
         stored.forEach((seed, run) -> page.verbatim("Results", context.shown(run) + seedSuffix(tally, seed)));
         int failingRuns = tally.failures().size();
