@@ -82,6 +82,18 @@ class MicroRaftExampleTest {
         }
     }
 
+    @Tag("real")
+    @Test
+    void membersAreAddedAndRemovedWhileClientsWork() {
+        String node = EXAMPLES.resolve("microraft/microraft_members.java").toString();
+
+        JsonResult result = JsonResult.run(folder, "test", "--bin", node, "--search-seed", "1", "--other-runs", "3");
+
+        SumSystem.assertEnds(0, result.output());
+        String reached = result.finding("reached").get("title").asString();
+        assertTrue(reached.contains("a member is added") && reached.contains("a member is removed"), reached);
+    }
+
     private JsonResult officialRun() {
         return JsonResult.run(folder, "challenge", "7c", NODE.toString(), "--seed", "1");
     }

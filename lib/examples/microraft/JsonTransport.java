@@ -2,6 +2,7 @@ import module java.base;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.model.RaftModelFactory;
+import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.log.RaftGroupMembersView;
@@ -73,15 +74,28 @@ final class JsonTransport implements Transport {
     }
 
     private static Messages.Entry encodeEntry(LogEntry entry) {
-        return new Messages.Entry(entry.getIndex(), entry.getTerm(), (KvStore.Operation) entry.getOperation());
+        return new Messages.Entry(entry.getIndex(), entry.getTerm(), encodeOperation(entry.getOperation()));
+    }
+
+    private static Messages.Payload encodeOperation(Object operation) {
+        if (operation instanceof UpdateRaftGroupMembersOp change) {
+            return new Messages.MemberChange(change.getMode(), Peer.nameOf(change.getEndpoint()),
+                    Peer.names(change.getMembers()), Peer.names(change.getVotingMembers()));
+        }
+        return (KvStore.Operation) operation;
+    }
+
+    private static Messages.MembersView encodeMembers(RaftGroupMembersView view) {
+        return new Messages.MembersView(view.getLogIndex(), Peer.names(view.getMembers()),
+                Peer.names(view.getVotingMembers()));
     }
 
     private static Messages.InstallSnapshot encodeSnapshot(InstallSnapshotRequest m) {
         Optional<KvStore.Snapshot> data =
                 Optional.ofNullable(m.getSnapshotChunk()).map(chunk -> (KvStore.Snapshot) chunk.getOperation());
         return new Messages.InstallSnapshot(m.getTerm(), m.getSnapshotIndex(), m.getSnapshotTerm(),
-                Peer.names(m.getSnapshottedMembers()), data, m.getQuerySequenceNumber(),
-                m.getFlowControlSequenceNumber());
+                Peer.names(m.getSnapshottedMembers()), encodeMembers(m.getGroupMembersView()), data,
+                m.getQuerySequenceNumber(), m.getFlowControlSequenceNumber());
     }
 
     // ---- From the network to the library ----
@@ -140,8 +154,18 @@ final class JsonTransport implements Transport {
 
     private LogEntry decodeEntry(Messages.Entry entry) {
         return factory.createLogEntryBuilder()
-                .setIndex(entry.index()).setTerm(entry.term()).setOperation(entry.operation())
+                .setIndex(entry.index()).setTerm(entry.term()).setOperation(decodeOperation(entry.operation()))
                 .build();
+    }
+
+    private Object decodeOperation(Messages.Payload operation) {
+        if (operation instanceof Messages.MemberChange change) {
+            return factory.createUpdateRaftGroupMembersOpBuilder()
+                    .setMode(change.mode()).setEndpoint(new Peer(change.node()))
+                    .setMembers(Peer.endpoints(change.members())).setVotingMembers(Peer.endpoints(change.voters()))
+                    .build();
+        }
+        return operation;
     }
 
     private RaftMessage decode(Messages.AppendEntriesResult m, String from) {
@@ -159,7 +183,7 @@ final class JsonTransport implements Transport {
                 .build();
     }
 
-    // No message has chunk numbers or members: a snapshot of KvStore is one chunk, and the members never change.
+    // No message has chunk numbers, because a snapshot of KvStore is one chunk.
 
     private RaftMessage decode(Messages.InstallSnapshot m, String from, boolean isFromLeader) {
         SnapshotChunk chunk = m.data().isPresent() ? decodeChunk(m) : null;
@@ -169,7 +193,7 @@ final class JsonTransport implements Transport {
                 .setSnapshotIndex(m.lastIncludedIndex()).setSnapshotTerm(m.lastIncludedTerm())
                 .setSnapshottedMembers(Peer.endpoints(m.holders()))
                 .setSnapshotChunk(chunk).setTotalSnapshotChunkCount(1)
-                .setGroupMembersView(initialMembers())
+                .setGroupMembersView(decodeMembers(m.group()))
                 .setQuerySequenceNumber(m.querySeq()).setFlowControlSequenceNumber(m.flowSeq())
                 .build();
     }
@@ -178,7 +202,7 @@ final class JsonTransport implements Transport {
         return factory.createSnapshotChunkBuilder()
                 .setIndex(m.lastIncludedIndex()).setTerm(m.lastIncludedTerm()).setOperation(m.data().orElseThrow())
                 .setSnapshotChunkIndex(0).setSnapshotChunkCount(1)
-                .setGroupMembersView(initialMembers())
+                .setGroupMembersView(decodeMembers(m.group()))
                 .build();
     }
 
@@ -190,10 +214,10 @@ final class JsonTransport implements Transport {
                 .build();
     }
 
-    private RaftGroupMembersView initialMembers() {
-        List<RaftEndpoint> members = Peer.endpoints(node.nodes());
+    private RaftGroupMembersView decodeMembers(Messages.MembersView view) {
         return factory.createRaftGroupMembersViewBuilder()
-                .setLogIndex(0).setMembers(members).setVotingMembers(members)
+                .setLogIndex(view.index())
+                .setMembers(Peer.endpoints(view.members())).setVotingMembers(Peer.endpoints(view.voters()))
                 .build();
     }
 }

@@ -5,7 +5,7 @@ import io.microraft.statemachine.StateMachine;
 final class KvStore implements StateMachine {
 
     /** What the state machine runs. The requests of clients go to the library as they are. */
-    sealed interface Operation {}
+    sealed interface Operation extends Messages.Payload {}
     record Read(long key) implements Operation {}
     record Write(long key, long value) implements Operation {}
     record Cas(long key, long from, long to) implements Operation {}

@@ -1,5 +1,6 @@
 import module java.base;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.microraft.MembershipChangeMode;
 
 /**
  * MicroRaft's messages as records, which the helper sends as JSON. They have the names of the Raft paper, so that
@@ -26,14 +27,24 @@ interface Messages {
 
     /** The annotation adds the name of the operation's record, as in {@code {"op":"Write","key":0,"value":7}}. */
     record Entry(long index, int term,
-                 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "op") KvStore.Operation operation) {}
+                 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "op") Payload operation) {}
+
+    /** What an entry holds: an operation for the state machine, or one that the library applies itself. */
+    sealed interface Payload permits KvStore.Operation, MemberChange {}
+
+    /** Adds or removes a node, and has the members after that. */
+    record MemberChange(MembershipChangeMode mode, String node, List<String> members, List<String> voters)
+            implements Payload {}
+
+    /** The members as of a snapshot, and the index of the entry that made them so. */
+    record MembersView(long index, List<String> members, List<String> voters) {}
 
     /**
      * Offers a snapshot, or delivers it. The leader first sends no {@code data}, but names the {@code holders} of the
      * snapshot. The follower then sends {@link FetchSnapshot} to one of them.
      */
     record InstallSnapshot(int term, long lastIncludedIndex, int lastIncludedTerm, List<String> holders,
-                           Optional<KvStore.Snapshot> data, long querySeq, long flowSeq) {}
+                           MembersView group, Optional<KvStore.Snapshot> data, long querySeq, long flowSeq) {}
     record FetchSnapshot(int term, long snapshotIndex, long querySeq, long flowSeq) {}
 
     /** A snapshot from a holder that does not lead. In the paper, whoever sends an InstallSnapshot claims to lead. */

@@ -25,8 +25,8 @@
 // and 4 per read. A forwarded request takes 2 more. Requests that arrive together share their messages.
 //
 // What is left out. A disk: a restarted node would forget its vote and its log, so this node is not for level 7d.
-// Changes of membership, and transfers of leadership. Client sessions: a forwarded request that the network duplicates
-// runs twice, which is not linearizable.
+// Changes of membership (see microraft_members.java), and transfers of leadership. Client sessions: a forwarded request
+// that the network duplicates runs twice, which is not linearizable.
 //
 // Logging. slf4j-simple writes the library's log to the node's log, and the options above keep its lines short.
 
