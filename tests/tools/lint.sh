@@ -52,7 +52,7 @@ compile() {
 find lib/*.java lib/bench -name '*.java' >"$work/lib.txt"
 compile lib @"$work/lib.txt"
 compile scripts ./*.java
-compile examples lib/examples/*.java lib/examples/bank/*.java lib/examples/lock/*.java
+compile examples lib/examples/*.java lib/examples/bank/*.java lib/examples/lock/*.java lib/examples/queue/*.java
 compile records lib/records/*.java
 compile app lib/bin/*.java
 

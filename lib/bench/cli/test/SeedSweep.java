@@ -44,7 +44,7 @@ record SeedSweep(RootCommand cli, TestPlan plan, Seeds seeds, SearchOptions sear
         if (!result.storedRunsBySeed.isEmpty()) {
             investigateFirstFailure(result);
         }
-        return result.tally.worst().ending();
+        return SeriesPrinter.verdictOf(result.tally, judgeReach(result.tally));
     }
 
     /**
@@ -91,10 +91,10 @@ record SeedSweep(RootCommand cli, TestPlan plan, Seeds seeds, SearchOptions sear
         }
     }
 
-    /** Returns what a workload file has reached or missed in a sweep without failures. */
+    /** Returns what a workload file has reached or missed in a whole sweep without failures. */
     private List<Finding> judgeReach(Tally tally) {
         Optional<FileWorkload> workload = plan.spec().options().fileWorkload();
-        if (workload.isEmpty() || isScenario() || !tally.failures().isEmpty()) {
+        if (workload.isEmpty() || isScenario() || searchOptions.isShard() || !tally.failures().isEmpty()) {
             return List.of();
         }
         return workload.get().judge(tally.counts().reach(), /* hasSearched= */ false);

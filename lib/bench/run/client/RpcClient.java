@@ -25,6 +25,7 @@ public final class RpcClient {
     private final Conduct conduct;
     private final boolean isPatient;
     private final BitSet sent = new BitSet();
+    private final BitSet abandoned = new BitSet();
     /** By the id of a request, the node whose reply was accepted. */
     private final Map<Integer, String> answeredBy = new HashMap<>();
     private IntSupplier msgIds = MessageIds.counting();
@@ -112,8 +113,9 @@ public final class RpcClient {
         });
     }
 
-    /** Stops waiting for the answer to the latest request. If it still comes, it is late. */
+    /** Stops waiting for the answer to the latest request. If it still comes, that is not the node's fault. */
     void stopWaiting() {
+        abandoned.set(lastMsgId);
         waiting = null;
     }
 
@@ -138,6 +140,9 @@ public final class RpcClient {
             return;
         }
         heardSinceRequest = true;
+        if (offence == Code.LATE_REPLY && abandoned.get(body.get("in_reply_to").intValue())) {
+            return;
+        }
         if (offence == Code.SECOND_REPLY) {
             String firstNode = answeredBy.get(body.get("in_reply_to").intValue());
             conduct.noteSecondReply(message.src(), firstNode, type(body), loop.now(), body.toString());

@@ -66,13 +66,17 @@ final class OpenSessions implements PlannedCalls {
     /** Returns the call that the step's session makes next with these draws, or empty if that session has ended. */
     Optional<DueCall> nextCall(int thread, SessionStep step) {
         SessionLog log = logFor(thread, step);
-        if (!(runCode(log, step) instanceof Session.Stop.AtCall call)) {
+        Session.Stop stop = runCode(log, step);
+        if (stop instanceof Session.Stop.AtEnd(long pauseNanos) && log.size() > 0) {
+            log.sleepAtEnd(pauseNanos);
+        }
+        if (!(stop instanceof Session.Stop.AtCall call)) {
             return Optional.empty();
         }
         if (log.size() == 0 && !call.equals(runCode(log, step))) { // the next run of the code checks any later call
             throw spec.unrepeatableRequests();
         }
-        long idleSinceNanos = latestOf(thread).map(SessionLog::lastNanos).orElse(0L);
+        long idleSinceNanos = latestOf(thread).map(SessionLog::idleSinceNanos).orElse(0L);
         return Optional.of(new DueCall(call.toInvocation(spec.messages, step), idleSinceNanos + call.pauseNanos()));
     }
 
@@ -80,7 +84,8 @@ final class OpenSessions implements PlannedCalls {
         // The code gets new records each time, because it may change a list in a reply.
         List<Call> calls = log.toCalls((begin, end) -> Calls.toCall(spec, settings, begin, end));
         Session session = log.toSession(spec, settings, calls, nextStep);
-        Session.Stop stop = NullReplies.tolerate(() -> calls, () -> spec.runSession(session), new Session.Stop.AtEnd());
+        Session.Stop ended = new Session.Stop.AtEnd(/* pauseNanos= */ 0);
+        Session.Stop stop = NullReplies.tolerate(() -> calls, () -> spec.runSession(session), ended);
 
         if (calls.isEmpty() && stop instanceof Session.Stop.AtFailedCheck(LoadedSpec.Failure failure)) {
             throw new WorkloadException(failure.lines().getFirst(), "require has failed before the first call");

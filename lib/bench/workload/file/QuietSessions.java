@@ -37,7 +37,7 @@ final class QuietSessions {
         for (int turn = 0; turn < nodeCount || Math.max(turn, calls.size()) < MIN_REQUESTS; turn++) {
             Session.Identity client = Session.Identity.of(settings, turn % nodeCount);
             Session session = new Session(spec, client, newSteps(client), (position, it) -> call(client, position, it));
-            NullReplies.tolerate(() -> calls, () -> spec.runSession(session), new Session.Stop.AtEnd());
+            NullReplies.tolerate(() -> calls, () -> spec.runSession(session), new Session.Stop.AtEnd(0));
         }
     }
 

@@ -15,6 +15,9 @@ final class SessionLog {
     /** The completion of each invocation, or that invocation itself while it is in flight. */
     private final List<Op> ends = new ArrayList<>();
 
+    /** For how long the session has slept after its last call. */
+    private long finalSleepNanos;
+
     SessionLog(int thread) {
         this.thread = thread;
     }
@@ -41,9 +44,13 @@ final class SessionLog {
         return SessionStep.in(invocations.get(position).value()).orElseThrow();
     }
 
-    /** Returns the time of the latest operation. */
-    long lastNanos() {
-        return ends.getLast().time();
+    void sleepAtEnd(long nanos) {
+        finalSleepNanos = nanos;
+    }
+
+    /** Returns the time from which the client's next sleep counts. */
+    long idleSinceNanos() {
+        return ends.getLast().time() + finalSleepNanos;
     }
 
     /** @param toCall gets an invocation and its completion */

@@ -84,7 +84,8 @@ class BlockingRequestsTest {
     @Test
     void aMutexThatWakesNobodyFailsAndACorrectOnePassesItsScenario() throws IOException {
         system.edit("mutex.java", "line.removeFirst();", "{ line.removeFirst(); line.replaceAll(_ -> 0); }");
-        SumSystem.assertEnds(1, system.run(TEST + "--search-seed 1"), "Nobody is inside", "operations to 3)");
+        Shell.Result failure = system.run(TEST + "--search-seed 1");
+        SumSystem.assertEnds(1, failure, "Nobody is inside", "operations to 3)", "still waits for the reply of n0");
 
         Files.writeString(system.folder().resolve("mutex.java"), NODE);
         SumSystem.assertEnds(0, system.run("test --bin mutex.java --scenario " + system.rememberedScenario()));
@@ -93,6 +94,13 @@ class BlockingRequestsTest {
     @Test
     void aKillEndsTheWaitSoThatNoClientLooksStuck() {
         SumSystem.assertEnds(0, system.run(TEST + "--seed 1 --nemesis kill --nemesis-interval 2"));
+    }
+
+    @Test
+    void aRunInWhichEveryClientWaitsFromTheStartIsLeftToTheWorkload() throws IOException {
+        system.edit("mutex.java", "new ArrayList<>()", "new ArrayList<>(List.of(\"an earlier owner\"))");
+        system.edit("MutexWorkload.java", "entered > left", "entered >= left");
+        SumSystem.assertEnds(0, system.run(TEST + "--seed 1"), "No enter succeeded");
     }
 
     @Test

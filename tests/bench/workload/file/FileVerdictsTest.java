@@ -67,6 +67,10 @@ class FileVerdictsTest {
         String asFollower = errorIf("node.id().equals(\"n1\")", "TEMPORARILY_UNAVAILABLE");
         system.editNode(READ, asFollower + READ).editNode(ADD, asFollower + ADD);
         SumSystem.assertEnds(0, system.test("--seed 1"));
+
+        String isMember = "public boolean isMember(String node, List<Call> calls) { return !node.equals(\"n0\"); }";
+        system.editWorkload("record AddOk() {}", "record AddOk() {} " + isMember);
+        SumSystem.assertEnds(0, system.test("--seed 1 --node-count 3 --rate 1"));
     }
 
     @ParameterizedTest
@@ -108,10 +112,12 @@ class FileVerdictsTest {
         SumSystem.assertEnds(1, system.withBug().run(command), "The sum is not 7");
     }
 
+    @Tag("real")
     @Test
     void aNodeThatServesAlmostNothingHasNoVerdict() throws IOException {
         system.editNode(ADD, errorIf("add.amount() > 2", "ABORT") + ADD);
         SumSystem.assertEnds(2, system.test("--seed 1 --rate 100"), "the nodes served only 2 of");
+        SumSystem.assertEnds(2, system.test("--seeds 1..2 --rate 100"), "the nodes served only 4 of");
     }
 
     @Test
@@ -124,6 +130,14 @@ class FileVerdictsTest {
 
         SumSystem.assertEnds(1, system.test("--seed 1 --rate 20"), "never-succeeded");
         SumSystem.assertEnds(0, system.test("--seed 1 --rate 20 --nemesis pause --nemesis-interval 0.1"));
+    }
+
+    @Test
+    void aFrequentTypeThatIsOnlyServedAfterTheRunStillFails() throws IOException {
+        system.editWorkload("return new Add(", "return client.number() % 2 == 0 ? new Read() : new Add(");
+        system.editNode(ADD, errorIf("age < 10", "TEMPORARILY_UNAVAILABLE") + ADD);
+        system.editWorkload("call.outcome() == Outcome.OK", "call.reply() instanceof AddOk");
+        SumSystem.assertEnds(1, system.test("--seed 1 --rate 50"), "never-succeeded");
     }
 
     @Test

@@ -167,6 +167,22 @@ class ModelCheckerTest {
         assertTrue(complaint.endsWith("In the state [5, 6], the model does not allow that reply."), complaint);
     }
 
+    @Tag("slow")
+    @Test
+    void choicesThatMultiplyLeaveNoVerdict() throws IOException {
+        String mayDrop =
+                """
+                public List<List<Long>> next(List<Long> items, Record request, Record reply) {
+                    return List.of(items, Stream.concat(items.stream(), Stream.of(((Push) request).item())).toList());
+                }
+                """;
+        LongStream.range(0, 60).forEach(item -> pushAtOnce(0, item));
+
+        Verdict verdict = check(QUEUE.substring(0, QUEUE.indexOf("public Step")) + mayDrop + "}");
+
+        assertEquals(Violation.TOO_MANY_ORDERS, verdict.violations().getFirst().anomaly());
+    }
+
     @Test
     void theModelDoesNotSeeAnUnmodeledRequestWhichNeedsNoKey() throws IOException {
         Map<String, Object> compact = Map.of("type", "compact");

@@ -71,6 +71,12 @@ class SessionsTest {
     }
 
     @Test
+    void aSleepAtTheEndDelaysTheNextSession() throws IOException {
+        queue.editWorkload("new Enqueue(client.number()));", "new Enqueue(client.number())); client.sleep(60_000);");
+        assertEquals(2, queue.test("--seed 1").json().at("/stats/by-f/enqueue/count").asInt());
+    }
+
+    @Test
     void aRequestThatIsLeftOutEndsItsSession() {
         JsonResult result = queue.test("--seed 1 --without ack");
 

@@ -76,7 +76,13 @@ public record SeriesPrinter(Context context, boolean isShard) {
         if (failingRuns > stored.size()) {
             page.note("of " + failingRuns + " failing runs, " + stored.size() + " are stored");
         }
-        page.gap().line(RunReport.closingLine(tally.worst().ending())).print(context.out());
+        page.gap().line(RunReport.closingLine(verdictOf(tally, reach))).print(context.out());
+    }
+
+    /** Returns the verdict of a sweep. It has none if all its runs are valid, but have checked next to nothing. */
+    public static Status verdictOf(Tally tally, List<Finding> reach) {
+        boolean lacksEvidence = reach.stream().anyMatch(finding -> finding.severity() == Finding.Severity.ERROR);
+        return lacksEvidence ? Status.UNKNOWN : tally.worst().ending();
     }
 
     /** Prints what a sweep had found when a signal ended it. */

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.base.text.Times;
+import bench.check.FileOperation;
 import bench.check.Phrases;
 import bench.engine.replay.Turn;
 import bench.finding.Frame;
@@ -90,8 +91,12 @@ final class StepText {
             return "gives up: no reply from " + entry.dest;
         }
         Op op = entry.op;
+        if (op.error() != null && op.error().isStillOpen()) {
+            return "still waits for the reply of " + entry.dest + " to " + op.f();
+        }
+        Object value = FileOperation.matches(op.value()) ? FileOperation.of(op.value()).request() : op.value();
         return "%s on %s: %s %s%s"
-                .formatted(op.type().label(), entry.dest, op.f(), Phrases.brief(op.value()), Phrases.because(op));
+                .formatted(op.type().label(), entry.dest, op.f(), Phrases.brief(value), Phrases.because(op));
     }
 
     // ---- summaries ----
