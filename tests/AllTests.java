@@ -68,7 +68,7 @@ void main(String... arguments) throws Exception {
         System.exit(2);
     }
     boolean isWholePart = names.isEmpty() || part.hasSlowPart();
-    TestBuild build = orExit(TestBuild.ofBench(project, cache, isWholePart));
+    TestBuild build = orExit(TestBuild.ofBench(project, cache, part.buildEffort()));
     List<Path> sources = new ArrayList<>(part.sources());
     sources.add(project.home().resolve("tests/runner/TestLauncher.java"));
     build = orExit(build.with(sources));

@@ -25,13 +25,11 @@ record TestBuild(TestProject project, TestCache cache, Path bench, List<Path> ja
     /**
      * Returns a build of only the bench, with the libraries of this JVM. Empty if the bench does not compile, which is
      * explained on stderr.
-     *
-     * @param trains as for {@link BenchBuild#of}
      */
-    static Optional<TestBuild> ofBench(TestProject project, TestCache cache, boolean trains) {
+    static Optional<TestBuild> ofBench(TestProject project, TestCache cache, BenchBuild.Effort effort) {
         List<Path> libraries =
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of).toList();
-        return BenchBuild.of(project.home(), cache, trains)
+        return BenchBuild.of(project.home(), cache, effort)
                 .map(bench -> new TestBuild(project, cache, bench, List.of(), libraries));
     }
 

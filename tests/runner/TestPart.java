@@ -32,7 +32,14 @@ record TestPart(TestProject project, List<String> names) {
     private static final Pattern TEST_METHOD = Pattern.compile("(?m)^ +@(Parameterized|Repeated)?Test\\b");
 
     boolean hasSlowPart() {
-        return hasAllSlowTests() || SlowGroup.arguments().stream().anyMatch(names::contains);
+        return hasAllSlowTests() || names.contains(REAL) || SlowGroup.arguments().stream().anyMatch(names::contains);
+    }
+
+    BenchBuild.Effort buildEffort() {
+        if (hasSlowPart()) {
+            return BenchBuild.Effort.FULL;
+        }
+        return names.isEmpty() ? BenchBuild.Effort.WITH_ARCHIVE : BenchBuild.Effort.LEAST;
     }
 
     private boolean hasAllSlowTests() {

@@ -22,7 +22,7 @@ final class Contexts {
         Path code = Path.of(URI.create(Context.class.getProtectionDomain().getCodeSource().getLocation().toString()));
         if (Files.isDirectory(code)) { // an IDE has compiled the bench, but child processes need its jar
             return Optional.of(
-                    BenchBuild.of(Shell.home(), TestCache.find(Shell.home()), false)
+                    BenchBuild.of(Shell.home(), TestCache.find(Shell.home()), BenchBuild.Effort.LEAST)
                             .orElseThrow(() -> new IllegalStateException("lib/bin/maelstrom cannot build the bench")));
         }
         return Optional.of(code).filter(jar -> jar.endsWith("bench.jar")).map(Path::getParent);

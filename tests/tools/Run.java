@@ -61,7 +61,7 @@ SortedMap<String, Path> tools() throws IOException {
 }
 
 Optional<TestBuild> buildBench() {
-    return TestBuild.ofBench(project, cache, true);
+    return TestBuild.ofBench(project, cache, BenchBuild.Effort.WITH_ARCHIVE);
 }
 
 /** Ends this program if the bench or the files do not compile. */
