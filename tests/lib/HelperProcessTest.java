@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import com.sun.jdi.Bootstrap;
+import com.sun.jdi.ThreadReference;
+import com.sun.jdi.connect.AttachingConnector;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +21,8 @@ class HelperProcessTest {
 
     private static final String INIT =
             fromClient("{'type': 'init', 'msg_id': 1, 'node_id': 'n0', 'node_ids': ['n0', 'n1']}");
+
+    private static final String DEBUGGABLE = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y";
 
     @TempDir
     private Path folder;
@@ -162,10 +167,14 @@ class HelperProcessTest {
     private final class Talk implements AutoCloseable {
 
         private final Path stderr = folder.resolve("stderr");
-        private final Process process = program().redirectError(stderr.toFile()).start();
-        private final BufferedReader stdout = process.inputReader(StandardCharsets.UTF_8);
+        private final Process process;
+        private final BufferedReader stdout;
 
-        private Talk() throws IOException {
+        private Talk(String... javaOptions) throws IOException {
+            ProcessBuilder program = program();
+            program.command().addAll(1, List.of(javaOptions));
+            process = program.redirectError(stderr.toFile()).start();
+            stdout = process.inputReader(StandardCharsets.UTF_8);
             say(INIT);
             assertTrue(stdout.readLine().contains("init_ok"));
         }
@@ -186,6 +195,25 @@ class HelperProcessTest {
             signal("STOP");
             Await.until("the node has stopped",
                     () -> Shell.in(folder).run("", "ps", "-o", "state=", "-p", process.pid()).out().startsWith("T"));
+        }
+
+        /** Suspends the thread that is in this method, and lets the others run. The node must be debuggable. */
+        private ThreadReference suspendThreadIn(String method) throws Exception {
+            AttachingConnector connector = Bootstrap.virtualMachineManager().attachingConnectors().stream()
+                    .filter(each -> each.name().equals("com.sun.jdi.ProcessAttach"))
+                    .findAny().orElseThrow();
+            var arguments = connector.defaultArguments();
+            arguments.get("pid").setValue(Long.toString(process.pid()));
+            List<ThreadReference> threads = connector.attach(arguments).allThreads();
+            while (true) { // until the thread has got there
+                for (ThreadReference thread : threads) {
+                    thread.suspend();
+                    if (thread.frames().stream().anyMatch(frame -> frame.location().method().name().equals(method))) {
+                        return thread;
+                    }
+                    thread.resume();
+                }
+            }
         }
 
         private void signal(String name) throws IOException, InterruptedException {
@@ -232,26 +260,22 @@ class HelperProcessTest {
         }
     }
 
-    /** A node has 250 ms after the stop to read what has waited. On a busy machine it may not get them. */
+    /**
+     * After a stop, a node has one heartbeat to read what has waited. A busy machine may not give it that time, so a
+     * debugger holds the heartbeat back until the node has answered.
+     */
     @Test
     void aRequestGrowsOldWhileTheProcessIsStopped() throws Exception {
-        for (int attempt = 1; !growsOldInAStop(); attempt++) {
-            assertTrue(attempt < 5, "the client of request 2 has given up");
-        }
-    }
-
-    private boolean growsOldInAStop() throws Exception {
-        try (Talk node = new Talk()) {
+        try (Talk node = new Talk(DEBUGGABLE)) {
+            ThreadReference heartbeat = node.suspendThreadIn("beat");
             node.stop();
             node.say(fromClient("{'type': 'echo', 'msg_id': 2, 'echo': 1}")
                     + message("{'type': 'echo', 'msg_id': 3, 'echo': 1}"));
             Thread.sleep(4_000);
             node.signal("CONT");
-            if (!node.hear().contains("'in_reply_to':3")) {
-                return false;
-            }
+            assertTrue(node.hear().contains("'in_reply_to':3"), "the client of request 2 has given up");
+            heartbeat.resume();
             hearAsNew(node);
-            return true;
         }
     }
 
