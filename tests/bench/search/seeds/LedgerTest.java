@@ -11,6 +11,7 @@ import bench.search.seeds.Seeds;
 import bench.search.seeds.Tally.Counts;
 import bench.search.seeds.Tally;
 import bench.search.seeds.TallyLine;
+import bench.workload.file.Reach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +33,7 @@ class LedgerTest {
         Reason lost = Reason.parse("invalid: lost, stale");
         Tally.Failure failure = new Tally.Failure(runs.first(), lost, "").repeatedBy("maelstrom test");
         return new Tally(ECHO, runs, runs.count(), List.of(failure),
-                new Counts(100 * runs.count(), 200 * runs.count(), 3 * runs.count()), new TreeMap<>());
+                new Counts(100 * runs.count(), 200 * runs.count(), 3 * runs.count(), Reach.NONE), new TreeMap<>());
     }
 
     private void soak(Seeds wanted) {
@@ -49,7 +50,7 @@ class LedgerTest {
         assertThrows(IllegalArgumentException.class, () -> ledger.add(piece(Seeds.parse("5..15"))));
         soak(Seeds.parse("1..45"));
         assertEquals(List.of(), ledger.remaining(ECHO, Seeds.parse("1..45")));
-        assertEquals(new Counts(4_500, 9_000, 135), ledger.totals().getFirst().counts());
+        assertEquals(new Counts(4_500, 9_000, 135, Reach.NONE), ledger.totals().getFirst().counts());
         ledger.add(new Tally(List.of("soak", "unique-ids"), Seeds.parse("1..60"), 60, List.of(), Counts.NONE,
                 new TreeMap<>()));
         assertEquals(List.of(15L, 0L), ledger.totals().stream().map(Tally::unseen).toList());
