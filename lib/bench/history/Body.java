@@ -7,8 +7,8 @@ import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON body of a message, as an immutable value. The network, the journal's listeners and a receiver in this JVM
- * all get the same object, so a message is parsed once, however many of them read it. Bodies with the same text are
+ * The JSON body of a message, as an immutable value. The network and the journal's listeners all get the same
+ * object, so a message is parsed once, however many of them read it. Bodies with the same text are
  * equal.
  *
  * <p>A body keeps its text and its {@link Header} for good. Its tree takes many times the memory of the text, and a run
@@ -24,6 +24,9 @@ public final class Body {
 
     /** Null until it is needed, if the body was made from its text. */
     private volatile WeakReference<ObjectNode> tree;
+
+    /** The result of {@link #asDelivered}, for the further receivers of this body. Null until it is needed. */
+    private volatile WeakReference<Body> delivered;
 
     private Body(String text) {
         this.text = text;
@@ -45,14 +48,32 @@ public final class Body {
      * @throws StreamConstraintsException if a parser with these limits would refuse its text
      */
     public static Body of(ObjectNode json, StreamReadConstraints limits) {
-        ObjectNode copy = Json.copyAsParsed(json, limits);
-        Body body = new Body(Json.text(copy));
-        body.header = Header.of(copy);
-        body.tree = new WeakReference<>(copy);
+        return ofParsed(Json.copyAsParsed(json, limits));
+    }
+
+    private static Body ofParsed(ObjectNode json) {
+        Body body = new Body(Json.text(json));
+        body.header = Header.of(json);
+        body.tree = new WeakReference<>(json);
         return body;
     }
 
-    /** Returns the body as compact JSON, as Maelstrom passes it on. */
+    /** Returns the body that a node gets if this one is sent to it; see {@link KeyOrder}. */
+    public Body asDelivered() {
+        if (!KeyOrder.mayChange(text)) {
+            return this;
+        }
+        Body body = delivered == null ? null : delivered.get();
+        if (body == null) {
+            ObjectNode sent = json();
+            ObjectNode reordered = KeyOrder.apply(sent);
+            body = reordered == sent ? this : ofParsed(reordered);
+            delivered = new WeakReference<>(body);
+        }
+        return body;
+    }
+
+    /** Returns the body as compact JSON. */
     public String text() {
         return text;
     }

@@ -31,7 +31,7 @@ public record Message(long id, String src, String dest, Body body, String claime
         return IDS.matcher(body).replaceAll("");
     }
 
-    /** The body as JSON. */
+    /** The body as JSON, as it was sent. */
     public String text() {
         return body.text();
     }
@@ -41,7 +41,7 @@ public record Message(long id, String src, String dest, Body body, String claime
         StringBuilder line = new StringBuilder(text().length() + ENVELOPE_LENGTH).append("{\"id\":").append(id);
         Json.quote(claimedSrc, line.append(",\"src\":"));
         Json.quote(dest, line.append(",\"dest\":"));
-        return line.append(",\"body\":").append(text()).append('}').toString();
+        return line.append(",\"body\":").append(body.asDelivered().text()).append('}').toString();
     }
 
     public boolean involvesClient() {

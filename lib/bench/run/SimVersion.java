@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.shell.Arguments;
 
 /**
- * The number of the simulator, which labels the seeds in printed commands and stored files, as the 7 in {@code 17v7}.
+ * The number of the simulator, which labels the seeds in printed commands and stored files, as the 8 in {@code 17v8}.
  *
  * <p>A seed repeats its run only on the simulator that it came from. There is only one simulator, so a label never
  * selects a behaviour. It lets the bench tell the user when a seed may now give another run.
@@ -12,7 +12,7 @@ import bench.base.shell.Arguments;
 public final class SimVersion {
 
     /** Rises once between two releases, if a run that {@code RecordedRunsTest} has recorded changes. */
-    public static final int CURRENT = 7;
+    public static final int CURRENT = 8;
 
     /** Simulator 1 stored no number. All later ones always store theirs. */
     public static final int OF_UNLABELLED_FILES = 1;

@@ -8,8 +8,8 @@ import bench.run.TestOption;
 
 /**
  * Converts between the two ways to write a seed with its label, the {@linkplain SimVersion number of its simulator}.
- * People see and type the short form, {@code --seed 17v7}. Parsers and stored files have the long form,
- * {@code --sim-version 7 --seed 17}.
+ * People see and type the short form, {@code --seed 17v8}. Parsers and stored files have the long form,
+ * {@code --sim-version 8 --seed 17}.
  */
 public final class SeedText {
 
@@ -18,7 +18,7 @@ public final class SeedText {
     /** The options whose values may have the short form. */
     private static final List<String> SEED_FLAGS = List.of("--seeds", "--seed", "--search-seed");
 
-    /** Matches an argument in the short form, such as "17v7", "1..9v7" or "--seed=17v7". */
+    /** Matches an argument in the short form, such as "17v8", "1..9v8" or "--seed=17v8". */
     private static final Pattern SHORT_FORM = Pattern.compile("(?i)(?<seed>(?:--[a-z-]+=)?-?[\\d.]+)v(?<version>.*)");
 
     /**
@@ -32,12 +32,12 @@ public final class SeedText {
 
     private SeedText() {}
 
-    /** Returns a seed of this simulator with its label, such as {@code 17v7}. */
+    /** Returns a seed of this simulator with its label, such as {@code 17v8}. */
     public static String of(long seed) {
         return seed + "v" + SimVersion.CURRENT;
     }
 
-    /** Returns the label for the seeds of a stored command, such as "v7". */
+    /** Returns the label for the seeds of a stored command, such as "v8". */
     public static String suffixOf(List<String> stored) {
         return "v" + SimVersion.ofStored(stored);
     }
@@ -54,7 +54,7 @@ public final class SeedText {
         for (int i = typed.options().size() - 1; i >= 0; i--) {
             String argument = command.get(i);
             Matcher shortForm = SHORT_FORM.matcher(argument);
-            int flagIndex = argument.startsWith("--") ? i : i - 1; // "--seed=17v7" is one argument
+            int flagIndex = argument.startsWith("--") ? i : i - 1; // "--seed=17v8" is one argument
             boolean isSeed = flagIndex >= 0 && shortForm.matches() && isSeedFlag(command.get(flagIndex));
             if (!isSeed) {
                 continue;

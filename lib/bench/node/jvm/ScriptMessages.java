@@ -11,7 +11,11 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BigIntegerNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Passes the messages of an in-process script to and from the network as {@linkplain Body bodies}, so that nobody has
@@ -19,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>The helper ({@code lib/Maelstrom.java}) sends and receives lines of text, but lets the simulator convert between
  * lines and JSON trees. This class does so only for the bench's own helper, of which it knows that it never changes a
- * tree that it has sent or received.
+ * tree that it has sent.
  */
 final class ScriptMessages {
 
@@ -31,6 +35,9 @@ final class ScriptMessages {
 
     private final StdoutParser parser = new StdoutParser();
 
+    /** The names of fields that the node has received. Jackson's parser, too, returns one string for equal names. */
+    private final Map<String, String> names = new HashMap<>();
+
     /** The last tree that was turned into a body, and that body. Gossip sends the same one to each peer. */
     private JsonNode lastTree;
 
@@ -39,17 +46,47 @@ final class ScriptMessages {
     /** The message that {@link #format} has just formatted, and that the helper sends next. Otherwise null. */
     private StdoutLine lastFormatted;
 
-    /** Returns the tree of a message that the helper has just received. */
+    /** Returns the tree of a message that the helper has just received. The node shares nothing of it with others. */
     JsonNode parse(Message message) {
-        // The helper reads a request into a record. But a script can ask for a reply as a JsonNode, and then change it.
-        ObjectNode shared = message.body().json();
-        ObjectNode body = shared.hasNonNull("in_reply_to") ? shared.deepCopy() : shared;
-
-        ObjectNode envelope = body.objectNode();
-        envelope.put("src", message.claimedSrc());
-        envelope.put("dest", message.dest());
-        envelope.set("body", body);
+        ObjectNode envelope = JsonNodeFactory.instance.objectNode();
+        envelope.put("src", ownCopy(message.claimedSrc()));
+        envelope.put("dest", ownCopy(message.dest()));
+        envelope.set("body", ownCopy(message.body().asDelivered().json()));
         return envelope;
+    }
+
+    /**
+     * Copies a tree, so that {@code ==} on its parts gives what it gives in a process, which parses each line. A string
+     * of the body may be a literal of the sender, and the JVM has only one object for equal literals.
+     */
+    private JsonNode ownCopy(JsonNode json) {
+        if (json instanceof IntNode) { // most values; an if is quicker than the switch below
+            return json;
+        }
+        return switch (json) {
+            case StringNode text -> StringNode.valueOf(ownCopy(text.stringValue()));
+            case BigIntegerNode number -> BigIntegerNode.valueOf(new BigInteger(number.asString()));
+            case ArrayNode array -> {
+                List<JsonNode> items = new ArrayList<>(array.values());
+                items.replaceAll(this::ownCopy);
+                yield new ArrayNode(JsonNodeFactory.instance, items);
+            }
+            case ObjectNode object -> {
+                ObjectNode copy = JsonNodeFactory.instance.objectNode();
+                object.forEachEntry((name, value) -> copy.set(ownName(name), ownCopy(value)));
+                yield copy;
+            }
+            default -> json; // it holds a primitive, which is boxed again for each reader
+        };
+    }
+
+    /** Like Jackson's parser, this returns the constant for an empty string. */
+    private static String ownCopy(String text) {
+        return text.isEmpty() ? "" : new String(text);
+    }
+
+    private String ownName(String name) {
+        return names.computeIfAbsent(ownCopy(name), copy -> copy);
     }
 
     /** Returns the line for a message that the helper is about to send, or null if the helper must write it itself. */

@@ -115,7 +115,7 @@ class IneffectiveOptionsTest {
     @CsvSource(
             textBlock =
                     """
-                    once,     --topology line --consistency-models serializable --sim-version 7
+                    once,     --topology line --consistency-models serializable --sim-version 8
                     stress,   --require majority
                     quiet,    --require liveness
                     scenario, --require liveness --test-count 2 --stress

@@ -165,7 +165,7 @@ public record SeriesPrinter(Context context, boolean isShard) {
         return page.add(repeatLine(tally));
     }
 
-    /** Returns a text such as {@code 997 valid, 3 invalid (a value lost: seeds 17v7, 203v7 and 655v7)}. */
+    /** Returns a text such as {@code 997 valid, 3 invalid (a value lost: seeds 17v8, 203v8 and 655v8)}. */
     public static String describeCounts(Tally tally) {
         List<String> parts = new ArrayList<>();
         parts.add(tally.ran() - tally.failures().size() + " valid");
@@ -182,7 +182,7 @@ public record SeriesPrinter(Context context, boolean isShard) {
         return String.join(", ", parts);
     }
 
-    /** Groups seeds by what happened in their runs, as in {@code (a value lost: seeds 3v7 and 4v7; G1c: seed 9v7)}. */
+    /** Groups seeds by what happened in their runs, as in {@code (a value lost: seeds 3v8 and 4v8; G1c: seed 9v8)}. */
     private static String listSeeds(Tally tally, Map<Long, String> eventsBySeed) {
         Map<String, List<String>> seedsByEvent = new LinkedHashMap<>();
         eventsBySeed.forEach((seed, event) ->

@@ -2,8 +2,10 @@ package bench.report.explain.trace.describe;
 
 import module java.base;
 import bench.base.text.Printable;
+import bench.history.Body;
 import bench.history.Header;
 import bench.history.format.ValueText;
+import bench.net.Message;
 import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.Timeline;
 import tools.jackson.databind.JsonNode;
@@ -44,7 +46,17 @@ final class MessageText {
 
     private String describe(MessageEntry message, String shownType) {
         String body = message.isError() ? describeError(message.body()) : describeFields(message, shownType);
-        return body + describeSharedId(message);
+        return body + describeSharedId(message) + describeReordering(message);
+    }
+
+    /** A message is shown as it was sent, but a node may get the keys of its large objects in another order. */
+    private static String describeReordering(MessageEntry message) {
+        boolean hasReachedNode = message.hasArrived() && !message.isToService() && !Message.isClient(message.dest);
+        if (!hasReachedNode) {
+            return "";
+        }
+        Body sent = Body.of(message.bodyText);
+        return sent.asDelivered().equals(sent) ? "" : " (arrives with its keys reordered)";
     }
 
     private static String describeError(JsonNode body) {
