@@ -6,7 +6,8 @@ import bench.net.StdoutLine;
 import bench.net.StdoutParser;
 
 /**
- * Reads a node's stdout or stderr as lines of UTF-8.
+ * Reads a node's stdout or stderr as lines of UTF-8. As on upstream Maelstrom, a line ends at a line feed,
+ * a carriage return, or both.
  *
  * <p>Unlike a {@link BufferedReader}, it returns an overlong line in pieces, so that a node cannot exhaust the memory.
  * It also works on non-blocking streams, and lets another thread see the start of an unfinished line.
@@ -40,6 +41,9 @@ public final class LineReader {
     /** Whether the last line was too long, so that the next one continues it. */
     private boolean wasTooLong;
 
+    /** Whether the last line has ended with a carriage return. A line feed right behind it ends no further line. */
+    private boolean isBehindReturn;
+
     /** @param maxBytes the length at which a line is split */
     public LineReader(InputStream in, int maxBytes) {
         this.in = in;
@@ -65,10 +69,12 @@ public final class LineReader {
      */
     public String next() throws IOException {
         while (true) {
+            skipLineFeedBehindReturn();
             int lineEnd = findLineEnd();
             if (lineEnd < limit) {
                 String line = completeLine(position, lineEnd);
-                wasTooLong = buffer[lineEnd] != '\n';
+                wasTooLong = !isLineEnd(buffer[lineEnd]);
+                isBehindReturn = buffer[lineEnd] == '\r';
                 position = wasTooLong ? lineEnd : lineEnd + 1;
                 return line;
             }
@@ -90,14 +96,27 @@ public final class LineReader {
         }
     }
 
+    private void skipLineFeedBehindReturn() {
+        if (isBehindReturn && position < limit) {
+            isBehindReturn = false;
+            if (buffer[position] == '\n') {
+                position++;
+            }
+        }
+    }
+
+    public static boolean isLineEnd(byte character) {
+        return character == '\n' || character == '\r';
+    }
+
     /**
-     * Returns the index in the buffer of the next newline, or of the first byte that exceeds the maximum length of the
+     * Returns the index in the buffer of the next line end, or of the first byte that exceeds the maximum length of the
      * line. Returns {@link #limit} if the buffer has neither.
      */
     private int findLineEnd() {
         int searchEnd = Math.min(limit, position + maxBytes - partialLine.size());
         int index = position;
-        while (index < searchEnd && buffer[index] != '\n') {
+        while (index < searchEnd && !isLineEnd(buffer[index])) {
             index++;
         }
         return index;
@@ -106,19 +125,12 @@ public final class LineReader {
     /** Returns the line that consists of {@link #partialLine} and this range of the buffer, and begins a new one. */
     private String completeLine(int from, int to) {
         if (partialLine.size() == 0) {
-            return decode(buffer, from, to);
+            return new String(buffer, from, to - from, StandardCharsets.UTF_8);
         }
         partialLine.write(buffer, from, to - from);
-        byte[] bytes = partialLine.toByteArray();
+        String line = partialLine.toString(StandardCharsets.UTF_8);
         partialLine.reset();
-        return decode(bytes, 0, bytes.length);
-    }
-
-    /** Decodes a line, and drops a carriage return at its end. */
-    private static String decode(byte[] bytes, int from, int to) {
-        boolean endsWithReturn = to > from && bytes[to - 1] == '\r';
-        int end = endsWithReturn ? to - 1 : to;
-        return new String(bytes, from, end - from, StandardCharsets.UTF_8);
+        return line;
     }
 
     /** Returns the start of the line that still lacks its terminator, or an empty string if there is none. */

@@ -27,8 +27,6 @@ class StdoutLineTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\0', textBlock = """
-            {                           | the start of a message on stdout without its end (a message is one line)
-            {"src": "n0", "dest": "c    | the start of a message on stdout without its end (a message is one line)
             {'src': 'n0', 'dest': 'c0'} | a line on stdout that is not JSON (JSON needs double quotes)
             {"src": "n0", "{"src": "n0" | a line on stdout that is not JSON (do two threads print at once?)
             {"src": "say "hi"", "dest"  | a line on stdout that is not JSON (from its character 15 on)
@@ -37,6 +35,13 @@ class StdoutLineTest {
             """)
     void whatIsNotJsonIsToldByWhatItLooksLike(String line, String mistake) {
         assertEquals("it printed " + mistake, StdoutLine.parse(line).mistake().toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{", "{\"src\": \"n0\", \"dest\": \"c"})
+    void anUnfinishedMessageIsToldWhatEndsALine(String line) {
+        assertEquals("it printed the start of a message on stdout without its end (a message is one line, without CR "
+                + "or LF)", StdoutLine.parse(line).mistake().toString());
     }
 
     @ParameterizedTest

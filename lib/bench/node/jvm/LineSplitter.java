@@ -1,12 +1,16 @@
 package bench.node.jvm;
 
 import module java.base;
+import bench.node.LineReader;
 
-/** An output stream that decodes its bytes as UTF-8, and passes each line to a consumer without the newline. */
+/** An output stream that passes each line of UTF-8 to a consumer. Lines end as they do in {@link LineReader}. */
 public class LineSplitter extends OutputStream {
     private final Consumer<String> consumer;
     private final int maxBytes;
     private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
+
+    /** Whether the last byte was a carriage return. A line feed right behind it ends no further line. */
+    private boolean isBehindReturn;
 
     /** @param maxBytes a longer line is passed on in pieces, because a node may print forever without a newline */
     public LineSplitter(Consumer<String> consumer, int maxBytes) {
@@ -25,12 +29,16 @@ public class LineSplitter extends OutputStream {
         int lineStart = offset;
         int capacity = maxBytes - partialLine.size(); // how many bytes from lineStart on still fit into the line
         for (int index = offset; index < end; index++) {
-            boolean isNewline = bytes[index] == '\n';
+            boolean isLineEnd = LineReader.isLineEnd(bytes[index]);
             boolean isLineFull = index - lineStart == capacity;
-            if (isNewline || isLineFull) {
+            boolean completesLastLineEnd = isBehindReturn && bytes[index] == '\n';
+            isBehindReturn = bytes[index] == '\r';
+            if (completesLastLineEnd) {
+                lineStart = index + 1;
+            } else if (isLineEnd || isLineFull) {
                 partialLine.write(bytes, lineStart, index - lineStart);
                 consumer.accept(take());
-                lineStart = isNewline ? index + 1 : index;
+                lineStart = isLineEnd ? index + 1 : index;
                 capacity = maxBytes;
             }
         }
