@@ -315,7 +315,8 @@ void printLongSession(Row row, int saves) throws Exception {
     try (Workshop workshop = createWorkshop(home, row)) {
         requirePass(workshop.startWatch(row.level()));
         ProcessHandle watch = workshop.process();
-        ProcessHandle worker = watch.children().findFirst().orElseThrow();
+        ProcessHandle worker = watch.children()
+                .filter(child -> child.info().command().orElse("").endsWith("java")).findFirst().orElseThrow();
         IO.println("| saves | heap after a full GC (MB) | resident (MB) | threads | store/ (MB) |");
         IO.println("| ---: | ---: | ---: | ---: | ---: |");
         for (int save = 1; save <= saves; save++) {

@@ -55,10 +55,39 @@ class InterruptTest {
         String mark = UUID.randomUUID().toString();
         Process bench = MaelstromCommand.start(Shell.in(folder).with("INTERRUPT_TEST", mark), "test", "-w", "echo",
                 "--engine", "live", "--node-count", "300", "--bin", "sleep 600");
-        Await.until("a node runs", () -> !bench.isAlive() || bench.descendants().findAny().isPresent());
+        Await.until("a node runs", () -> !bench.isAlive() || bench.descendants().count() > 1); // one is the reaper
         bench.destroy();
         assertEquals(143, bench.waitFor());
         try {
+            Await.until("all nodes have ended", () -> processesWith(mark).isEmpty());
+        } finally {
+            processesWith(mark).forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    /** The node ignores the end of its input, and has started an orphan and a process without the bench's mark. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--engine live", "--engine sim --seed 1", "--engine sim --seeds 1..4"})
+    void noNodeOutlivesABenchThatIsKilled(String options) throws Exception {
+        assumeTrue(Files.exists(Path.of("/proc/self/environ")), "only Linux tells what has left a process's tree");
+        Python.assumeSimulated();
+        Files.writeString(folder.resolve("node.py"), Python.ECHO.replace("    print(", """
+                    if "echo" in body:
+                        os.system("unset LD_PRELOAD; (sleep 600 &)")
+                        open("looping", "w").close()
+                        os.execve(sys.executable, [sys.executable, "-c", "while True: pass"],
+                                  {"INTERRUPT_TEST": os.environ["INTERRUPT_TEST"]})
+                    print(\
+                """).replace("json, sys", "json, os, sys"));
+        String mark = UUID.randomUUID().toString();
+        List<String> arguments = new ArrayList<>(List.of("test", "-w", "echo", "--bin", "python3 node.py"));
+        arguments.addAll(List.of((options + " --node-count 1 --time-limit 600").split(" ")));
+        Process bench = MaelstromCommand.start(Shell.in(folder).with("INTERRUPT_TEST", mark),
+                arguments.toArray(String[]::new));
+        try {
+            Await.until("the node loops", () -> !bench.isAlive() || Files.exists(folder.resolve("looping")));
+            bench.destroyForcibly();
+            assertEquals(137, bench.waitFor());
             Await.until("all nodes have ended", () -> processesWith(mark).isEmpty());
         } finally {
             processesWith(mark).forEach(ProcessHandle::destroyForcibly);

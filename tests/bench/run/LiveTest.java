@@ -201,7 +201,7 @@ class LiveTest {
 
     /** The nodes of a bench, as soon as there are some. */
     private static List<ProcessHandle> nodesOf(Process bench) throws InterruptedException {
-        Await.until("a node runs", () -> !bench.isAlive() || bench.descendants().findAny().isPresent());
+        Await.until("a node runs", () -> !bench.isAlive() || bench.descendants().count() > 1); // one is the reaper
         assertTrue(bench.isAlive(), "the bench starts no node");
         return bench.descendants().toList();
     }

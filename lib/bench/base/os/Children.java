@@ -8,8 +8,11 @@ public final class Children {
     /** Each child has it in its environment, and so do all it starts: they are found even without their parent. */
     public static final String MARK = "MAELSTROM_CHILD_MARK";
 
-    /** What the marks of all children begin with. */
+    /** What the marks of all children of this process contain. */
     private static final String BENCH = UUID.randomUUID().toString();
+
+    /** What they begin with: the id of the outermost bench, which thus also finds the nodes of its workers. */
+    private static final String ROOT = System.getenv().getOrDefault(MARK, BENCH).split(" ")[0];
 
     /** A child that forks on and on can start new processes while the old ones are killed. */
     private static final int MOST_ROUNDS = 100;
@@ -29,6 +32,9 @@ public final class Children {
 
     private static volatile boolean ending;
 
+    /** Null before the first child starts, and always on Windows, which has no shell for it. */
+    private static volatile Reaper reaper;
+
     static {
         ShutdownHook.of(Children::end);
     }
@@ -44,8 +50,11 @@ public final class Children {
             List<Process> workers = running.stream().filter(WORKERS::contains).toList();
             workers.forEach(worker -> worker.toHandle().destroy());
             awaitAll(workers, WORKER_FAREWELL);
-            kill(running, BENCH);
+            kill(running.stream().map(Process::toHandle).toList(), BENCH);
             awaitAll(running, FAREWELL);
+        }
+        if (reaper != null) {
+            reaper.dismiss();
         }
     }
 
@@ -72,15 +81,26 @@ public final class Children {
 
     /** Starts a process. Kill or await it, even if it ends by itself: it may leave others behind. */
     public static Process start(ProcessBuilder builder) throws IOException {
-        String mark = BENCH + " " + UUID.randomUUID();
+        String mark = ROOT + " " + BENCH + " " + UUID.randomUUID();
         builder.environment().put(MARK, mark);
         STARTS.lock();
         try {
+            if (reaper == null && !Platform.IS_WINDOWS) {
+                reaper = new Reaper(BENCH);
+            }
             Process process = builder.start();
             MARKS.put(process, mark);
+            updateReaper();
+            process.onExit().thenRun(Children::updateReaper);
             return process;
         } finally {
             STARTS.unlock();
+        }
+    }
+
+    private static void updateReaper() {
+        if (reaper != null) {
+            reaper.watch(MARKS.keySet());
         }
     }
 
@@ -221,7 +241,7 @@ public final class Children {
 
     /** Kills a process and all that it has started. */
     public static void kill(Process process) {
-        kill(List.of(process), MARKS.get(process));
+        kill(List.of(process.toHandle()), MARKS.get(process));
         MARKS.remove(process);
     }
 
@@ -231,7 +251,7 @@ public final class Children {
         MARKS.remove(process);
     }
 
-    private static void kill(Collection<Process> processes, String mark) {
+    static void kill(List<ProcessHandle> processes, String mark) {
         Set<ProcessHandle> killed = new HashSet<>();
         List<ProcessHandle> family = family(processes, mark);
         for (int round = 0; round < MOST_ROUNDS && !killed.containsAll(family); round++) {
@@ -243,12 +263,12 @@ public final class Children {
 
     /** A process and all that it has started. Those that have left the process's tree are found on Linux only. */
     public static List<ProcessHandle> family(Process process) {
-        return family(List.of(process), MARKS.get(process));
+        return family(List.of(process.toHandle()), MARKS.get(process));
     }
 
     /** @param mark what the environments of all of them contain; null if that is not known any more */
-    private static List<ProcessHandle> family(Collection<Process> processes, String mark) {
-        return Stream.of(processes.stream().map(Process::toHandle), processes.stream().flatMap(Process::descendants),
+    private static List<ProcessHandle> family(List<ProcessHandle> processes, String mark) {
+        return Stream.of(processes.stream(), processes.stream().flatMap(ProcessHandle::descendants),
                         ProcessHandle.allProcesses()
                                 .filter(each -> mark != null && ProcessEnvironment.of(each).contains(mark)))
                 .flatMap(some -> some).distinct().toList();
