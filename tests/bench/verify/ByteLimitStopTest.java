@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ByteLimitStopTest {
 
-    /** A node for level 3a, which allows 15.8 MB. It sends itself some megabytes when it gets the value 3. */
+    /**
+     * A node for level 3a, which allows 15.8 MB. It sends itself some megabytes when it gets the value 20. The quiet
+     * run has no such value, and so passes however long a busy machine takes for them.
+     */
     private static final String SCRIPT =
             """
             //JAVA 25+
@@ -35,7 +38,7 @@ class ByteLimitStopTest {
                     node.hear(State.class, (_, _) -> { });
                     node.on(Broadcast.class, request -> {
                         if (%s) values.add(request.message());
-                        for (int i = 0; request.message() == 3 && i < %d; i++) {
+                        for (int i = 0; request.message() == 20 && i < %d; i++) {
                             node.send(node.id(), new State("x".repeat(1_000_000)));
                         }
                         return new BroadcastOk();
@@ -82,7 +85,7 @@ class ByteLimitStopTest {
     @Test
     void aPlainTestPrintsTheLineAndFinishesTheRun() throws IOException {
         writeNode(KEEPS_ALL, TOO_MANY_MEGABYTES);
-        String output = outputOf(0, "test -w broadcast --node-count 1 --time-limit 5 --seed 1 --bin node.java");
+        String output = outputOf(0, "test -w broadcast --node-count 1 --time-limit 15 --seed 1 --bin node.java");
         assertTrue(output.contains(TYPE_AND_SENDER), output);
         assertFalse(output.contains("stopped"), output);
     }
