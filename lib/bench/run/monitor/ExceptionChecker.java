@@ -13,6 +13,7 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.history.Thrown;
 import bench.history.TimeoutMatcher;
+import bench.net.nemesis.Fates.Latency;
 import bench.run.TestOptions;
 import bench.run.log.LostReplies;
 import bench.run.log.Occurrence;
@@ -66,6 +67,9 @@ final class ExceptionChecker {
 
     private final boolean toleratesFailedRequests;
 
+    /** Whether the run allows slowness, and its latency has no upper bound, so that even a short wait can expire. */
+    private final boolean mayOutlastAnyTimeout;
+
     /** Whether the workload's nodes usually need a leader, and so may throw for as long as they have none. */
     private final boolean hasElections;
 
@@ -87,6 +91,9 @@ final class ExceptionChecker {
         this.replies = replies;
         this.evidence = new WaitEvidence(replies.requests());
         this.toleratesFailedRequests = options.rules().toleratesFailedRequests();
+        this.mayOutlastAnyTimeout =
+                toleratesFailedRequests
+                        && options.settings().latency().distribution() == Latency.Distribution.EXPONENTIAL;
         // The bench cannot know how the system of a workload file works.
         this.hasElections =
                 options.hasWorkloadFile() || options.namedWorkload().filter(ExceptionChecker::needsLeader).isPresent();
@@ -151,8 +158,8 @@ final class ExceptionChecker {
             return true;
         }
         // A long wait alone does not excuse an exception such as a NullPointerException.
-        return evidence.hasClientWaitedLong(exception.nanos())
-                && !TimeoutMatcher.isProgrammingError(exception.thrown());
+        boolean mayHaveTimedOut = mayOutlastAnyTimeout || evidence.hasClientWaitedLong(exception.nanos());
+        return mayHaveTimedOut && !TimeoutMatcher.isProgrammingError(exception.thrown());
     }
 
     /**
