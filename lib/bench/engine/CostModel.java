@@ -28,7 +28,10 @@ public enum CostModel {
     /** An in-process Java program with its own threads. Each node loads its own copy of the program's classes. */
     THREADED_JVM(7, 1, 0.1, 5_000, 10_000),
 
-    /** An in-process Java program whose nodes each load large libraries, such as logback or Kotlin's coroutines. */
+    /** An in-process Java program with large libraries that are reset for each node, such as Kotlin's coroutines. */
+    THREADED_JVM_WITH_RESET_LIBRARIES(15, 2, 0.2, 6_000, 10_000),
+
+    /** An in-process Java program whose nodes each load large libraries, such as Logback. */
     THREADED_JVM_WITH_LIBRARIES(80, 2, 0.2, 8_000, 15_000),
 
     /** A Go program that was built with the patched runtime. */
@@ -130,8 +133,9 @@ public enum CostModel {
     public static CostModel of(Host host) {
         return switch (host.runtime()) {
             case NodeRuntime.SharedJvm _ -> IN_JVM;
-            case NodeRuntime.ThreadedJvm jvm ->
-                    jvm.classesPerNode() < MIN_CLASSES_WITH_LIBRARIES ? THREADED_JVM : THREADED_JVM_WITH_LIBRARIES;
+            case NodeRuntime.ThreadedJvm jvm when jvm.classesPerNode() < MIN_CLASSES_WITH_LIBRARIES -> THREADED_JVM;
+            case NodeRuntime.ThreadedJvm jvm when jvm.reusesClasses() -> THREADED_JVM_WITH_RESET_LIBRARIES;
+            case NodeRuntime.ThreadedJvm _ -> THREADED_JVM_WITH_LIBRARIES;
             case NodeRuntime.PatchedGo _ -> PATCHED_GO;
             case NodeRuntime.Preloaded process ->
                     host.program().build().isPresent() ? MANAGED : ofExecutable(process.answeringProcess().program());
@@ -150,7 +154,7 @@ public enum CostModel {
 
     /** Whether the nodes are in-process Java programs with their own threads, which the simulator schedules. */
     public boolean hasSimulatedThreads() {
-        return this == THREADED_JVM || this == THREADED_JVM_WITH_LIBRARIES;
+        return this == THREADED_JVM || this == THREADED_JVM_WITH_RESET_LIBRARIES || this == THREADED_JVM_WITH_LIBRARIES;
     }
 
     /** Returns the budget for all the short randomized runs of one search. */

@@ -35,9 +35,11 @@ public sealed interface NodeRuntime {
      * A Java program with its own threads, whose nodes all run in-process. The simulator can stall those threads.
      *
      * @param classesPerNode how many classes a node loaded for itself in the trial run
+     * @param reusesClasses  whether those could be reset for a later node
      * @param fallback       supplies processes for a run that reaches code which cannot be simulated in-process
      */
-    record ThreadedJvm(ThreadedProgram program, int classesPerNode, ProcessFallback fallback) implements NodeRuntime {}
+    record ThreadedJvm(ThreadedProgram program, int classesPerNode, boolean reusesClasses, ProcessFallback fallback)
+            implements NodeRuntime {}
 
     /** A Go program whose runtime is patched to use virtual time. The simulator can stall its goroutines. */
     record PatchedGo(Program.GoPackage source, LaunchSpec launch, Optional<NodeFailure> silence)

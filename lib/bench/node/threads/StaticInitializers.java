@@ -15,7 +15,10 @@ public final class StaticInitializers {
     /** The name of the method that makes a class uninitialized, with default values in all its static fields. */
     public static final String RESET = "$reset";
 
-    private final List<Class<?>> initialized = new ArrayList<>();
+    /** Whether the class with this name is one that the JVM leaves to the simulator. */
+    private final Predicate<String> isResettable;
+
+    private final Set<Class<?>> initialized = new LinkedHashSet<>();
 
     /** The classes whose initializer has thrown an exception. As in the JVM, the node cannot use them any more. */
     private final Set<Class<?>> failed = new HashSet<>();
@@ -23,6 +26,18 @@ public final class StaticInitializers {
     /** A class loader whose classes may be resettable. */
     public interface Owner {
         StaticInitializers initializers();
+    }
+
+    StaticInitializers(Predicate<String> isResettable) {
+        this.isResettable = isResettable;
+    }
+
+    /** Initializes any class of this loader, unless that has been done, or is the JVM's job. */
+    public void require(Class<?> type) {
+        boolean isUsable = initialized.contains(type) && !failed.contains(type);
+        if (!isUsable && isResettable.test(type.getName())) {
+            initialize(type);
+        }
     }
 
     /** Runs the initializer of a class that is not initialized. If that fails, throws what the JVM would throw. */

@@ -24,6 +24,9 @@ class ResettableClassesTest {
             static class Created { static { say("created"); } Created(int argument) {} }
             static class Referenced { static { say("referenced"); } }
             static class Constant { static final int ONE = 1; static { say("never"); } }
+            static class Named { static { say("named"); } }
+            static class Lazy { static { say("lazy"); } }
+            static class Reflected { static Object value = say("reflected"); }
             static class First { static int value = Second.value + 1; }
             static class Second { static int value = First.value + 10; }
             static class Broken { static int value = say("broken") / (First.value - 11); }
@@ -36,7 +39,14 @@ class ResettableClassesTest {
                 }
             }
 
-            void main() {
+            void main() throws Exception {
+                Class.forName("Sample$Named");
+                Class.forName("Sample$Named");
+                Class.forName("Sample$Lazy", false, Sample.class.getClassLoader());
+                Class.forName(Sample.class.getModule(), "Sample$Lazy");
+                say("loaded");
+                Class.forName("Sample$Lazy", true, Sample.class.getClassLoader());
+                say("field " + Reflected.class.getDeclaredField("value").get(null));
                 say("inherited " + Derived.inherited++ + Constant.ONE);
                 Derived.call();
                 Stateless.call();
@@ -75,6 +85,30 @@ class ResettableClassesTest {
             }
             """;
 
+    /** A library with the usual kinds of static state. Each use says what it has found. */
+    private static final String LIBRARY =
+            """
+            package library;
+
+            import module java.base;
+            import java.util.logging.Level;
+            import java.util.logging.Logger;
+
+            public class Library {
+                private static final Map<String, Integer> CACHE = new ConcurrentHashMap<>();
+                private static final Logger LOGGER = Logger.getLogger("library");
+                private static final ThreadLocal<int[]> USES = ThreadLocal.withInitial(() -> new int[1]);
+                private static final ExecutorService POOL = Executors.newFixedThreadPool(1);
+
+                public static String use() throws Exception {
+                    String thread = POOL.submit(() -> Thread.currentThread().getName() + " " + ++USES.get()[0]).get();
+                    String found = CACHE.merge("key", 1, Integer::sum) + " " + LOGGER.getLevel() + " " + thread;
+                    LOGGER.setLevel(Level.FINE);
+                    return found;
+                }
+            }
+            """;
+
     @TempDir private Path folder;
 
     private SampleProgram compile(String members) throws IOException {
@@ -109,7 +143,12 @@ class ResettableClassesTest {
                     enum E { A; final int[] n = {0}; } int next() { return ++E.A.n[0]; }                       | false
                     static int n; enum E { A; E() { n++; } } int next() { return E.A.ordinal() + n; }          | false
                     interface I { int[] N = {0}; } int next() { return ++I.N[0]; }                             | false
-                    static int n; int next() throws Exception { Class.forName("Sample"); return ++n; }         | false
+                    enum E { A; int n = 1; } static int n; int next() { return n += E.A.n; }                   | true
+                    interface Unused { int[] N = {0}; } static int n; int next() { return ++n; }               | true
+                    static int n; int next() throws Exception { Class.forName("Sample"); return ++n; }         | true
+                    static int n; int next() { getClass().getDeclaredFields(); return ++n; }                   | false
+                    enum E { A; volatile int n = 1; } static int n; int next() { return n += E.A.n; }          | false
+                    static int n; int next() { java.lang.invoke.MethodHandles.lookup(); return ++n; }          | false
                     """)
     void eachNodeStartsFromFreshState(String members, boolean isReused) throws IOException {
         NodeFactory program = compile(members + " void main() throws Exception { IO.println(next()); }").load();
@@ -120,6 +159,29 @@ class ResettableClassesTest {
             assertEquals(List.of("1"), run.lines(), run::toString);
         }
         assertEquals(isReused ? 1 : 3, loaders.size());
+    }
+
+    @Test
+    void noStateOfALibraryPassesToALaterNode() throws IOException {
+        String main = "class Sample { void main() throws Exception { %1$s %1$s } }";
+        Path sample = folder.resolve("Sample.java");
+        Files.writeString(sample, main.formatted("IO.println(library.Library.use());"));
+        Path library = Files.writeString(folder.resolve("Library.java"), LIBRARY);
+        Scripts.compile(List.of(sample, library), folder);
+        Path jar = folder.resolve("library.jar");
+        try (FileSystem files = FileSystems.newFileSystem(jar, Map.of("create", true))) {
+            Files.createDirectory(files.getPath("library"));
+            Files.move(folder.resolve("library/Library.class"), files.getPath("library/Library.class"));
+        }
+        NodeFactory program = new SampleProgram("Sample", List.of(folder, jar)).load();
+
+        Set<ClassLoader> loaders = new HashSet<>();
+        for (int node = 0; node < 3; node++) {
+            SampleRun run = new SampleRun(node);
+            loaders.add(finish(program, run));
+            assertEquals(List.of("1 null pool-1-thread-1 1", "2 FINE pool-1-thread-1 2"), run.lines(), run::toString);
+        }
+        assertEquals(1, loaders.size());
     }
 
     @Test

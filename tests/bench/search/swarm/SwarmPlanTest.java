@@ -44,7 +44,13 @@ class SwarmPlanTest {
                             .filter(run -> !run.has(TestOption.BULK_INPUT))
                             .toList();
             assertEquals(
-                    Map.of(CostModel.THREADED_JVM, 60, CostModel.THREADED_JVM_WITH_LIBRARIES, 28)
+                    Map.of(
+                                    CostModel.THREADED_JVM,
+                                    60,
+                                    CostModel.THREADED_JVM_WITH_RESET_LIBRARIES,
+                                    40,
+                                    CostModel.THREADED_JVM_WITH_LIBRARIES,
+                                    28)
                             .getOrDefault(costs, 0),
                     crowded.size());
             assertTrue(crowded.stream().allMatch(run -> run.rules().stress().stallsThreads()));

@@ -12,6 +12,8 @@ enum Hook {
     BEGIN_INITIALIZER("beginInitializer", void.class, boolean.class),
     END_INITIALIZER("endInitializer", void.class, boolean.class),
     REQUIRE_INITIALIZED("requireInitialized", void.class, boolean.class, Class.class),
+    REQUIRE_IF("requireIf", void.class, boolean.class, Class.class),
+    REQUIRE_DECLARER("requireDeclarer", void.class, Field.class),
     UNSUPPORTED("unsupported", void.class, String.class),
     CHECK_REFLECTIVE_TARGET("checkReflectiveTarget", void.class, Executable.class),
     CHECK_METHOD_INVOKE("checkMethodInvoke", void.class, Method.class, Object.class),

@@ -23,7 +23,8 @@ import bench.node.threads.StaticInitializers;
  *
  * <p>The last method is the class's <em>guard</em>. It is called wherever the JVM would initialize the class (JLS
  * 12.4.1): at each {@code new}, before each access to a static field, and at the start of each static method. A
- * constructor calls it, too, because reflection and method references need no {@code new}.
+ * constructor calls it, too, because reflection and method references need no {@code new}. {@code Class.forName} and
+ * {@code Field.get} name their class only when they run, so a hook takes the guard's place there.
  */
 public final class InitializerRewriter implements ClassTransform {
     private static final String FLAG = "$isInitialized";
@@ -113,10 +114,35 @@ public final class InitializerRewriter implements ClassTransform {
             ClassDesc owner = access.owner().asSymbol();
             program.declarerOf(access).ifPresent(declarer -> code.invokestatic(owner, guardName(declarer), MTD_void));
         }
+        if (element instanceof InvokeInstruction call && guards(call.method())) {
+            emitReflectiveCall(code, call);
+            return;
+        }
         code.with(element);
         if (element instanceof NewObjectInstruction creation) {
             callGuardOf(creation.className(), code); // not before, because stack map frames point at this instruction
         }
+    }
+
+    /** Whether this is a method of reflection that may initialize a class, and whose calls therefore get a hook. */
+    static boolean guards(MemberRefEntry method) {
+        String name = method.owner().asInternalName() + "#" + method.name().stringValue();
+        return name.equals("java/lang/Class#forName") || name.equals("java/lang/reflect/Field#get");
+    }
+
+    /** The call stays where it is, because its result depends on its caller. */
+    private static void emitReflectiveCall(CodeBuilder code, InvokeInstruction call) {
+        if (call.name().equalsString("get")) {
+            Hook.REQUIRE_DECLARER.emitCall(code.dup2().pop()); // field, owner -> field, owner, field
+            code.with(call);
+            return;
+        }
+        switch (call.typeSymbol().parameterCount()) {
+            case 1 -> code.iconst_1().swap(); // name -> true, name
+            case 2 -> code.iconst_0().dup_x2().pop(); // module, name -> false, module, name
+            default -> code.swap().dup_x2().swap(); // name, initializes, loader -> initializes, and the same three
+        }
+        Hook.REQUIRE_IF.emitCall(code.with(call).dup_x1()); // initializes, class -> class, initializes, class
     }
 
     private static boolean isStatic(FieldInstruction access) {

@@ -78,6 +78,18 @@ public final class Hooks {
         }
     }
 
+    /** Called by a program with resettable classes when {@code Class.forName} has found a class. */
+    public static void requireIf(boolean initializes, Class<?> type) {
+        if (initializes && type.getClassLoader() instanceof StaticInitializers.Owner owner) {
+            owner.initializers().require(type);
+        }
+    }
+
+    /** Called by a program with resettable classes before it reads a field by reflection. */
+    public static void requireDeclarer(Field field) {
+        requireIf(Modifier.isStatic(field.getModifiers()), field.getDeclaringClass());
+    }
+
     /** Called when the constructor of a cache in a shared JSON library ends. */
     public static void createdCache(Object cache) {
         if (cache.getClass().getClassLoader() instanceof SharedLibraries libraries) {
