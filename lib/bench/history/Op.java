@@ -42,6 +42,11 @@ public record Op(int index, long time, Type type, int process, String f, Object 
         }
     }
 
+    /** Returns this completion as if its outcome were unknown. */
+    public Op asUnknown() {
+        return new Op(index, time, Type.INFO, process, f, value, error, flags);
+    }
+
     public boolean isInvoke() {
         return type == Type.INVOKE;
     }

@@ -158,7 +158,7 @@ class DefinitionsTest {
                                 .check(history)
                                 .violations()
                                 .forEach(violation -> counts.merge(checkReason(history, violation), 1, Integer::sum)));
-        assertEquals(4, counts.values().stream().filter(count -> count >= 10).count(), counts::toString);
+        assertEquals(5, counts.values().stream().filter(count -> count >= 10).count(), counts::toString);
     }
 
     private static History withErrors(History history) {
@@ -215,12 +215,15 @@ class DefinitionsTest {
                                                         name(op),
                                                         Violation.Clients.BY_PROCESS.at(op))));
         assertEquals(namesRefusal, text.contains("error 0"), text);
+        if (namesRefusal) {
+            assertTrue(shown.stream().filter(Op::isFail).anyMatch(op -> explains(op, last, history)), text);
+        }
         if (ofValue.isEmpty()) {
             assertTrue(text.endsWith("write of " + value + " had begun."), text);
             return "unwritten";
         } else if (sources.isEmpty()) {
-            assertTrue(text.contains("was refused") && namesRefusal, text);
-            return "refused";
+            assertTrue(text.contains("was refused"), text);
+            return namesRefusal ? "refused" : "refused without explaining the value";
         } else if (overwrites.isEmpty()) {
             assertTrue(text.contains("but no order"), text);
             return "no order";
@@ -232,6 +235,15 @@ class DefinitionsTest {
                 overwrites.stream().filter(shown::contains).anyMatch(op -> text.contains("overwritten: " + name(op))),
                 text);
         return "overwritten";
+    }
+
+    /** Whether an operation is no longer the end of a violation, once a refusal counts as unknown. */
+    private static boolean explains(Op refusal, Op last, History history) {
+        List<Op> ops = new ArrayList<>(history.ops());
+        ops.set(refusal.index(), refusal.asUnknown());
+        return new Linearizable()
+                .check(new History(ops)).violations().stream()
+                        .noneMatch(violation -> violation.operations().getLast().index() == last.index());
     }
 
     private static String name(Op op) {

@@ -73,7 +73,7 @@ final class Contradiction {
         Object writtenByObserver = call(observer).left();
         boolean observerWritesValue = value.equals(writtenByObserver); // as a cas from 3 to 3 does
         String write = (observerWritesValue ? "other write of " : "write of ") + Json.write(value);
-        if (relevant.refused().isPresent()) {
+        if (relevant.hasRefusals()) {
             return "every " + write + " that had begun was refused";
         }
         return "no " + write + " had begun";

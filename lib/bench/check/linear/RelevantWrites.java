@@ -1,6 +1,7 @@
 package bench.check.linear;
 
 import module java.base;
+import bench.check.Status;
 import bench.history.History;
 import bench.history.Op;
 
@@ -15,9 +16,16 @@ import bench.history.Op;
  *                  their completions
  * @param overwrite a write that began after all sources were acknowledged, and was acknowledged before the observer
  *                  began
- * @param refused   a refused write of the value, which may have taken effect nevertheless
+ * @param hasRefusals whether any write of the value was refused
+ * @param refused   a refused write that would explain the value, if it has taken effect nevertheless
  */
-record RelevantWrites(List<Op> sources, Optional<Op> overwrite, Optional<Op> refused) {
+record RelevantWrites(List<Op> sources, Optional<Op> overwrite, boolean hasRefusals, Optional<Op> refused) {
+
+    /** Each refusal that is considered costs a search for an order, so only the likeliest few are. */
+    private static final int MAX_SUSPECTS = 5;
+
+    /** The steps of such a search. It takes a small part of the budget of a check. */
+    private static final long SEARCH_STEPS = 200_000;
 
     /**
      * Chooses the relevant writes for one observer.
@@ -42,7 +50,9 @@ record RelevantWrites(List<Op> sources, Optional<Op> overwrite, Optional<Op> ref
             Optional<Op> overwrite = latestPreferring(proof::contains, overwrites);
 
             List<Op> refusals = writesOfValue.stream().filter(Op::isFail).toList();
-            return new RelevantWrites(sources, overwrite, chooseRefusal(refusals, sources, overwrite));
+            Optional<Op> refused =
+                    suspects(refusals, sources, overwrite).limit(MAX_SUSPECTS).filter(this::explainsValue).findFirst();
+            return new RelevantWrites(sources, overwrite, !refusals.isEmpty(), refused);
         }
 
         /** Returns all other writes that began before the observer ended, in the order of their completions. */
@@ -69,21 +79,32 @@ record RelevantWrites(List<Op> sources, Optional<Op> overwrite, Optional<Op> ref
             return sources.stream().allMatch(source -> source.isOk() && precedes(source, write));
         }
 
-        /** Returns the refused write that most likely put the value into the register, if any is worth naming. */
-        private Optional<Op> chooseRefusal(List<Op> refusals, List<Op> sources, Optional<Op> overwrite) {
+        /** Returns the refused writes that may have put the value into the register, the likeliest first. */
+        private Stream<Op> suspects(List<Op> refusals, List<Op> sources, Optional<Op> overwrite) {
             // Without a source, only a refused write can have brought the value.
             if (sources.isEmpty()) {
-                return latestPreferring(Finder::isRealError, refusals);
+                return refusals.reversed().stream().sorted(Comparator.comparing(refusal -> !isRealError(refusal)));
             }
             // A source that was not overwritten explains the value better.
             if (overwrite.isEmpty()) {
-                return Optional.empty();
+                return Stream.empty();
             }
             // Correct nodes refuse many writes. So only a real error counts, and only if it is recent enough to have
             // restored the value after the overwrite.
             return refusals.reversed().stream()
-                    .filter(refusal -> isRealError(refusal) && !precedes(refusal, overwrite.get()))
-                    .findFirst();
+                    .filter(refusal -> isRealError(refusal) && !precedes(refusal, overwrite.get()));
+        }
+
+        /** Whether the key has an order up to the observer, once the outcome of a refused write counts as unknown. */
+        private boolean explainsValue(Op refusal) {
+            List<Op> all = new ArrayList<>(history.ops());
+            all.set(refusal.index(), refusal.asUnknown());
+            History lenient = new History(all);
+
+            Object key = call(observer).key();
+            List<Op> ops = lenient.clientOps().filter(op -> Objects.equals(call(op).key(), key)).toList();
+            OrderSearch.Result result = RegisterSearch.run(lenient, ops, SEARCH_STEPS);
+            return result.valid() == Status.VALID || result.stuckAt().index() > observer.index();
         }
 
         /** Whether a node failed to serve a write, instead of giving an answer such as "precondition failed". */

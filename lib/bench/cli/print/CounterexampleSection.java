@@ -110,6 +110,7 @@ public final class CounterexampleSection {
         if (!counterexample.isReproduced()) {
             page.add(notReproducible(original.cause().toString(), counterexample.replay().run().reason()));
         }
+        counterexample.shrunk().filter(ShrinkResult::isOnSmallCluster).ifPresent(shrunk -> page.add(cluster(shrunk)));
         if (counterexample.shrinking().isOutOfTime()) {
             page.note("shrinking has used up its --shrink-time, so a smaller run may fail, too");
         }
@@ -120,6 +121,13 @@ public final class CounterexampleSection {
         }
         counterexample.race().ifPresent(race -> page.add(timing(race)));
         return page.build();
+    }
+
+    private static Page cluster(ShrinkResult shrunk) {
+        int small = shrunk.after().settings().nodes().size();
+        int large = shrunk.before().settings().nodes().size();
+        String text = "the trace is from a run on %d nodes, which fails in the same way as the run on %d";
+        return Page.builder().fact("Cluster", text.formatted(small, large)).build();
     }
 
     /**

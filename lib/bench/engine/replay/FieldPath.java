@@ -47,6 +47,16 @@ public record FieldPath(String root, List<Part> parts) {
         return new FieldPath(root, parts.stream().map(part -> part.isNumericKey() ? ANY_KEY : part).toList());
     }
 
+    /** Returns the path of the innermost entry of a map that holds this value; empty if the path has no key. */
+    public Optional<FieldPath> upToLastKey() {
+        for (int length = parts.size(); length > 0; length--) {
+            if (parts.get(length - 1).isKey) {
+                return Optional.of(new FieldPath(root, parts.subList(0, length)));
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Returns the names of the fields, which are the same on all nodes and for all keys. */
     public List<Part> fields() {
         return parts.stream().filter(part -> !part.isKey).toList();

@@ -126,6 +126,7 @@ public record FindingText(Finding finding, Map<String, Object> values) {
             case "time" -> Times.seconds(finding.nanos().orElse(0));
             case "exact-time" -> Times.exact(finding.nanos().orElse(0)) + " s";
             case "times" -> Nouns.times(finding.count());
+            case "times-first" -> Nouns.times(finding.count()) + (finding.count() == 1 ? "," : ", first");
             case "at" -> places.isEmpty() ? "" : " at " + places.getFirst();
             case "lines" -> Printable.text(String.join(" and ", places));
             default -> values.get(name);

@@ -42,7 +42,7 @@ final class CandidateRunner {
 
     /** Whether the search must end, because its work or its time is used up. */
     boolean isBudgetUsedUp() {
-        return budget.isUsedUp(triedCount());
+        return budget.isUsedUp((int) results.keySet().stream().filter(TestOptions::hasPlan).count());
     }
 
     /**
@@ -80,11 +80,20 @@ final class CandidateRunner {
         return results.get(scenario);
     }
 
-    /** Runs a test that draws its own steps. Returns the run as a scenario, or empty unless it shows the same bug. */
-    Optional<TestOptions> runAndRecord(TestOptions test) {
+    /** Runs a test that draws its own steps. Returns the run, or empty unless it shows the same bug. */
+    Optional<RecordedRun> runAndRecord(TestOptions test) {
+        return Optional.of(runOwnSteps(test)).filter(showsSameBug);
+    }
+
+    /** Runs a test that draws its own steps, and returns whether it is valid. */
+    boolean passes(TestOptions test) {
+        return runOwnSteps(test).result().reason().isValid();
+    }
+
+    private RecordedRun runOwnSteps(TestOptions test) {
         RecordedRun run = simulateAndCharge(test, pool::run).run();
         results.put(test, Optional.empty()); // only to count the run, because it is no candidate
-        return showsSameBug.test(run) ? Optional.of(run.scenario()) : Optional.empty();
+        return run;
     }
 
     /** Whether nodes that were only slow may have been taken for stuck. */

@@ -8,8 +8,9 @@ import bench.run.TestOptions;
  * @param retries how many calls of the shrunk scenario only repeat the last request of a quiet run. They do not count
  *     as operations
  * @param runs how many candidates were tried
+ * @param isOnSmallCluster whether the scenario comes from another run, which fails in the same way with few nodes
  */
-public record ShrinkResult(TestOptions before, TestOptions after, int retries, int runs) {
+public record ShrinkResult(TestOptions before, TestOptions after, int retries, int runs, boolean isOnSmallCluster) {
 
     public int operationsBefore() {
         return countOperations(before) - retries;
@@ -21,7 +22,7 @@ public record ShrinkResult(TestOptions before, TestOptions after, int retries, i
 
     /** Returns the combined result of this search and of a later one, which has started from this result. */
     public ShrinkResult followedBy(ShrinkResult later) {
-        return new ShrinkResult(before, later.after, later.retries, runs + later.runs);
+        return new ShrinkResult(before, later.after, later.retries, runs + later.runs, isOnSmallCluster);
     }
 
     /**

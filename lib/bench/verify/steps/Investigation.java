@@ -272,7 +272,8 @@ public final class Investigation {
         TestOptions scenario = race.get().test();
         CounterexampleSearch.Listener noProgress = (_, _) -> {};
         CounterexampleSearch search = new CounterexampleSearch(race.get(), pool, budget, noProgress);
-        ShrinkResult unchanged = new ShrinkResult(scenario, scenario, shrunk.retries(), /* runs= */ 0);
+        ShrinkResult unchanged =
+                new ShrinkResult(scenario, scenario, shrunk.retries(), /* runs= */ 0, shrunk.isOnSmallCluster());
         return shrunk.followedBy(search.shrink().map(search::withSmallNumbers).orElse(unchanged));
     }
 

@@ -51,7 +51,10 @@ class ReplayBudgetTest {
             }
             """;
 
-    /** It sends batches to its neighbours, and also forgets the values that have joined a batch during its rpc. */
+    /**
+     * It sends batches to its neighbours, and also forgets the values that have joined a batch during its rpc. It does
+     * so only in a large cluster, so that no smaller one takes its place in the trace.
+     */
     private static final String FORGETFUL_GOSSIP =
             """
             //DEPS tools.jackson.core:jackson-databind:3.3.1
@@ -75,8 +78,9 @@ class ReplayBudgetTest {
                 node.on(Read.class, _ -> new ReadOk(values));
                 node.every(100, () -> outbox.forEach((peer, batch) -> {
                     if (batch.isEmpty()) return;
+                    Set<Long> sent = new TreeSet<>(batch);
                     node.rpc(peer, new Batch(batch), BatchOk.class);
-                    batch.clear();
+                    batch.removeAll(node.nodes().size() > 5 ? new TreeSet<>(batch) : sent);
                 }));
             }); }
             """;

@@ -69,7 +69,7 @@ class ConductTest {
             }
         });
         assertEquals(List.of("Node n1 replied to a request that already had a reply from another node",
-                        "Node n1 replied to a request twice"),
+                        "Node n1 sent a second reply to a request"),
                 found.stream().map(each -> FindingText.of(each).title().split(",")[0]).sorted().toList());
     }
 

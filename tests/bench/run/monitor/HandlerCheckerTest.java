@@ -213,7 +213,7 @@ class HandlerCheckerTest {
     @CsvSource({
         "ListCommittedOffsets, --allow-slow, The list_committed_offsets of",
         "CommitOffsets, --allow-slow, The commit_offsets of",
-        "ListCommittedOffsets, --once, first to list_committed_offsets at"
+        "ListCommittedOffsets, --once, to list_committed_offsets at"
     })
     void aMalformedReplyIsNamedByItsRequest(String request, String option, String expected) throws IOException {
         String correct =

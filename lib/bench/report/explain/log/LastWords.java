@@ -1,6 +1,7 @@
 package bench.report.explain.log;
 
 import module java.base;
+import bench.base.text.Printable;
 import bench.check.Phrases;
 import bench.finding.Frame;
 import bench.run.log.LogReader;
@@ -34,11 +35,12 @@ public final class LastWords {
 
     private LastWords() {}
 
-    /** Reads the last {@link #MAX_BYTES} bytes of a log file. Returns "" if the file cannot be read. */
+    /** Reads the last {@link #MAX_BYTES} bytes of a log file, without colours. Returns "" if it cannot be read. */
     public static String readTail(Path log) {
         try (SeekableByteChannel file = Files.newByteChannel(log)) {
             file.position(Math.max(0, file.size() - MAX_BYTES));
-            return new String(Channels.newInputStream(file).readAllBytes(), StandardCharsets.UTF_8);
+            byte[] tail = Channels.newInputStream(file).readAllBytes();
+            return Printable.colourless(new String(tail, StandardCharsets.UTF_8));
         } catch (IOException e) {
             return ""; // the node has logged nothing
         }

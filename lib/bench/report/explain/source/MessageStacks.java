@@ -135,18 +135,18 @@ final class MessageStacks {
      * fewest types of message pass, and those of its callers that send no other type. This leaves out a shared {@code
      * send} or {@code reply} function, and the main loop.
      *
-     * <p>The result is empty for a reply whose most specific line also sends {@code init_ok}. That line is shared code,
-     * and not a part of the reply's handler.
+     * <p>The result is empty if even the most specific line also sends {@code init_ok}. That line is shared code, such
+     * as an encoder, and says nothing about this message.
      */
     List<Line> specificFrames(LinkedMessage message) {
         List<Line> stack = sendingStacks.get(message);
         Optional<Call> mostSpecific =
-                callsOf(stack).stream().min(Comparator.comparingInt(call -> countTypes(call, message)));
+                callsOf(stack).stream().min(Comparator.comparingInt(call -> typesSharing(call, message).size()));
         if (mostSpecific.isEmpty()) {
             return List.of();
         }
         Line sender = mostSpecific.get().line;
-        if (message.request().isPresent() && typesAt(sender).contains("init_ok")) {
+        if (typesSharing(mostSpecific.get(), message).contains("init_ok")) {
             return List.of();
         }
 
@@ -157,13 +157,13 @@ final class MessageStacks {
                 .toList();
     }
 
-    /** Returns how many types of message share a call in the stack of this message. */
-    private int countTypes(Call call, LinkedMessage message) {
+    /** Returns the types of message that share a call in the stack of this message. */
+    private Set<String> typesSharing(Call call, LinkedMessage message) {
         if (message.request().isPresent()) {
-            return typesAt(call.line).size();
+            return typesAt(call.line);
         }
         // A request may share its line with the reply in its callback, so the callee counts, too.
-        return typesByCall.getOrDefault(call, Set.of()).size();
+        return typesByCall.getOrDefault(call, Set.of());
     }
 
     private Set<String> typesAt(Line line) {

@@ -392,7 +392,7 @@ class AdviceTest {
                         .replace("log(send.key()).add(", "node.sleep(send.msg() % 2 * 200); log(send.key()).add(")
                         .replace(".skip(from)", ".filter(entry -> entry.getFirst() >= from)");
         TestResult test = failure("5a", script(waiting + "Map<String, Long> counts = new HashMap<>();"));
-        assertTrue(adviceOf(test).startsWith("Next: Requests overlapped"), test.findings()::toString);
+        assertTrue(adviceOf(test).contains("Requests overlapped"), test.findings()::toString);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import bench.finding.Frame;
 import bench.report.explain.log.LastWords;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -112,5 +113,11 @@ thread 7 panic: boom                   | /tmp/node.zig:3:5: 0x1 in f  |
         String log = "0.001 s  handled a request\n".repeat(40) + "0.007 s  " + last + "\n";
         assertEquals(shown, LastWords.linesToShow(log).getLast());
         assertEquals(12, LastWords.linesToShow(log).size());
+    }
+
+    @Test
+    void aLogIsReadWithoutItsColours(@TempDir Path folder) throws IOException {
+        Path log = Files.writeString(folder.resolve("n0.log"), "\033[1;31mfatal:\033[0m no leader\n");
+        assertEquals("fatal: no leader\n", LastWords.readTail(log));
     }
 }

@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.report.explain.ExplanationFile;
+import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -72,7 +73,7 @@ class KotlinChannelTest {
                         } else if (line.contains("lin-kv")) {
                             outbox.send(message("lin-kv", "{'type':'write','msg_id':2,'key':0,'value':1}")); // sends
                         }
-                        while (!outbox.isEmpty()) { Object text = outbox.receive(); %s } // prints
+                        while (!outbox.isEmpty()) { Object text = outbox.receive(); %s }
                     }
                 }
             }
@@ -90,21 +91,25 @@ class KotlinChannelTest {
 
     @Test
     void anOverwritePointsToTheLineThatSentItToTheChannel() throws IOException {
-        assertOverwritePointsTo("// sends", "IO.println(text);");
+        assertOverwriteIs("sent", "IO.println(text);");
     }
 
     @Test
     void aWriterThatWasSuspendedHasNoSender() throws IOException {
-        assertOverwritePointsTo("// prints", "writer.resumeWith(Unit.INSTANCE); IO.println(text);");
+        assertOverwriteIs("made", "writer.resumeWith(Unit.INSTANCE); IO.println(text);");
     }
 
     @Test
     void aBatchOfMessagesHasNoSender() throws IOException {
-        assertOverwritePointsTo("// prints", "IO.println(text + \"\\n\" + message(id, \"{'type':'note'}\"));");
+        assertOverwriteIs("made", "IO.println(text + \"\\n\" + message(id, \"{'type':'note'}\"));");
     }
 
-    /** Runs the node with this code after each {@code receive}, and checks the comment on the overwrite's line. */
-    private void assertOverwritePointsTo(String comment, String writerCode) throws IOException {
+    /**
+     * Runs the node with this code after each {@code receive}, and checks how the trace knows the overwrite's line.
+     *
+     * @param verb "sent" if the message's own stack has that line, and "made" if only the lines of its turn have it
+     */
+    private void assertOverwriteIs(String verb, String writerCode) throws IOException {
         String source = NODE.formatted(writerCode);
         compile(source);
         Files.writeString(folder.resolve("run.scenario"), SCENARIO);
@@ -117,8 +122,9 @@ class KotlinChannelTest {
         List<Trace.Step> overwrites =
                 trace.steps().stream().filter(step -> step.wording().outcome().contains("overwrites")).toList();
         assertEquals(1, overwrites.size(), run::out);
-        int number = overwrites.getFirst().execution().source().orElseThrow().frame().line();
-        assertTrue(source.lines().toList().get(number - 1).endsWith(comment), run::out);
+        SourceExcerpt excerpt = overwrites.getFirst().execution().source().orElseThrow();
+        assertTrue(source.lines().toList().get(excerpt.line() - 1).endsWith("// sends"), run::out);
+        assertTrue(excerpt.text().startsWith("n1 " + verb), excerpt::text);
     }
 
     private void compile(String node) throws IOException {

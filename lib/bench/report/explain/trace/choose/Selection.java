@@ -10,6 +10,7 @@ import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Op;
 import bench.net.Message;
+import bench.node.stack.Stall;
 import bench.node.stack.Wait;
 import bench.report.explain.Run;
 import bench.report.explain.trace.Replay;
@@ -301,6 +302,9 @@ public final class Selection {
                 turn.sent().forEach(id -> timeline.message(id).ifPresent(sent -> link(sent, entry, INSEPARABLE)));
             }
             timeline.clientRequestOf(entry).ifPresent(request -> link(request, entry, LINK));
+            if (entry.activity instanceof Entry.Stalls(Stall stall)) {
+                linkOtherHalf(entry, stall);
+            }
         }
 
         Map<MessageEntry, MessageEntry> lastConflicts = new HashMap<>();
@@ -315,6 +319,16 @@ public final class Selection {
                     lastConflicts.put(message, conflict);
                     link(message, conflict, SHORT_LINK);
                 }
+            }
+        }
+    }
+
+    /** A stall explains nothing without what the node's other threads did meanwhile, or what they sent. */
+    private void linkOtherHalf(Entry stallEntry, Stall stall) {
+        for (Entry entry : entries) {
+            Optional<Turn> turn = turnEntries.turnAt(entry).or(() -> turnEntries.turnThatProduced(entry));
+            if (turn.isPresent() && turnEntries.runsDuring(turn.get(), stall)) {
+                link(stallEntry, entry, INSEPARABLE);
             }
         }
     }

@@ -84,10 +84,9 @@ public final class StepBuilder {
     private Execution executionOf(Fold fold, List<Long> messages) {
         List<String> changes = new ArrayList<>();
         Map<String, Frame> changedAt = new LinkedHashMap<>();
-        for (Turn.Effect effect : fold.effects()) {
-            String change = trail.isPresent() ? trail.get().textOf(effect) : effect.text();
-            changes.add(change);
-            effect.line().ifPresent(line -> changedAt.put(change, line));
+        for (EqualChanges change : EqualChanges.group(fold.effects(), this::textOf)) {
+            changes.add(change.text());
+            change.line().ifPresent(line -> changedAt.put(change.text(), line));
         }
 
         Map<String, Map<String, String>> fieldsByNode = new TreeMap<>();
@@ -95,6 +94,10 @@ public final class StepBuilder {
             turn.fields().ifPresent(fields -> fieldsByNode.put(turn.node(), fields));
         }
         return new Execution(mainLineOf(fold, messages), changes, changedAt, lines.allLines(fold), fieldsByNode);
+    }
+
+    private String textOf(Turn.Effect effect) {
+        return trail.isPresent() ? trail.get().textOf(effect) : effect.text();
     }
 
     /** Returns the source line that best explains a step. For a wait, its sentence says what the task waits for. */

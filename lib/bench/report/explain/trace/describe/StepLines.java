@@ -151,7 +151,17 @@ record StepLines(Replay replay, TurnEntries turnEntries) {
     }
 
     private Optional<Frame> lineThatHandled(Entry entry) {
-        return turnEntries.turnAt(entry).flatMap(turnEntries.lineUse::mostSpecificLine);
+        return turnEntries.turnAt(entry).map(this::withoutClosingBraces).flatMap(turnEntries.lineUse::mostSpecificLine);
+    }
+
+    /** A method without a result returns at its closing brace, which says nothing about what the method did. */
+    private Turn withoutClosingBraces(Turn turn) {
+        Set<Frame> braces =
+                replay.code(turn.lines()).stream()
+                        .filter(code -> code.text().strip().equals("}"))
+                        .map(code -> new Frame(code.file(), code.line()))
+                        .collect(Collectors.toSet());
+        return turn.withLines(line -> Optional.of(line).filter(Predicate.not(braces::contains)));
     }
 
     /**

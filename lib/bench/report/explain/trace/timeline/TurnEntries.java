@@ -4,6 +4,7 @@ import module java.base;
 import bench.engine.replay.Turn;
 import bench.finding.Frame;
 import bench.history.Cause;
+import bench.node.stack.Stall;
 import bench.node.stack.Task;
 import bench.node.stack.Wait;
 import bench.report.explain.trace.Replay;
@@ -50,10 +51,16 @@ public final class TurnEntries {
         turns.forEach(this::attach);
         this.lineUse = LineUse.of(turns, deliveries, replay.hasOwnLoop());
 
-        unattachedTurns.forEach(this::addUnattachedTurn);
-        new WaitsAndStalls(recordedTurns, replay.stalls(), places, lineUse.dispatchLines())
-                .chooseEntries()
-                .forEach(this::addWaitOrStall);
+        SequencedMap<Entry.Replayed, List<Frame>> waitsAndStalls =
+                new WaitsAndStalls(recordedTurns, replay.stalls(), places, lineUse.dispatchLines()).chooseEntries();
+        List<Stall> stalls = new ArrayList<>();
+        for (Entry.Replayed entry : waitsAndStalls.keySet()) {
+            if (entry.activity instanceof Entry.Stalls(Stall stall)) {
+                stalls.add(stall);
+            }
+        }
+        unattachedTurns.forEach(turn -> addUnattachedTurn(turn, stalls));
+        waitsAndStalls.forEach(this::addWaitOrStall);
     }
 
     private void attach(Turn turn) {
@@ -117,11 +124,12 @@ public final class TurnEntries {
     }
 
     /**
-     * Gives a turn an active entry if it has changed something or timed out. Any other turn passes its lines on to what
-     * it has sent, or else to the message that it works for.
+     * Gives a turn an active entry if it has changed something, has timed out, or may be the other half of a race. Any
+     * other turn passes its lines on to what it has sent, or else to the message that it works for.
      */
-    private void addUnattachedTurn(Turn turn) {
-        if (!turn.effects().isEmpty() || turn.timeout().isPresent()) {
+    private void addUnattachedTurn(Turn turn, List<Stall> stalls) {
+        boolean mayRace = turn.sent().isEmpty() && stalls.stream().anyMatch(stall -> runsDuring(turn, stall));
+        if (!turn.effects().isEmpty() || turn.timeout().isPresent() || mayRace) {
             activeEntries.add(places.entryOf(turn));
             return;
         }
@@ -137,6 +145,17 @@ public final class TurnEntries {
         if (isIdleTimerWorthShowing(turn)) {
             idleTimers.add(places.entryOf(turn));
         }
+    }
+
+    /** Whether a turn executes code of the program while another thread of its node is stalled. */
+    public boolean runsDuring(Turn turn, Stall stall) {
+        boolean isInTime = stall.beginNanos() <= turn.nanos() && turn.nanos() < stall.endNanos();
+        if (!isInTime || !turn.node().equals(stall.node())) {
+            return false;
+        }
+        boolean leadsToStall =
+                turn.waitsFor().filter(wait -> wait.isStall() && wait.stack().equals(stall.stack())).isPresent();
+        return !leadsToStall && !lineUse.dispatchLines().containsAll(turn.lines());
     }
 
     /** Whether a turn that has neither changed nor sent anything may help to explain why nothing happened. */
