@@ -56,7 +56,8 @@ record Explainer(Run run) {
 
     Explanation tell(NodeFailure broken, List<String> log) {
         Abort abort = new CrashExplainer(broken, run, String.join("\n", log), Optional.empty());
-        Wording wording = new Wording(run, Optional.of(abort), () -> new SourceFiles(List.of(), Path.of("")));
+        Supplier<SourceFiles> noSources = () -> new SourceFiles(List.of(), Path.of(""));
+        Wording wording = new Wording(run, Optional.of(abort), noSources, Optional.empty());
         return wording.explainAll(List.of(abort.finding()), Evidence.NONE, List.of()).ranked().getFirst();
     }
 

@@ -15,6 +15,7 @@ import bench.run.storage.LogLimit;
 import bench.run.storage.NodeLogs;
 import bench.run.storage.OwnedRun;
 import bench.run.storage.Store;
+import bench.run.storage.TestVerdict;
 
 /** Records and checks a run of the embedded bench. The engine decides how the nodes run. */
 record EmbeddedRun(Context context, Engine engine, Request request) {
@@ -30,8 +31,10 @@ record EmbeddedRun(Context context, Engine engine, Request request) {
         if (request.has(RunFlag.DISPOSABLE)) {
             store.markDisposable();
         }
+        request.writeTo(store, engine);
         RunResult run;
-        try (Recording recording = store.recording();
+        try (ShutdownHook _ = ShutdownHook.onSignal(() -> TestVerdict.INTERRUPTED.writeTo(store));
+                Recording recording = store.recording();
                 MessageLimitAlert limit = new MessageLimitAlert(request.options(), context.activities())) {
             try (NodeLogs logs = new NodeLogs(store);
                     NodeDisks disks = NodeDisks.keptIn(store.folder(), store::note)) {
@@ -41,7 +44,6 @@ record EmbeddedRun(Context context, Engine engine, Request request) {
             try (ShutdownHook _ = ShutdownHook.of(recording::close); // a run with a history has its whole journal
                     var _ = context.activities().begin("checking the history")) {
                 BackgroundTask<?> files = BackgroundTask.start(() -> {
-                    request.writeTo(store, engine);
                     store.writeHistory(run.history());
                     return store;
                 });
@@ -49,6 +51,7 @@ record EmbeddedRun(Context context, Engine engine, Request request) {
                 files.await();
             }
         } catch (CancellationException e) {
+            TestVerdict.INTERRUPTED.writeTo(store);
             if (store.trouble().isEmpty()) {
                 OwnedRun.writeManifest(store.folder());
             }

@@ -138,7 +138,8 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
             pass.flatMap(Traced::note).ifPresent(findings::add);
 
             // Put everything into words.
-            Wording wording = new Wording(recorded, abort, new Lazy<>(() -> SourceFiles.of(test, sim.context())));
+            Supplier<SourceFiles> sources = new Lazy<>(() -> SourceFiles.of(test, sim.context()));
+            Wording wording = new Wording(recorded, abort, sources, run.test().build());
             Explanations explanations = wording.explainAll(findings, evidence, closingLines);
 
             boolean showsProfile = isReplayed && (!run.ending().isFailure() || failsByCost);
@@ -261,7 +262,8 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
     /** Explains only the incidents, such as logged exceptions, of a run that no checker can judge, as in JUnit. */
     public static Explanations explainIncidents(RunResult run, Run recorded, Supplier<SourceFiles> sources) {
         List<Finding> incidents = new Diagnosis(run, recorded, Optional.empty()).incidents();
-        return new Wording(recorded, Optional.empty(), sources).explainAll(incidents, Evidence.NONE, List.of());
+        return new Wording(recorded, Optional.empty(), sources, Optional.empty())
+                .explainAll(incidents, Evidence.NONE, List.of());
     }
 
     /** Explains a warning of a run of which nothing but its options has been kept. */
@@ -270,7 +272,8 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
             return Wording.explainAdvice(warning, advice, op -> run.settings().nodeOf(op.process()) + "'s client");
         }
         Run nothingRecorded = Run.ofJournal(NO_JOURNAL, /* isStopped= */ false);
-        Wording wording = new Wording(nothingRecorded, Optional.empty(), () -> SourceFiles.of(test, sim.context()));
+        Supplier<SourceFiles> sources = () -> SourceFiles.of(test, sim.context());
+        Wording wording = new Wording(nothingRecorded, Optional.empty(), sources, Optional.empty());
         return wording.explainAll(List.of(warning), Evidence.NONE, List.of()).ranked().getFirst();
     }
 

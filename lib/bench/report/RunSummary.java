@@ -1,6 +1,7 @@
 package bench.report;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.base.shell.Arguments;
 import bench.check.Status;
 import bench.finding.Finding;
@@ -221,6 +222,7 @@ public final class RunSummary {
                 "testVerdict", ofTest.map(TestVerdict::name).orElse(null),
                 "testError", ofTest.flatMap(TestVerdict::error).orElse(null),
                 "kind", kind(),
+                "hasLogs", FileTree.size(run.folder().resolve(Store.NODE_LOGS)) > 0,
                 "firstRun", placeOf(firstRun()),
                 "wholeRun", provenance.wholeRun().map(this::placeOf).orElse(null));
     }
@@ -242,6 +244,8 @@ public final class RunSummary {
                 Keyword.map(
                         "level", level.map(Level::name).orElse(null),
                         "test", test,
+                        "seed", command.flatMap(stored -> new Arguments(stored.command()).value("--seed")).orElse(null),
+                        "hasFaults", options.filter(tested -> !tested.nemesis().isEmpty()).isPresent(),
                         "file", subject.map(tested -> tested.script().toString()).orElse(null),
                         "story", headline,
                         "messages", metrics.msgsPerOp(),

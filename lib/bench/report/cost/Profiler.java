@@ -255,13 +255,14 @@ public final class Profiler {
         return latencies;
     }
 
+    /** A request lasts until its reply has arrived, as in the history. */
     private Latency latencyOf(String type, List<LinkedMessage> requests) {
-        long[] successNanos =
-                requests.stream()
-                        .flatMap(request -> countedReplyTo(request).stream())
-                        .filter(reply -> !reply.header().isError())
-                        .mapToLong(reply -> reply.nanos() - reply.request().orElseThrow().nanos())
-                        .toArray();
+        LongStream.Builder times = LongStream.builder();
+        for (LinkedMessage request : requests) {
+            Optional<LinkedMessage> success = countedReplyTo(request).filter(reply -> !reply.header().isError());
+            success.flatMap(LinkedMessage::arrival).ifPresent(arrival -> times.add(arrival.nanos() - request.nanos()));
+        }
+        long[] successNanos = times.build().toArray();
         int failed = requests.size() - successNanos.length;
         return Latency.of(type, successNanos, failed);
     }

@@ -69,9 +69,9 @@ public record Route(
         return Math.round(nanos / NANOS_PER_MILLI);
     }
 
-    /** Sums one of the hops' times. Each is rounded first, so that the numbers on the screen add up to the total. */
+    /** Sums one of the hops' times. Only the sum is rounded, so that it agrees with the run's metric. */
     public long totalMillis(ToLongFunction<Hop> nanosOfHop) {
-        return hops.stream().mapToLong(nanosOfHop).map(Route::millis).sum();
+        return millis(hops.stream().mapToLong(nanosOfHop).sum());
     }
 
     Route withHops(List<Hop> newHops) {

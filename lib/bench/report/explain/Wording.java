@@ -12,6 +12,7 @@ import bench.report.explain.Explanation.Sentences;
 import bench.report.explain.log.Abort;
 import bench.report.explain.source.SourceFiles;
 import bench.report.explain.trace.Trace;
+import bench.workload.file.WorkloadBuild;
 
 /**
  * The last step of explaining a run: puts its findings into sentences, once all facts are known.
@@ -21,12 +22,13 @@ import bench.report.explain.trace.Trace;
  *
  * @param abort   how a node has aborted the run, if one has
  * @param sources the user's program, which is looked up only if a finding has a stack
+ * @param workload the user's workload file, if the test has one
  */
-public record Wording(Run run, Optional<Abort> abort, Supplier<SourceFiles> sources) {
+public record Wording(Run run, Optional<Abort> abort, Supplier<SourceFiles> sources, Optional<WorkloadBuild> workload) {
 
     /** Returns the wording for findings that have no stack. */
     public static Wording withoutSources(Run run) {
-        return new Wording(run, Optional.empty(), () -> new SourceFiles(List.of(), Path.of("")));
+        return new Wording(run, Optional.empty(), () -> new SourceFiles(List.of(), Path.of("")), Optional.empty());
     }
 
     /**
@@ -83,6 +85,7 @@ public record Wording(Run run, Optional<Abort> abort, Supplier<SourceFiles> sour
         if (!finding.is(Code.DEADLOCK) && !finding.is(Code.SCENARIO_PASSES)) {
             source.addAll(evidence.excerpts());
         }
+        source.addAll(quoteFailedCheck(finding));
         return new Explanation(
                 finding.withStack(framesOf(source)),
                 sentences.label(),
@@ -101,6 +104,21 @@ public record Wording(Run run, Optional<Abort> abort, Supplier<SourceFiles> sour
             return List.of(place);
         }
         return finding.stack().isEmpty() ? List.of() : sources.get().quoteLoggedStack(finding.stack());
+    }
+
+    /** Quotes the {@code require} of a workload file that has failed. The values of its violation are its lines. */
+    private List<SourceExcerpt> quoteFailedCheck(Finding finding) {
+        Optional<Violation> failed =
+                finding.detail(ViolationDetail.class)
+                        .map(ViolationDetail::violation)
+                        .filter(violation -> violation.anomaly().equals(Violation.FAILED_CHECK));
+        if (failed.isEmpty() || failed.get().values().isEmpty() || workload.isEmpty()) {
+            return List.of();
+        }
+        String[] fileAndLine = failed.get().values().getFirst().toString().split(":");
+        Path file = workload.get().sources().resolve(fileAndLine[0]);
+        Frame place = new Frame(file.toString(), Integer.parseInt(fileAndLine[1]));
+        return new SourceFiles(List.of(file), file.getParent()).quoteInnermost("The check is at %s.", List.of(place));
     }
 
     private static List<Frame> framesOf(List<SourceExcerpt> excerpts) {

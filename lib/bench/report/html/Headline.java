@@ -49,11 +49,21 @@ public record Headline(String workload, Optional<StoredCommand> command, EdnMap 
 
     /** Returns the metrics, in reading order. */
     public List<Fact> facts() {
+        return facts(/* finalOperations= */ 0);
+    }
+
+    /** @param finalOperations how many operations belong to the final phase. In a shrunk run, they may be most */
+    List<Fact> facts(long finalOperations) {
         List<Fact> facts = new ArrayList<>();
         if (limitStop().isPresent()) {
             facts.add(new Fact("operations", limitStop().get().operations() + " begun before the run was stopped"));
         } else if (!results.child("stats").isEmpty()) {
-            facts.add(new Fact("operations", Figures.OperationCounts.of(results.child("stats")).describe()));
+            String outcomes = Figures.OperationCounts.of(results.child("stats")).describe();
+            boolean namesFinal = !hasRates() && finalOperations > 1;
+            facts.add(
+                    new Fact(
+                            "operations",
+                            outcomes + (namesFinal ? ", %d of them final requests".formatted(finalOperations) : "")));
         }
         results.get(RunReport.WARNING, String.class).ifPresent(warning -> facts.add(new Fact("warning", warning)));
         if (hasRates()) {

@@ -82,7 +82,9 @@ public final class Report {
         Map<String, Object> head = new LinkedHashMap<>();
         head.put("title", headline.workload());
         head.put("ending", headline.ending().toString());
-        head.put("facts", headline.facts().stream()
+        long finalOperations = run.index.operations().stream().map(timed -> timed.event().op())
+                .filter(op -> op.isInvoke() && op.isFinal()).count();
+        head.put("facts", headline.facts(finalOperations).stream()
                 .map(fact -> List.of(fact.name(), fact.value(), fact.missesLimit())).toList());
         head.put("stories", ExplanationFile.toMaps(headline.findings().problems()));
         head.put("remarks", headline.findings().remarksOnFirstError());

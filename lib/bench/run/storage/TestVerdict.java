@@ -23,6 +23,9 @@ public record TestVerdict(Optional<Status> ending, Optional<String> error) {
 
     public static final TestVerdict UNFINISHED = new TestVerdict(Optional.empty(), Optional.empty());
 
+    public static final TestVerdict INTERRUPTED =
+            new TestVerdict(Optional.empty(), Optional.of("The test was interrupted."));
+
     /** Reads the verdict in the folder of a run. Runs of older releases have none, nor do those of a series or why. */
     public static Optional<TestVerdict> read(Path folder) throws IOException {
         Path file = folder.resolve(FILE);

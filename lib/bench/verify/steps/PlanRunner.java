@@ -53,7 +53,12 @@ public final class PlanRunner {
      * {@linkplain Outcome#needsRestart needs a restart}.
      */
     public StepResult run() throws IOException, InterruptedException {
-        runs.beginTest();
+        try (var _ = runs.beginTest()) {
+            return carryOutSteps();
+        }
+    }
+
+    private StepResult carryOutSteps() throws IOException, InterruptedException {
         runs.listener.on(new TestEvent.Built(plan));
         plan.omissions(Finding.Kind.FALLBACK).forEach(runs::reportFallbackWhenRelevant);
         runs.reportFallbacks(plan.steps().getFirst().engine(), plan.request());

@@ -6,6 +6,7 @@ import bench.base.TimeAndChance.Stopwatch;
 import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.BackgroundTask;
+import bench.base.os.ShutdownHook;
 import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.Engine;
@@ -76,7 +77,7 @@ public final class TestRuns {
     private Optional<String> firstRun = Optional.empty();
 
     /** The runs that have been stored so far, oldest first. */
-    private final List<Store> stored = new ArrayList<>();
+    private final List<Store> stored = new CopyOnWriteArrayList<>();
 
     /** Whether {@link #storeVerdict} follows the runs. Otherwise each run has only a verdict of its own. */
     private boolean awaitsVerdict;
@@ -100,9 +101,13 @@ public final class TestRuns {
         this.recordedLevel = plan.spec().level();
     }
 
-    /** Marks the runs that are stored from now on as those of an unfinished test, until {@link #storeVerdict}. */
-    void beginTest() {
+    /**
+     * Marks the runs that are stored from now on as those of an unfinished test, until {@link #storeVerdict}. Until the
+     * result is closed, a signal marks them as interrupted.
+     */
+    ShutdownHook beginTest() {
         awaitsVerdict = true;
+        return ShutdownHook.onSignal(() -> stored.forEach(TestVerdict.INTERRUPTED::writeTo));
     }
 
     /** Ends the test: writes its verdict into its stored runs, and into their HTML reports. */

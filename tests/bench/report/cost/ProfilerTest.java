@@ -212,7 +212,8 @@ counter                  | -w g-counter --node-count 3 --rate 30 --latency 10 --
                         .flatMap(request ->
                                 reply(request).stream()
                                         .filter(reply -> !reply.type().equals("error"))
-                                        .map(reply -> reply.nanos - request.nanos)));
+                                        .flatMap(reply -> arrival(reply).stream())
+                                        .map(at -> journal.get(at).nanos() - request.nanos)));
     }
 
     private static Latency summary(String type, int count, Stream<Long> nanos) {

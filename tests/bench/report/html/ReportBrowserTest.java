@@ -429,7 +429,7 @@ class ReportBrowserTest {
 
     private void open(Trace trace) throws IOException {
         Explanation story = new Explanation(Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR),
-                "7 is lost", List.of("7 is lost"), List.of(), "7", List.of(), List.of(), trace, "");
+                "7 is lost", List.of("7 is lost"), List.of(), "7", List.of(), List.of(), trace, "", 0);
         open("hello", new Headline("broadcast", Optional.empty(), ReportSample.results(),
                 new Explanations(List.of(story))));
     }

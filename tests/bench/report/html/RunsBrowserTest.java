@@ -281,10 +281,24 @@ class RunsBrowserTest {
         for (String other : List.of("100100.000", "100200.000")) {
             tick(other);
             tick("100000.000");
-            assertEquals("Two different tests", text("#headline"));
+            boolean isOneScript = other.equals("100200.000");
+            assertEquals("Two different tests" + (isOneScript ? " of mine.java" : ""), text("#headline"));
+            assertEquals(isOneScript, text("#figures thead").contains("--node-count 7"));
             assertEquals(3, texts("#figures thead th").size(), "no column has a change");
             browser.findElement(By.id("newest")).click();
         }
+    }
+
+    @Test
+    void aRunWithOtherFaultsIsNoGain() throws IOException {
+        run("100000", "mine.java", 20, "", "--nemesis", "partition", "--seed", "1");
+        run("100100", "mine.java", 14, "", "--nemesis", "partition", "--seed", "2");
+        waitFor("#answer", "Their faults differ");
+        assertEquals(3, texts("#figures thead th").size(), "no column has a change");
+
+        run("100200", "mine.java", 7, "", "--nemesis", "partition", "--seed", "2");
+        waitFor("#answer", "their metrics can be compared");
+        assertTrue(text("#figures thead").contains("change"));
     }
 
     @Test

@@ -101,9 +101,14 @@ public final class SourceFiles {
 
     /** Quotes the program's innermost line, if any, in a stack trace that a node has logged. This needs no replay. */
     public List<SourceExcerpt> quoteLoggedStack(List<Frame> stack) {
+        return quoteInnermost("The log points to %s.", stack);
+    }
+
+    /** @param sentence has {@code %s} in the place of the file and the line */
+    public List<SourceExcerpt> quoteInnermost(String sentence, List<Frame> stack) {
         return userLines(stack).stream()
                 .limit(1)
-                .map(line -> quote("The log points to %s.".formatted(describeLocation(line)), line, List.of()))
+                .map(line -> quote(sentence.formatted(describeLocation(line)), line, List.of()))
                 .toList();
     }
 

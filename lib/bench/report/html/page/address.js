@@ -6,6 +6,11 @@
 /** How long a change waits to be written. Browsers refuse more than about 100 writes in 30 seconds. */
 const ADDRESS_MILLIS = 300;
 
+/** Returns what an entry of the history keeps besides its address. */
+function windowState() {
+  return {scrollY, unfolded: [...document.querySelectorAll("details")].map(list => list.open)};
+}
+
 class Address {
 
   /**
@@ -23,6 +28,7 @@ class Address {
     history.scrollRestoration = "manual"; // the browser would scroll before the page is drawn, while it is too short
     addEventListener("popstate", () => this.restore());
     addEventListener("scroll", () => this.update());
+    addEventListener("toggle", () => this.flush(), {capture: true});
     for (const endOfGesture of ["click", "keyup"]) {
       addEventListener(endOfGesture, () => this.flush());
     }
@@ -42,8 +48,10 @@ class Address {
     this.restoreScroll();
   }
 
+  /** The position is only right with the same lists unfolded. */
   restoreScroll() {
     if (history.state !== null) {
+      document.querySelectorAll("details").forEach((list, i) => list.open = history.state.unfolded?.[i] ?? list.open);
       scrollTo(0, history.state.scrollY);
     }
   }
@@ -59,7 +67,7 @@ class Address {
     act();
     const url = this.urlOfView();
     if (url !== location.href) {
-      history.pushState({scrollY}, "", url);
+      history.pushState(windowState(), "", url);
     }
   }
 
@@ -68,7 +76,7 @@ class Address {
    * browser reports a scroll only with its next frame.
    */
   flush() {
-    if (this.urlOfView() !== location.href || scrollY !== history.state?.scrollY) {
+    if (this.urlOfView() !== location.href || JSON.stringify(windowState()) !== JSON.stringify(history.state)) {
       this.replaceEntry();
     }
   }
@@ -76,7 +84,7 @@ class Address {
   replaceEntry() {
     clearTimeout(this.timer);
     this.timer = null;
-    history.replaceState({scrollY}, "", this.urlOfView());
+    history.replaceState(windowState(), "", this.urlOfView());
   }
 
   urlOfView() {

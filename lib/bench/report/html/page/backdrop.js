@@ -113,13 +113,14 @@ class Backdrop {
   }
 
   /**
-   * Kills, starts and pauses, as signs on the node's line, and in words where the words before leave room. They stand
-   * above the arrows, which would hide them.
+   * Kills, starts and pauses, as signs on the node's line, and in words where there is room, which faults get first.
+   * They stand above the arrows, which would hide them.
    */
   drawChanges(pen) {
     pen.textAlign = "center";
-    const wordsEnd = this.run.rows.map(() => GUTTER);
-    for (const change of this.run.changes) {
+    const wordsByRow = this.run.rows.map(() => []);
+    const faultsFirst = d3.sort(this.run.changes, ({state}) => state === "started" || state === "resumed");
+    for (const change of faultsFirst) {
       if (this.layout.shows(change.time, change.time) && change.time > this.run.begin) {
         const row = this.run.rowOf.get(change.node);
         const x = this.layout.x(change.time);
@@ -130,9 +131,10 @@ class Backdrop {
         pen.font = SMALL_FONT;
         const half = pen.measureText(change.state).width / 2;
         const middle = Math.max(x, GUTTER + half + 2);
-        if (this.layout.rowHeight(row) >= ROOM_FOR_WORDS && middle - half > wordsEnd[row]) {
+        const hasRoom = wordsByRow[row].every(other => Math.abs(middle - other.middle) > half + other.half + 4);
+        if (this.layout.rowHeight(row) >= ROOM_FOR_WORDS && hasRoom) {
           plate(pen, change.state, middle, y + 14);
-          wordsEnd[row] = middle + half + 4;
+          wordsByRow[row].push({middle, half});
         }
       }
     }

@@ -12,6 +12,9 @@ async function readJournal() {
 
 /** While the cluster view plays, the side panel is drawn only this often, because it takes longer than a frame. */
 const PANEL_MILLIS = 250;
+/** The room between a chosen arrow and the bottom of the window. */
+const HOP_MARGIN_PIXELS = 60;
+
 /** The hint with which the side panel begins in the HTML. */
 const NO_EVENT_CHOSEN = byId("now-text").textContent;
 
@@ -270,6 +273,10 @@ class Page {
     this.followValue(value);
     this.choose(this.decisiveEvent(message));
     this.scrollToDiagram();
+
+    // With many nodes, the diagram is higher than the window.
+    const lowerEnd = this.diagram.layout.lineY(Math.max(message.from, message.to)) + HOP_MARGIN_PIXELS;
+    scrollBy(0, Math.max(0, byId("diagram").getBoundingClientRect().top + lowerEnd - innerHeight));
   }
 
   scrollToDiagram() {

@@ -3,6 +3,7 @@
 // One test, or two side by side, on the page of all runs. Only two runs of the same test are a before and an after.
 
 const MAX_TYPE_LENGTH = 40;
+const MAX_NAMED_OPTIONS = 6;
 
 /** The server's counts of messages, by the folder of a finished run. */
 const countsByRun = new Map();
@@ -16,6 +17,7 @@ class Pair {
   constructor(tests) {
     this.tests = tests;
     this.isChange = tests.length === 2 && tests[0].isSameAs(tests[1]);
+    this.showsChanges = this.isChange && tests[0].hasFaultsOf(tests[1]);
   }
 
   /** Fills in the section. The promise resolves when the messages by type are there, too, which can take seconds. */
@@ -37,7 +39,10 @@ class Pair {
 
   showHeadline(levels) {
     if (this.tests.length === 2 && !this.isChange) {
-      byId("headline").replaceChildren(element("h2", {}, "Two different tests"));
+      const [older, newer] = this.tests.map(test => test.first);
+      const isOneScript = older.file !== null && older.file === newer.file;
+      const title = isOneScript ? `Two different tests of ${nameOf(newer)}` : "Two different tests";
+      byId("headline").replaceChildren(element("h2", {}, title));
       byId("answer").textContent = "Their scripts, options or engines differ, so this is no before and after.";
       byId("story").textContent = "";
       return;
@@ -67,7 +72,15 @@ class Pair {
       }
     }
     if (this.tests.length === 2) {
+      const seeds = this.tests.map(test => test.official?.seed ?? "–");
+      if (this.isChange && seeds[0] !== seeds[1]) {
+        rows.push(["seed", ...seeds]);
+      }
       rows.push(["verdict", ...this.tests.map(verdictOf)]);
+      const logs = this.tests.map(linkToLogs);
+      if (logs.some(link => link !== "")) {
+        rows.push(["logs", ...logs]);
+      }
     }
     for (const {name, words, write} of MEASURES) {
       const values = this.tests.map(test => test.metric(name));
@@ -92,7 +105,7 @@ class Pair {
   /** Returns a row with a metric of each test, and for a before and an after also its change. */
   metricRow(name, values, write) {
     const cells = values.map(value => value === null ? "–" : write(value));
-    if (!this.isChange || values.includes(null)) {
+    if (!this.showsChanges || values.includes(null)) {
       return [name, ...cells];
     }
     const [before, now] = values;
@@ -104,10 +117,20 @@ class Pair {
     return [name, ...cells, element("span", {class: isFair ? judgement : null}, describeDifference(before, now))];
   }
 
+  /** Returns the heading of a test's column: its time, and those of its options that the other test lacks. */
+  headingOf(test) {
+    const optionsOf = ({first}) => first.test?.split(/ (?=--)/) ?? [];
+    const other = this.tests.find(each => each !== test) ?? test;
+    const hasSameWorkload = other.first.workload === test.first.workload;
+    const own = hasSameWorkload ? optionsOf(test).filter(option => !optionsOf(other).includes(option)) : [];
+    return element("div", {}, linked(test.deciding, timeOf(test.first)),
+        ...own.slice(0, MAX_NAMED_OPTIONS).map(option => element("div", {}, shorten(option, MAX_TYPE_LENGTH))));
+  }
+
   /** Fills a table that has a column for each test, or hides it if there are no rows. */
   fill(table, name, rows) {
-    const headings = this.tests.map(test => linked(test.deciding, timeOf(test.first)));
-    if (this.isChange) {
+    const headings = this.tests.map(test => this.headingOf(test));
+    if (this.showsChanges) {
       headings.push("change");
     }
     const bodyRow = ([first, ...cells]) => element("tr", {}, element("th", {scope: "row"}, first),
@@ -124,7 +147,8 @@ class Pair {
 function describeChange(before, now) {
   const word = ({verdict}) => VERDICTS[verdict].split(" ")[1];
   if (before.verdict === "valid" && now.verdict === "valid") {
-    return "Both runs are valid, so their metrics can be compared.";
+    return before.hasFaultsOf(now) ? "Both runs are valid, so their metrics can be compared."
+        : "Both runs are valid. Their faults differ, so compare their metrics only after a run with the same --seed.";
   }
   if (before.verdict !== now.verdict) {
     return `It is ${word(now)} now. The run before was ${word(before)}.`;

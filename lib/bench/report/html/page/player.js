@@ -71,6 +71,7 @@ class Player {
     }
     byId("cluster-value").value = filter.value;
     byId("value-key").hidden = spread === null;
+    byId("cluster-path").textContent = spread === null ? "" : visible(this.describePath());
     this.draw();
   }
 
@@ -172,11 +173,23 @@ class Player {
 
   /** Returns a text such as "value 7 is at 3 of 5 nodes after 120 ms". */
   describeSpread() {
-    const {value, addedAt} = this.spread;
+    const {value, addedAt, hasReachedAll, end} = this.spread;
     const nodes = this.run.rows.filter(row => !row.service).length;
     const count = this.spread.spansAt(this.time).filter(({row}) => !this.run.rows[row].service).length;
-    const age = this.time > addedAt ? ` after ${duration(this.time - addedAt)}` : "";
+    const until = hasReachedAll && count === nodes ? Math.min(this.time, end) : this.time;
+    const age = until > addedAt ? ` after ${duration(until - addedAt)}` : "";
     return `value ${value} is at ${count} of ${plural(nodes, "node")}${age}`;
+  }
+
+  /** Returns a text such as "Path to the last node: n8 → n7 (101 ms) → n6 (202 ms)", or "" if there is no hop. */
+  describePath() {
+    const [first, ...hops] = this.spread.pathToLastNode(this.run);
+    if (hops.length === 0) {
+      return "";
+    }
+    const name = ({row}) => this.run.rows[row].name;
+    const arrivals = hops.map(hop => `${name(hop)} (${duration(hop.from - this.spread.addedAt)})`);
+    return `Path to the last node: ${[name(first), ...arrivals].join(" → ")}`;
   }
 
   /** Returns a note on what the picture does not show, or an empty string. */

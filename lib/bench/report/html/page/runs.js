@@ -73,7 +73,8 @@ function row(test, isChosen) {
           isSingleOfficialRun(test.runs) ? "" : linksToRuns(test),
           test.trouble === "" ? "" : element("div", {class: "trouble"}, test.trouble)),
       ...metricCells(test),
-      element("td", {}, element("a", {href: `/${encodePath(test.deciding.folder)}`}, "files")));
+      element("td", {class: "files"}, element("a", {href: `/${encodePath(test.deciding.folder)}`}, "files"), " ",
+          linkToLogs(test)));
 }
 
 /** Shows the name of the file in full, and its folder below it as far as that fits. */

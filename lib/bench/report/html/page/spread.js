@@ -40,6 +40,18 @@ class Spread {
         fate === RECEIVED && ended >= this.begin && arrivals.has(key(src, to, ended))));
   }
 
+  /** Returns the spans through which the value came to the node that got it last, as far as messages show them. */
+  pathToLastNode(run) {
+    const firstSpans = d3.rollup(this.spans, spans => spans[0], span => span.row);
+    const path = [];
+    let span = d3.greatest([...firstSpans.values()].filter(({row}) => !run.rows[row].service), ({from}) => from);
+    while (span !== undefined && !path.includes(span)) {
+      path.unshift(span);
+      span = firstSpans.get(run.rowOf.get(span.sender));
+    }
+    return path;
+  }
+
   /** Returns the spans of the nodes that have the value at this time. */
   spansAt(time) {
     return this.spans.filter(({from, to}) => from <= time && time < to);

@@ -77,12 +77,12 @@ class Stepper {
     this.reveal(step);
   }
 
-  /** A failing step without lines of its own, such as a crash, has those of the finding. */
+  /** The failing step also has the lines of the finding, such as those of a crash or of a failed check. */
   showSource(step) {
     const box = byId("step-source");
-    const own = stepFigures(step, this.code);
-    box.replaceChildren(...(own.length === 0 && step.role === "FAILURE"
-        ? this.findingSource.map(excerpt => sourceFigure(excerpt)) : own));
+    const isElsewhere = excerpt => !step.lines.some(({file, line}) => file === excerpt.file && line === excerpt.line);
+    const ofFinding = step.role === "FAILURE" ? this.findingSource.filter(isElsewhere) : [];
+    box.replaceChildren(...ofFinding.map(excerpt => sourceFigure(excerpt)), ...stepFigures(step, this.code));
     box.scrollTop = (box.querySelector("mark")?.offsetTop ?? 0) - box.clientHeight / 2;
   }
 

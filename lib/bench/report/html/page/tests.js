@@ -41,9 +41,14 @@ class Test {
     this.deciding = failingRun ?? mainRun;
   }
 
-  /** Whether another test had the same options, script and engine, so that a difference is due to an edit. */
+  /** Whether another test had the same options, script and engine. */
   isSameAs(other) {
     return this.first.test !== null && ["test", "file", "engine"].every(key => this.first[key] === other.first[key]);
+  }
+
+  /** Whether another test of the same kind had the same faults, if any. Only then is a difference due to an edit. */
+  hasFaultsOf(other) {
+    return haveSameFaults(this.official ?? this.first, other.official ?? other.first);
   }
 
   /** Returns a metric of the official run, or null if there is none. */
@@ -60,6 +65,10 @@ class Test {
   get trouble() {
     return this.runs.flatMap(run => run.trouble ?? []).join("; ");
   }
+}
+
+function haveSameFaults(run, other) {
+  return !run.hasFaults || run.seed !== null && run.seed === other.seed;
 }
 
 function isFailure(verdict) {
@@ -86,6 +95,12 @@ function timeOf(run) {
 /** Returns a text that leads to the report of a run, if it has one. */
 function linked(run, text) {
   return run.hasReport ? element("a", {href: `/${encodePath(run.folder)}/report.html`}, text) : text;
+}
+
+/** Returns a link to the logs of the run that explains a test, or else of another run that has any. */
+function linkToLogs({deciding, runs}) {
+  const run = [deciding, ...runs].find(({hasLogs}) => hasLogs);
+  return run === undefined ? "" : element("a", {href: `/${encodePath(run.folder)}/node-logs/`}, "logs");
 }
 
 function verdictOf({verdict}) {

@@ -96,7 +96,8 @@ function trend({name, words, write}, runs, scripts, marks) {
       ...marks.map(mark => svg("path", {d: `M0,${y(mark.value)}H${width}`, class: mark.words.split(" ")[0]})),
       ...scripts.map((file, position) => {
         const own = d3.range(runs.length).filter(i => runs[i].file === file && runs[i].isCorrect);
-        return svg("path", {d: d3.line(i => x(i), i => y(values[i]))(own) ?? "", ...stroke(position)});
+        const steps = d3.pairs(own).filter(([before, now]) => haveSameFaults(runs[before], runs[now]));
+        return svg("path", {d: steps.map(d3.line(i => x(i), i => y(values[i]))).join(""), ...stroke(position)});
       }),
       ...runs.map((run, i) => point(run, x(i), y(values[i]), `var(--type-${scripts.indexOf(run.file) % 8 + 1})`,
           write(values[i]))));
