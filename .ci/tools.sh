@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Gives .ci/run the function install_tools, which installs with apt-get what the tests need and the machine lacks.
+# Gives .ci/run two functions. install_tools installs with apt-get what the tests need and the machine lacks.
+# require_toolchains checks what apt-get cannot install.
 
 # Prints the Debian package of each tool that is missing. Beside each package stands the command that checks for it.
 missing_packages() {
@@ -22,9 +23,7 @@ golang-go       go version | grep -E ' go1\.(2[2-9]|[3-9][0-9])'
 gzip            command -v gzip
 libc6-dev       test -f /usr/include/stdio.h
 make            command -v make
-maven           command -v mvn
 mount           command -v mount
-nodejs          command -v node
 openssh-client  command -v ssh && command -v ssh-keygen
 openssh-server  test -x /usr/sbin/sshd
 parallel        command -v parallel
@@ -39,6 +38,17 @@ tmux            command -v tmux
 unzip           command -v unzip
 util-linux      command -v setpriv && command -v taskset && command -v unshare
 END
+}
+
+# Ends the script unless the machine has Maven 3.10 and Node.js 26, or newer ones. Those of Debian are too old.
+require_toolchains() {
+  mvn --batch-mode --version 2>/dev/null | grep -Eq 'Apache Maven (3\.[1-9][0-9]|[4-9])\.' || lacks 'Maven 3.10'
+  node --version 2>/dev/null | grep -Eq '^v(2[6-9]|[3-9][0-9])\.' || lacks 'Node.js 26'
+}
+
+lacks() {
+  echo "ci: the tests need $1 or newer on the PATH" >&2
+  exit 2
 }
 
 as_root() {
@@ -58,6 +68,16 @@ install_backported_go() {
   apt_get install -t bookworm-backports golang-go
 }
 
+# Puts the programs of the packages $1 first on the PATH. All of /usr/bin would also bring an old Maven and Node.js.
+prefer_programs_of() {
+  echo "ci: other programs hide those of $1" >&2
+  links=$(mktemp -d)
+  chmod a+rx "$links"
+  # shellcheck disable=SC2086 # one word for each package
+  dpkg -L $1 | grep '^/usr/bin/' | xargs ln -s -t "$links"
+  PATH=$links:$PATH
+}
+
 install_tools() {
   if missing_packages | grep golang-go >/dev/null && grep -qx VERSION_CODENAME=bookworm /etc/os-release; then
     install_backported_go
@@ -69,8 +89,7 @@ install_tools() {
     apt_get install $packages
   fi
   if [ -n "$(missing_packages)" ]; then # as with a rustup that has no toolchain
-    echo "ci: /usr/bin goes first on the PATH, because other programs hide those of $(missing_packages)" >&2
-    PATH=/usr/bin:$PATH
+    prefer_programs_of "$(missing_packages)"
   fi
   if [ "$(id -u)" -eq 0 ]; then mkdir -p /run/sshd; fi # root's sshd does not start without
 }

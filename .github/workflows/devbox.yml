@@ -19,7 +19,7 @@ jobs:
       - uses: cachix/install-nix-action@v31 # the Nix installer in Devbox's action has dropped Intel Macs
       # This action ends with `devbox run -- echo "Packages installed!"`. That runs our script echo, not the shell's
       # command, so this step already builds the bench and tests echo.java, and it fails if either of those does.
-      - uses: jetify-com/devbox-install-action@v0.15.0
+      - uses: jetify-com/devbox-install-action@v0.16.0
         with:
           skip-nix-installation: true
       - run: devbox run help

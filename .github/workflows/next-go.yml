@@ -17,7 +17,7 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -29,7 +29,7 @@ jobs:
           version=$(curl -fsSL 'https://go.dev/dl/?mode=json&include=all' | jq -er '.[0].version' |
             sed -E 's/^go//; s/^([0-9]+\.[0-9]+)(rc|beta)/\1.0-\2./')
           echo "version=$version" >>"$GITHUB_OUTPUT"
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: ${{ steps.newest.outputs.version }}
           cache: false

@@ -23,7 +23,7 @@ class CiPartsTest {
         Path script = Shell.home().resolve(".ci/run");
         assumeTrue(Files.exists(script), "a release has no CI");
         Files.copy(script, Files.createDirectory(folder.resolve(".ci")).resolve("run"));
-        Files.writeString(folder.resolve(".ci/tools.sh"), "install_tools() { :; }\n");
+        Files.writeString(folder.resolve(".ci/tools.sh"), "install_tools() { :; }\nrequire_toolchains() { :; }\n");
         for (String program :
                 List.of(
                         "lib/bin/jbang",

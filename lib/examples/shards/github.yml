@@ -11,7 +11,7 @@ jobs:
         part: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       - run: sh seeds.sh ${{ matrix.part }}/4 > part-${{ matrix.part }}.jsonl || true
       - uses: actions/upload-artifact@v7
@@ -23,7 +23,7 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       - uses: actions/download-artifact@v8
         with:

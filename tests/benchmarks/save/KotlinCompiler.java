@@ -3,7 +3,7 @@ import module java.base;
 /** Builds a node in Kotlin into a jar. JBang fetches the compiler and the libraries when the first node needs them. */
 final class KotlinCompiler {
 
-    private static final String VERSION = "2.4.21";
+    private static final String VERSION = "2.5.0";
     private static final String COMPILER = "org.jetbrains.kotlin:kotlin-compiler:" + VERSION;
     private static final String STANDARD_LIBRARY = "org.jetbrains.kotlin:kotlin-stdlib:" + VERSION;
     private static final List<String> LIBRARIES =

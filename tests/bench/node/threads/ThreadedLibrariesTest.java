@@ -35,8 +35,8 @@ class ThreadedLibrariesTest {
                                         "--deps=com.fasterxml.jackson.core:jackson-databind:2.23.1",
                                         "--deps=com.google.code.gson:gson:2.15.0",
                                         "--deps=com.google.guava:guava:33.8.0-jre",
-                                        "--deps=org.slf4j:slf4j-simple:2.0.17",
-                                        "--deps=ch.qos.logback:logback-classic:1.5.18"));
+                                        "--deps=org.slf4j:slf4j-simple:2.0.20",
+                                        "--deps=ch.qos.logback:logback-classic:1.6.10"));
         withSimpleLogger = program.without("logback");
         withLogback = program.without("slf4j-simple");
     }
