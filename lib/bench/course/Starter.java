@@ -60,12 +60,12 @@ public record Starter(Path file, WorkloadPage page, Path helper, boolean isRaft)
         return skeleton(handedIn).equals(skeleton(starter.get()));
     }
 
-    /** Returns a script without its white space and its lines of comments. */
+    /** Returns a script without its white space and its lines of comments, and with one way to load a module. */
     private static String skeleton(String script) {
         return script.lines()
                 .map(String::strip)
                 .filter(line -> !COMMENT_LINE.matcher(line).matches())
-                .map(line -> line.replaceAll("\\s", ""))
+                .map(line -> line.replaceAll("\\s", "").replace("process.getBuiltinModule(", "require("))
                 .collect(Collectors.joining());
     }
 

@@ -90,6 +90,10 @@ public final class BinAdvice {
         }
     }
 
+    static BuildException missingInterpreter(Path source, String interpreter) {
+        return new BuildException("--bin: " + source + ExecDiagnostics.NOT_ON_PATH.formatted(interpreter));
+    }
+
     /** Returns the error for a command that is neither a file in the working folder nor a program on the PATH. */
     static BuildException missingCommand(String command, List<String> args, Context context) {
         Path file = context.absoluteFolder().resolve(command);

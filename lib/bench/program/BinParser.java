@@ -60,6 +60,12 @@ public final class BinParser {
         return !isFile(bin.strip(), context);
     }
 
+    /** Returns the program's file. For a source file that is given alone, that is the file and not its interpreter. */
+    public static Path namedFile(String bin, Context context) {
+        Path parsed = parse(bin, context).file();
+        return isCommand(bin, context) ? parsed : context.absoluteFolder().resolve(bin.strip()).normalize();
+    }
+
     /** Turns {@code DEBUG=1 ./node} into {@code env DEBUG=1 ./node}. */
     private static Program withAssignments(List<String> assignments, List<String> command, Context context) {
         if (command.isEmpty() || !(ofCommand(command, context) instanceof Program.Executable executable)) {
@@ -179,7 +185,7 @@ public final class BinParser {
         return new Program.JavaFile(alias.script(context), usesAliasArguments ? alias.arguments() : args);
     }
 
-    /** Returns the program at a path: a JBang script, a runnable jar, Go source code, or else an executable. */
+    /** Returns the program at a path: a JBang script, a runnable jar, other source code, or else an executable. */
     private static Program ofPath(Path file, List<String> args, Context context) {
         if (file.toString().endsWith(".java")) {
             return ofScript(file, args);
@@ -196,8 +202,24 @@ public final class BinParser {
                 return source.get();
             }
         }
+        List<String> interpreter = ExecDiagnostics.interpreterOfSource(file, context);
+        if (!interpreter.isEmpty()) {
+            return ofSource(file.toAbsolutePath().normalize(), interpreter, args, context);
+        }
         BinAdvice.requireExecutable(file, context);
         return new Program.Executable(file.toAbsolutePath().normalize(), args);
+    }
+
+    /** Returns the command that runs a source file, such as {@code node echo.ts}. */
+    private static Program ofSource(Path file, List<String> interpreter, List<String> args, Context context) {
+        BinAdvice.requireReadable(file);
+        String name = interpreter.getFirst();
+        Optional<Path> installed = name.startsWith("/") ? Optional.of(Path.of(name)) : context.onPath(name);
+
+        List<String> words = new ArrayList<>(interpreter.subList(1, interpreter.size()));
+        words.add(file.toString());
+        words.addAll(args);
+        return new Program.Executable(installed.orElseThrow(() -> BinAdvice.missingInterpreter(file, name)), words);
     }
 
     private static Program ofScript(Path file, List<String> args) {

@@ -7,6 +7,7 @@ import java.util.jar.Attributes;
 
 /** Finds out, without running a file, whether it is a program, and how this machine can start it, or why it cannot. */
 public final class ExecDiagnostics {
+    static final String NOT_ON_PATH = " needs %s, which is not on the PATH";
 
     /** Matches {@code broadcast.java.txt}. Windows and some editors add such an extension, and then hide it. */
     private static final Pattern HIDDEN_EXTENSION = Pattern.compile("(?<intended>.+\\.(?:java|py|js|rb|go|sh))\\.txt");
@@ -53,9 +54,28 @@ public final class ExecDiagnostics {
                 .or(() -> usualInterpreter(file, context));
     }
 
+    /**
+     * Returns the {@link #commandPrefix} of a source file, or an empty list if the file needs none, or is no source
+     * file. A shell script with Windows line endings gets none either, because it would fail in obscure ways.
+     */
+    static List<String> interpreterOfSource(Path file, Context context) {
+        if (!Files.isRegularFile(file)) {
+            return List.of();
+        }
+        FileHead head = FileHead.of(file);
+        if (interpreterNotOnPath(file, context).isPresent() && !namesMissingVersion(file, context)) {
+            return head.shebangCommand().orElse(List.of()); // another interpreter would be a guess
+        }
+        boolean hasKnownEnding = FileExtensions.interpreter(file, context).isPresent();
+        boolean hasCleanShebang = head.startsWithShebang() && wrongLineEndings(head).isEmpty();
+        return hasKnownEnding || hasCleanShebang ? commandPrefix(file, context).orElse(List.of()) : List.of();
+    }
+
     /** Whether a file is executable, and nothing is known that would keep the system from starting it. */
     private static boolean startsDirectly(Path file, Context context) {
-        return Files.isExecutable(file) && findProblem(file, context).isEmpty() && !namesMissingVersion(file, context);
+        boolean lacksShebang =
+                !FileHead.of(file).isSelfStartingScript() && FileExtensions.interpreter(file, context).isPresent();
+        return !lacksShebang && findProblem(file, context).isEmpty() && !namesMissingVersion(file, context);
     }
 
     /** Whether the shebang line names {@code python} or {@code python3.9} on a machine with only {@code python3}. */
@@ -179,10 +199,8 @@ public final class ExecDiagnostics {
         }
 
         // From here on, the file is of a kind that could run, so check what the system needs in order to start it.
-        Optional<String> interpreter = FileExtensions.interpreter(file, context);
         if (!Files.isExecutable(file)) {
-            String alternative = interpreter.map(command -> ", or type " + binOption(command, shown)).orElse("");
-            return Optional.of(notExecutable(file) + alternative);
+            return Optional.of(notExecutable(file));
         }
         if (head.hasBomBeforeFirstLine()) {
             return Optional.of(
@@ -192,7 +210,7 @@ public final class ExecDiagnostics {
         if (head.startsWithShebang()) {
             return wrongLineEndings(head).or(() -> missingAbsoluteInterpreter(head));
         }
-        return startsItself ? Optional.empty() : interpreter.map(command -> missingShebang(command, shown));
+        return Optional.empty();
     }
 
     /** Reports a shebang line such as {@code #!/usr/bin/env deno} on a machine without that interpreter. */
@@ -200,7 +218,7 @@ public final class ExecDiagnostics {
         return FileHead.of(file)
                 .envInterpreter()
                 .filter(interpreter -> context.onPath(interpreter).isEmpty())
-                .map(" needs %s, which is not on the PATH"::formatted);
+                .map(NOT_ON_PATH::formatted);
     }
 
     private static String notExecutable(Path file) {
@@ -231,16 +249,6 @@ public final class ExecDiagnostics {
         return head.absoluteInterpreter()
                 .filter(Files::notExists)
                 .map(interpreter -> message.formatted(interpreter, interpreter.getFileName()));
-    }
-
-    private static String missingShebang(String interpreter, Path shown) {
-        String splitOption = interpreter.contains(" ") ? "-S " : ""; // lets env split a command with arguments
-        return " needs the first line #!/usr/bin/env %s%s, because otherwise a shell runs it; or type %s"
-                .formatted(splitOption, interpreter, binOption(interpreter, shown));
-    }
-
-    private static String binOption(String interpreter, Path shown) {
-        return "--bin '" + interpreter + " " + asArgument(shown) + "'";
     }
 
     /** Puts a path with a space into double quotes, because the suggested command is already in single quotes. */

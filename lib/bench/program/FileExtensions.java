@@ -24,7 +24,9 @@ final class FileExtensions {
     /** Advice for the source files of compiled languages. */
     private static final Map<String, String> BUILD_ADVICE = readTable(2);
 
-    private static final String TYPESCRIPT_ON_NODE = "npx tsx";
+    private static final String TYPESCRIPT_ON_NODE = "node";
+
+    private static final Set<String> TYPESCRIPT = Set.of(".ts", ".mts", ".cts");
 
     /** The runtimes that can run a TypeScript file, in order of preference. */
     private static final List<TypeScriptRuntime> TYPESCRIPT_RUNTIMES =
@@ -47,10 +49,10 @@ final class FileExtensions {
         return name.substring(Math.max(0, name.lastIndexOf('.')));
     }
 
-    /** Returns the command that usually runs this source file, such as {@code python3} or {@code npx tsx}. */
+    /** Returns the command that usually runs this source file, such as {@code python3} or {@code bun run}. */
     static Optional<String> interpreter(Path file, Context context) {
         String extension = of(file);
-        if (extension.equals(".ts")) {
+        if (TYPESCRIPT.contains(extension)) {
             return Optional.of(typeScriptCommand(file, context));
         }
         return Optional.ofNullable(INTERPRETERS.get(extension));
@@ -92,7 +94,7 @@ final class FileExtensions {
                 INTERPRETERS.containsKey(extension)
                         || START_ADVICE.containsKey(extension)
                         || isCompiledLanguage(extension);
-        return isInTable || extension.equals(".java") || extension.equals(".ts");
+        return isInTable || extension.equals(".java") || TYPESCRIPT.contains(extension);
     }
 
     static boolean isCompiledLanguage(String extension) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
+import bench.base.Context;
 import bench.base.shell.Arguments;
 import bench.cli.options.ArgumentChecker;
 import bench.cli.test.TestCommand;
@@ -14,6 +15,7 @@ import bench.program.BinParser;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.NotSimulatableException;
+import bench.program.Program;
 import bench.program.discover.ProgramFinder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -111,17 +113,17 @@ class ProgramTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    `import sys`                               | node.py needs the first line #!/usr/bin/env python3
-                    `#!/usr/bin/env python3\\r\\nimport sys`     | node.py has Windows line endings
+                    `#!/usr/bin/env python3\\r\\nimport sys`     | node has Windows line endings
                     `#!/usr/bin/env python3\\rimport sys`       | run perl -pi -e 's/\\r/\\n/g' on it
                     `#!/opt/no/bin/python3\\nimport sys`        | #!/usr/bin/env python3 finds python3 on the PATH
-                    `\uFEFF#!/usr/bin/env python3\\nimport sys` | node.py is saved with a byte-order mark
+                    `\uFEFF#!/usr/bin/env python3\\nimport sys` | node is saved with a byte-order mark
                     """)
-    void aScriptWhoseFirstLineStartsNoInterpreterIsRefused(String text, String complaint) throws IOException {
-        Path node = Shell.program(folder.resolve("node.py"), "");
+    void aScriptWhoseFirstLineStartsNoInterpreterNeedsAKnownEnding(String text, String complaint) throws IOException {
+        Path node = Shell.program(folder.resolve("node"), "");
         Files.writeString(node, text.translateEscapes());
-        assertComplaint(complaint, "./node.py");
-        assertEquals(List.of(node.toString()), BinParser.parse("/bin/sh node.py", Contexts.in(folder)).args());
+        assertComplaint(complaint, "./node");
+        Path source = Files.copy(node, folder.resolve("node.py"), StandardCopyOption.COPY_ATTRIBUTES);
+        assertEquals(List.of(source.toString()), BinParser.parse("./node.py", Contexts.in(folder)).args());
         Path bare = Files.copy(node, folder.resolve("bare"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.writeString(bare, "echo\n"); // a shell runs it, and so does Maelstrom
         assertEquals(bare, BinParser.parse("./bare", Contexts.in(folder)).file());
@@ -157,6 +159,27 @@ class ProgramTest {
     void aLibraryOfDotnetIsStartedByDotnet() throws IOException {
         Path file = Files.writeString(folder.resolve("Kv.dll"), "MZ");
         assertComplaint("--bin 'dotnet Kv.dll'", file.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kv.py,  '',                    python3",
+        "kv.ts,  '',                    node",
+        "kv.mts, '',                    node",
+        "kv.cts, '',                    node",
+        "kv.js,  #!/usr/bin/env bun,    bun"
+    })
+    void aSourceFileRunsWithItsInterpreter(String name, String firstLine, String interpreter) throws IOException {
+        Path source = Files.writeString(folder.resolve(name), firstLine + "\n");
+        Context context = Contexts.in(folder).with("PATH", folder.resolve("bin").toString());
+        BuildException missing = assertThrows(BuildException.class, () -> BinParser.parse(name, context));
+        assertEquals(
+                "--bin: %s needs %s, which is not on the PATH".formatted(source, interpreter), missing.getMessage());
+
+        Path installed = Files.createFile(folder.resolve("bin").resolve(interpreter));
+        assertTrue(installed.toFile().setExecutable(true));
+        Program program = BinParser.parse(name + " --fast", context);
+        assertEquals(new Program.Executable(installed, List.of(source.toString(), "--fast")), program);
     }
 
     private void assertComplaint(String complaint, String bin) {
@@ -201,10 +224,8 @@ class ProgramTest {
                     kv.go       | --bin 'go run %s'
                     Kv.kt       | kotlinc %s
                     kv.rs       | cargo build
-                    kv.py       | --bin 'python3 %s'
-                    kv.tcl      | --bin 'tclsh %s'
                     kv.nim      | --bin 'nim r %s'
-                    my kv.php   | --bin 'php "%s"'
+                    my kv.hs    | --bin 'runghc "%s"'
                     kv.java.txt | mv '%s'
                     """)
     void aFileThatTheSystemCannotStartSaysWhatDoes(String name, String instead) throws IOException {
@@ -250,10 +271,10 @@ class ProgramTest {
         Shell.Result mount = Shell.in(folder).run("", "mount", "-t", "tmpfs", "-o", "noexec", "none", home);
         assumeTrue(mount.status() == 0, "no such file system can be made here: " + mount.err().strip());
         try {
-            Shell.program(home.resolve("node"), "");
-            Shell.program(home.resolve("node.py"), "");
+            Files.copy(Path.of("/bin/sh"), home.resolve("node"));
             assertComplaint("file system", "'a home/node'");
-            assertComplaint("or type --bin 'python3 ", "'a home/node.py'");
+            Path script = Shell.program(home.resolve("node.py"), "");
+            assertEquals(List.of(script.toString()), BinParser.parse("'a home/node.py'", Contexts.in(folder)).args());
             Builder builder = Contexts.builder(home, home);
             assertTrue(
                     assertThrows(
@@ -351,7 +372,7 @@ class ProgramTest {
     void aScriptThatLacksTheRunBitIsFoundInItsFolder() throws IOException {
         Path node = Files.writeString(folder.resolve("my_echo.py"), "#!/usr/bin/env python3\n");
         assertEquals(List.of(script, node), ProgramFinder.allIn(folder));
-        assertComplaint("chmod +x", "my_echo.py");
+        assertEquals(List.of(node.toString()), BinParser.parse("my_echo.py", Contexts.in(folder)).args());
     }
 
     @Test
@@ -361,7 +382,7 @@ class ProgramTest {
         Files.writeString(folder.resolve("main.Go"), "package main\n");
         assertComplaint("mv 'main.Go' 'main.go'", "main.Go");
         Files.writeString(folder.resolve("node.PY"), "#!/usr/bin/env python3\n");
-        assertComplaint("chmod +x", "node.PY");
+        assertTrue(BinParser.parse("node.PY", Contexts.in(folder)).file().endsWith("python3"));
     }
 
     /** The compiler only says that it does not know a name. */

@@ -132,7 +132,7 @@ public final class CompareCommand extends Subcommand {
 
     /** The challenges that a script plays, or what its {@code // test:} line says; none if it says nothing. */
     private List<Subject> subjects(Path given) throws IOException {
-        Path file = BinParser.parse(given.toString(), context()).file();
+        Path file = BinParser.namedFile(given.toString(), context());
         List<Subject> subjects = Catalogue.challenges().stream()
                 .filter(challenge -> challenge.isPlayedBy(context().home(), file))
                 .map(challenge -> subject(challenge, given, file)).toList();

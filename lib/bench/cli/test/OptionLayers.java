@@ -98,7 +98,7 @@ record OptionLayers(
             Path folder = typedScenario.get().toAbsolutePath().getParent();
             return Optional.of(locator.ofRun(options.workload(), folder, "the scenario"));
         }
-        return Optional.of(locator.ofTestLine(options.workload(), program.file()));
+        return Optional.of(locator.ofTestLine(options.workload(), BinParser.namedFile(input.bin(), context)));
     }
 
     OptionLayers withOptions(TestOptions newOptions) {

@@ -315,7 +315,7 @@ final class TestDispatcher {
     private void conclude(ResolvedCommand command, TestResult result) throws IOException {
         Optional<String> level = command.spec().level();
         if (level.isPresent()) {
-            Levels.conclude(context, level.get(), BinParser.parse(input.bin(), context).file(), result);
+            Levels.conclude(context, level.get(), BinParser.namedFile(input.bin(), context), result);
         }
         if (command.flags().has("--seed") && result.ranOn(EngineKind.LIVE)) {
             String note = "--seed cannot replay a run on live, which uses real time; use --engine sim";

@@ -192,7 +192,7 @@ final class StartChecker {
      */
     private Optional<List<String>> alternativeCommand(FoundProgram program) throws IOException, InterruptedException {
         String file = program.file().toString();
-        if (file.endsWith(".ts")) {
+        if (file.matches(".*\\.[mc]?ts")) {
             return builds.compileTypeScript(program.file()).map(script -> List.of("node", script.toString()));
         }
 

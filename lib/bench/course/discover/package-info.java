@@ -23,7 +23,7 @@
  * no other program at all. The demos in a copy of upstream Maelstrom make way for the user's nodes.
  *
  * <p>TypeScript runs with {@code deno run --allow-all} in a project with {@code deno.json}, with {@code bun run} in a
- * project with Bun's lock file if Bun is installed, and otherwise with {@code npx tsx}.
+ * project with Bun's lock file if Bun is installed, and otherwise with {@code node}.
  *
  * <p>A Python script in a subfolder gets {@code PYTHONPATH} if it imports a module from the top of the repository.
  *

@@ -38,7 +38,8 @@ const handlers = {
 {end}
 };
 
-require("node:readline").createInterface({ input: process.stdin }).on("line", (line) => {
+// Unlike require and import, this works whichever "type" a package.json has.
+process.getBuiltinModule("node:readline").createInterface({ input: process.stdin }).on("line", (line) => {
   const { src, body } = JSON.parse(line);
   const handler = handlers[body.type];
   const reply = handler ? handler(body, src) : { type: "error", code: 10, text: "no such handler" };

@@ -124,7 +124,7 @@ public enum BuildTool {
                     case CMAKE, MAKE -> ".*\\.(c|cc|cpp|cxx)";
                     case GO_MODULE -> ".*\\.go";
                     case NPM -> ".*\\.[cm]?[jt]s";
-                    case TYPESCRIPT -> ".*\\.ts";
+                    case TYPESCRIPT -> ".*\\.[mc]?ts";
                 };
         return program.name().matches(sourceName);
     }

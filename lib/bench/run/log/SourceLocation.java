@@ -18,7 +18,7 @@ public record SourceLocation(String file, int line) {
     private static final String JVM_METHOD = "\\bat (?:[^\\s(]*/)?(?<class>[^\\s(/]+)\\.[^\\s(.]+\\(";
 
     private static final String EXTENSIONS =
-            "java|kt|scala|clj|py|m?js|cjs|ts|go|rs|rb"
+            "java|kt|scala|clj|py|[mc]?js|[mc]?ts|go|rs|rb"
                     + "|cc?|cpp|cs|fs|php|pl|pm|lua|exs?|erl|ml|hs|swift|zig|nim|cr|jl|rkt|scm|dart|tcl|sh";
 
     private static final String FILE = "(?<file>[^\\s\"'():]+\\.(?:" + EXTENSIONS + "))";

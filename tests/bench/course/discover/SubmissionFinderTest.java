@@ -190,11 +190,11 @@ class SubmissionFinderTest {
     void aBunProjectRunsOnNodeIfOnlyThatIsInstalled() throws Exception {
         write("package.json", "{}");
         write("bun.lockb", "");
-        Path npx = Shell.program(folder.resolve(".bin/npx"), "");
+        Path node = Shell.program(folder.resolve(".bin/node"), "");
         assertEquals(
-                Optional.of(List.of("npx", "tsx")),
+                Optional.of(List.of("node")),
                 ExecDiagnostics.usualInterpreter(
-                        write("main.ts", ""), Contexts.in(folder).with("PATH", npx.getParent().toString())));
+                        write("main.ts", ""), Contexts.in(folder).with("PATH", node.getParent().toString())));
     }
 
     @Tag("slow")
