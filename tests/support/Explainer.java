@@ -64,7 +64,7 @@ record Explainer(Run run) {
     /** An explanation with this title and trace, which points to these lines. */
     static Explanation madeUp(Finding finding, String title, List<SourceExcerpt> source, Trace trace) {
         Finding located = finding.withStack(source.stream().map(SourceExcerpt::frame).toList());
-        return new Explanation(located, title, List.of(title), List.of(), "", List.of(), source, trace, "");
+        return new Explanation(located, title, List.of(title), List.of(), "", List.of(), source, trace, "", 0);
     }
 
     /** A trace without a trail, Raft tables or a crash. */
@@ -89,7 +89,8 @@ record Explainer(Run run) {
                 List.of(),
                 List.of(),
                 Trace.NONE,
-                "");
+                "",
+                0);
     }
 
     /** The text of each finding of this kind that was noticed during a run. */

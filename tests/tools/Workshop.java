@@ -80,7 +80,7 @@ void watch() throws IOException, InterruptedException {
                 watch.destroy();
             });
     String correct = Files.readString(home.resolve("echo.java"));
-    await(watch, "does not pass");
+    await(watch, "is not started");
     Files.writeString(folder.resolve("echo.java"), correct.replace("request.echo()", "7"));
     await(watch, "got 7 back");
     await(watch, "does not pass");

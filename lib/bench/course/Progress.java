@@ -47,8 +47,13 @@ public record Progress(Map<String, Pass> passed, Map<String, Integer> hints, Str
         hints = hints == null ? new TreeMap<>() : new TreeMap<>(Map.copyOf(hints));
     }
 
+    /** Returns the number of the latest hint that was shown, or 0. */
+    public int hintsSeen(Lesson lesson) {
+        return hints.getOrDefault(lesson.name(), 0);
+    }
+
     public boolean hasSeenAllHints(Lesson lesson) {
-        return hints.getOrDefault(lesson.name(), 0) >= lesson.hints().size();
+        return hintsSeen(lesson) >= lesson.hints().size();
     }
 
     public Progress withHint(String level, int count) {

@@ -26,6 +26,7 @@ import bench.report.explain.ViolationDetail;
 import bench.report.explain.ViolationFindings;
 import bench.report.explain.Wording;
 import bench.report.explain.advice.Facts;
+import bench.report.explain.advice.TimedOutRequests;
 import bench.report.explain.log.Abort;
 import bench.report.explain.log.CrashExplainer;
 import bench.report.explain.log.LastWords;
@@ -42,6 +43,7 @@ import bench.run.result.Advice;
 import bench.run.result.RaftCheck;
 import bench.run.result.RunResult;
 import bench.run.storage.Store;
+import bench.search.swarm.ChaosRuns;
 
 /**
  * Takes the runs of one test from their verdicts to their reports. {@link #explain(RunResult, Occasion)} has all steps,
@@ -128,8 +130,6 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
             List<Finding> findings = new ArrayList<>(Diagnosis.withDeadlock(diagnosed, evidence));
             List<Finding> fallbacks = isReplayed && run.ending().isFailure() ? sim.fallbacks(test) : List.of();
             Facts facts = new Facts(findings, run, recorded, evidence, abort, test, level, fallbacks, isRace);
-            List<String> closingLines = new ArrayList<>(remarks);
-            facts.advice().ifPresent(closingLines::add);
             evidence.note().ifPresent(findings::add);
 
             // A scenario that passes has no finding to trace, but its steps are shown all the same.
@@ -137,10 +137,14 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
             Optional<Traced> pass = showsPass ? tracePassingScenario(run, recorded) : Optional.empty();
             pass.flatMap(Traced::note).ifPresent(findings::add);
 
+            if (isOfficial) {
+                noteOnTimeouts(run, recorded, isReplayed).ifPresent(findings::add);
+            }
+
             // Put everything into words.
             Supplier<SourceFiles> sources = new Lazy<>(() -> SourceFiles.of(test, sim.context()));
             Wording wording = new Wording(recorded, abort, sources, run.test().build());
-            Explanations explanations = wording.explainAll(findings, evidence, closingLines);
+            Explanations explanations = wording.explainAll(findings, evidence, remarks).withAdvice(facts.advice());
 
             boolean showsProfile = isReplayed && (!run.ending().isFailure() || failsByCost);
             Supplier<Profile> profile =
@@ -211,6 +215,21 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
             return true;
         }
         return finding.severity() == Severity.ERROR && finding.kind() != Finding.Kind.MISUSE;
+    }
+
+    /** Returns a note if requests of a valid run have timed out, unless its faults leave a correct node no choice. */
+    private Optional<Finding> noteOnTimeouts(RunResult run, Run recorded, boolean isReplayed) {
+        TestOptions options = run.test();
+        boolean areExpected = options.hasPlan() || options.killsNodes() || ChaosRuns.needsConsensus(options);
+        if (run.ending() != Status.VALID || areExpected) {
+            return Optional.empty();
+        }
+        return TimedOutRequests.noteOn(
+                recorded,
+                note -> {
+                    Tracer tracer = new Tracer(recorded, note, Optional.empty(), List.of());
+                    return isReplayed ? locatorFor(run, recorded).locate(note, tracer::trace).turns() : List.of();
+                });
     }
 
     /** Returns the steps of a scenario that has passed. Empty for any other run, and for a long scenario. */

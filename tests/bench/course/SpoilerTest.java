@@ -1,15 +1,18 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import module java.base;
 
 import bench.base.io.Paragraph;
+import bench.base.io.Resource;
 import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.finding.Finding;
 import bench.report.explain.advice.Advice;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -60,6 +63,16 @@ class SpoilerTest {
         }
     }
 
+    @Test
+    void noFailureSkipsToTheLastHint() {
+        String table = Resource.text("bench/report/explain/advice/advice.txt");
+        List<MatchResult> hints = Pattern.compile("hint (\\d+) at (\\w+)").matcher(table).results().toList();
+        assertFalse(hints.isEmpty());
+        for (MatchResult hint : hints) {
+            assertTrue(Integer.parseInt(hint.group(1)) < Lesson.of(hint.group(2)).hints().size(), hint.group());
+        }
+    }
+
     /** Returns the patterns that a text contains. */
     private static List<String> foundIn(String text, List<String> patterns) {
         String oneLine = text.replaceAll("\\s+", " ");
@@ -75,7 +88,7 @@ class SpoilerTest {
                 Map<String, Object> facts = factsAt(level, columns.length > 2 ? columns[2] : "");
                 for (String code : columns[1].split(" ")) {
                     Finding error = Finding.of(code, Finding.Kind.VIOLATION, Finding.Severity.ERROR);
-                    Advice.on(error, facts).ifPresent(allAdvice::add);
+                    Advice.on(error, facts).map(Advice::line).ifPresent(allAdvice::add);
                 }
             }
         }

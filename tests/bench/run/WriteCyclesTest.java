@@ -74,8 +74,10 @@ class WriteCyclesTest {
     void theAdviceForACycleIsThatOfItsWorkload() {
         RunResult outcome = run(scripts, BUGGY, CHECKED, CROSSING).outcome();
         Finding cycle = RunExplainer.explainViolations(outcome).errors().getFirst().finding();
-        String forRegisters = Advice.on(cycle, Map.of("workload", "txn-rw-register", "plain-test", true)).orElseThrow();
-        String forLists = Advice.on(cycle, Map.of("workload", "txn-list-append", "plain-test", true)).orElseThrow();
+        String forRegisters =
+                Advice.on(cycle, Map.of("workload", "txn-rw-register", "plain-test", true)).orElseThrow().line();
+        String forLists =
+                Advice.on(cycle, Map.of("workload", "txn-list-append", "plain-test", true)).orElseThrow().line();
         assertTrue(forRegisters.contains("maelstrom hint 6b"), forRegisters);
         assertTrue(forLists.contains("maelstrom hint 9"), forLists);
     }

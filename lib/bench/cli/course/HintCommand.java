@@ -11,12 +11,14 @@ import bench.course.Catalogue;
 import bench.course.Lesson;
 import bench.course.Progress;
 import bench.course.ProgressFiles;
+import bench.report.RunSummary;
 import bench.report.StoredRun;
 import bench.report.explain.Explanation;
 import bench.run.storage.Store.StoredCommand;
 import bench.scenario.ScenarioFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom hint}: the next hint for a level, and what the last failing run says about itself. */
@@ -27,6 +29,9 @@ public final class HintCommand extends Subcommand {
             description = "A level such as 3c or broadcast-fault-tolerant.")
     private String level;
 
+    @Option(names = "--earlier", description = "Shows the hints so far, also those that were skipped.")
+    private boolean showsEarlier;
+
     @Override
     public Integer call() throws IOException {
         ProgressFiles progress = Levels.progress(context());
@@ -35,13 +40,27 @@ public final class HintCommand extends Subcommand {
         Optional<Catalogue.Challenge> challenge = level == null ? suggested(latest, failure, progress.read())
                 : Optional.of(Catalogue.require(level));
         HintPrinter printer = new HintPrinter(context());
+        Optional<Lesson> lesson = challenge.map(each -> Lesson.of(each.level(), checkedRaft(each.workload())));
+        if (showsEarlier && lesson.isPresent()) {
+            printer.earlier(lesson.get(), progress.read());
+            return ExitCode.OK;
+        }
         if (failure.isPresent()
                 && (challenge.isEmpty() || challenge.get().workload().equals(latest.get().workload()))) {
             printer.advice(failure.get());
         }
-        Optional<Lesson> lesson = challenge.map(each -> Lesson.of(each.level(), checkedRaft(each.workload())));
-        lesson.ifPresentOrElse(each -> printer.next(each, progress), () -> context().out().println(
-                "No level has the workload " + latest.orElseThrow().workload() + ", so there is no other hint."));
+        if (lesson.isEmpty()) {
+            context().out().println(
+                    "No level has the workload " + latest.orElseThrow().workload() + ", so there is no other hint.");
+            return ExitCode.OK;
+        }
+        String name = lesson.get().level();
+        boolean isOfLevel =
+                failure.isPresent() && new RunSummary(latest.get()).attemptedLevel().equals(Optional.of(name));
+        if (printer.next(lesson.get(), progress, failure.filter(_ -> isOfLevel))) {
+            String command = "maelstrom hint " + name + " --earlier";
+            context().out().println("Your node is past the hints before this one. To read them: " + command);
+        }
         lesson.filter(progress.read()::hasSeenAllHints).ifPresent(printer::pointToSolution);
         return ExitCode.OK;
     }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.cli.print.Page;
 import bench.course.Lesson;
+import bench.course.Progress;
 import bench.course.ProgressFiles;
 import bench.report.explain.Explanation;
 
@@ -20,28 +21,46 @@ public record HintPrinter(Context context) {
     }
 
     /**
-     * Prints the first hint that the user has not seen, and records it as seen. If the user has seen all hints, prints
-     * all of them again.
+     * Prints the first hint that the user has neither seen nor outgrown, and records all up to it as seen. If the user
+     * has seen all hints, prints all of them again.
+     *
+     * @param failure of the user's last test of this level, which may have outgrown some hints
+     * @return whether hints were skipped
      */
-    public void next(Lesson lesson, ProgressFiles progress) {
+    public boolean next(Lesson lesson, ProgressFiles progress, Optional<Explanation> failure) {
         List<String> hints = lesson.hints();
-        int seen = progress.read().hints().getOrDefault(lesson.name(), 0);
-        int nextNumber = seen + 1; // hints are numbered from 1
-
-        if (seen < hints.size()) {
+        int seen = progress.read().hintsSeen(lesson);
+        int firstUseful = lesson.isRaft() ? 0 : failure.map(Explanation::firstHint).orElse(0);
+        int nextNumber = Math.max(seen + 1, firstUseful); // hints are numbered from 1
+        if (nextNumber <= hints.size()) {
             String title =
                     "Hint %d of %d for %s, %s:".formatted(nextNumber, hints.size(), lesson.level(), lesson.title());
-            printSection(title, hints.subList(seen, nextNumber));
+            printSection(title, List.of(hints.get(nextNumber - 1)));
             progress.update(before -> before.withHint(lesson.name(), nextNumber));
         } else {
-            List<String> bullets = hints.stream().map(HintPrinter::asBullet).toList();
-            printSection("All hints for %s, %s:".formatted(lesson.level(), lesson.title()), bullets);
+            printList("All hints", lesson, hints);
         }
 
         boolean hasSeenAll = nextNumber >= hints.size();
         if (hasSeenAll) {
             guidePath(lesson).print(context.out());
         }
+        return nextNumber > seen + 1;
+    }
+
+    /** Prints the hints up to the latest one that the user has seen, also those that were skipped. */
+    public void earlier(Lesson lesson, Progress progress) {
+        int seen = Math.min(progress.hintsSeen(lesson), lesson.hints().size());
+        if (seen == 0) {
+            context.out().println("You have seen no hint for level " + lesson.level() + " yet.");
+        } else {
+            printList("The hints so far", lesson, lesson.hints().subList(0, seen));
+        }
+    }
+
+    private void printList(String title, Lesson lesson, List<String> hints) {
+        List<String> bullets = hints.stream().map(HintPrinter::asBullet).toList();
+        printSection("%s for %s, %s:".formatted(title, lesson.level(), lesson.title()), bullets);
     }
 
     /** Puts a dash before a hint, and aligns the hint's further lines with its first word. */

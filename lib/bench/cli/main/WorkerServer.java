@@ -153,6 +153,10 @@ public final class WorkerServer {
                 warmUp.chooseLevelFor(test.spec());
                 yield test.run(newJobContext(), this::send).toJson();
             }
+            case WarmUp.ForLevel(String level) -> {
+                warmUp.chooseLevel(level);
+                yield "";
+            }
             case ReferenceRun reference -> reference.run(newJobContext().with(ActivityListener.NONE)).toJson();
             case BatchTest test -> test.run(newJobContext(), BuildMemo.NONE, () -> {}).toJson();
             case SeedJob seed -> seedRunner.run(seed);

@@ -113,7 +113,8 @@ public record CostSection(Profile profile) {
                 error.log(),
                 isExceededLimit ? List.of() : error.source(),
                 Trace.NONE,
-                error.repeat());
+                error.repeat(),
+                error.firstHint());
     }
 
     /** Returns the route of a value. The profile has routes only for the median value and for the slowest values. */

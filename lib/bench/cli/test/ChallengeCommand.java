@@ -4,15 +4,12 @@ import static bench.base.UsageException.require;
 
 import module java.base;
 import bench.base.UsageException;
-import bench.base.shell.Arguments;
 import bench.cli.Subcommand;
 import bench.cli.course.Levels;
 import bench.cli.options.Completions;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
-import bench.course.LevelHeader;
 import bench.program.ShellWords;
-import bench.run.TestOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -74,21 +71,8 @@ public final class ChallengeCommand extends Subcommand {
         // Picocli also puts the operands into ARGS. They are LEVEL, and FILE unless --bin names the program.
         int operandCount = flags.bin == null ? 2 : 1;
         List<String> nodeArgs = flags.args.subList(operandCount, flags.args.size());
-        int strayCount = Math.max(0, nodeArgs.size() - typed().args().size());
-        List<String> stray = nodeArgs.subList(0, strayCount);
-
-        List<String> withoutOperands = new ArrayList<>(flags.optionsExcept(Set.of("--bin")));
-        withoutOperands.addAll(stray);
-        if (typed().all().contains("--")) { // it replaces the header's arguments, even if nothing follows it
-            withoutOperands.add("--");
-            withoutOperands.addAll(nodeArgs.subList(strayCount, nodeArgs.size()));
-        }
-
-        LevelHeader header = challenge.headerOf(context(), bin);
-        Arguments ofLevel = challenge.optionsWith(header).with(challenge.requireOption());
-        Arguments asTest = new Arguments(withoutOperands).after(ofLevel.all()).startingWith("--bin", bin);
-        LevelAttempt attempt = new LevelAttempt(challenge, challenge.test().reset(TestOption.SEED), header, flags);
-        return new TestInput(attempt, bin, flags, typed(), stray, asTest);
+        LevelAttempt attempt = LevelAttempt.of(challenge, challenge.headerOf(context(), bin), flags);
+        return attempt.toInput(bin, typed(), nodeArgs);
     }
 
     private Challenge findLevel() {

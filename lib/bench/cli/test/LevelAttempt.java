@@ -1,6 +1,7 @@
 package bench.cli.test;
 
 import module java.base;
+import bench.base.shell.Arguments;
 import bench.course.Catalogue.Challenge;
 import bench.course.LevelHeader;
 import bench.program.ShellWords;
@@ -8,8 +9,8 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 
 /**
- * An attempt at a level with {@code maelstrom challenge}. If the user's options change the level's test, the test still
- * runs, but does not count as a pass of the level.
+ * An attempt at a level. If the user's options change the level's test, the test still runs, but does not count as a
+ * pass of the level.
  *
  * @param official the options of the level's test, without a seed
  * @param header   what the program's header comments add for this level
@@ -17,6 +18,32 @@ import bench.run.TestOptions;
  */
 record LevelAttempt(Challenge challenge, TestOptions official, LevelHeader header, TestFlags typed)
         implements TestInput.Purpose {
+
+    static LevelAttempt of(Challenge challenge, LevelHeader header, TestFlags typed) {
+        return new LevelAttempt(challenge, challenge.test().reset(TestOption.SEED), header, typed);
+    }
+
+    /**
+     * Combines what the user has typed with the level's options, and with what the program's header comments add.
+     *
+     * @param words    all arguments after the name of the command
+     * @param nodeArgs the typed arguments for the nodes: first the stray ones, and then those after {@code --}
+     */
+    TestInput toInput(String bin, Arguments words, List<String> nodeArgs) {
+        int strayCount = Math.max(0, nodeArgs.size() - words.args().size());
+        List<String> stray = nodeArgs.subList(0, strayCount);
+
+        List<String> withoutOperands = new ArrayList<>(typed.optionsExcept(Set.of("--bin")));
+        withoutOperands.addAll(stray);
+        if (words.all().contains("--")) { // it replaces the header's arguments, even if nothing follows it
+            withoutOperands.add("--");
+            withoutOperands.addAll(nodeArgs.subList(strayCount, nodeArgs.size()));
+        }
+
+        Arguments ofLevel = challenge.optionsWith(header).with(challenge.requireOption());
+        Arguments asTest = new Arguments(withoutOperands).after(ofLevel.all()).startingWith("--bin", bin);
+        return new TestInput(this, bin, typed, words, stray, asTest);
+    }
 
     /** Returns the values of the options that the user has not typed. */
     TestOptions defaults() {

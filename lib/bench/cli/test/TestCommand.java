@@ -2,6 +2,9 @@ package bench.cli.test;
 
 import module java.base;
 import bench.cli.Subcommand;
+import bench.cli.course.Levels;
+import bench.cli.course.WorkshopFile;
+import bench.course.Catalogue.Challenge;
 import bench.run.TestOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,7 +21,18 @@ public final class TestCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         String bin = flags.requireBin("test", "Missing required option: '--bin=FILE'", context());
-        return new TestDispatcher(this, new TestInput(new TestInput.Test(), bin, flags, typed())).run();
+        return new TestDispatcher(this, inputFor(bin)).run();
+    }
+
+    /** Returns the input of a plain test, unless that would leave a learner at the level of a starter's header. */
+    private TestInput inputFor(String bin) throws IOException {
+        boolean usesTestLine = !flags.has("--workload") && !flags.isGiven("--scenario");
+        Optional<WorkshopFile> file = usesTestLine ? WorkshopFile.in(bin, context()) : Optional.empty();
+        if (file.isEmpty()) {
+            return new TestInput(new TestInput.Test(), bin, flags, typed());
+        }
+        Challenge level = file.get().currentLevel(Levels.progress(context()).read());
+        return LevelAttempt.of(level, level.headerOf(file.get().path()), flags).toInput(bin, typed(), flags.args);
     }
 
     /** Returns those options of a test line that choose runs, such as {@code --other-runs}, and define no run. */

@@ -13,6 +13,7 @@ import bench.cli.print.PagePrinter.Medium;
 import bench.cli.print.progress.TestUpdate;
 import bench.cli.print.progress.UpdatePrinter;
 import bench.cli.watch.CourseState.Trigger;
+import bench.run.result.Figures;
 import bench.verify.TestResult;
 
 /**
@@ -52,8 +53,9 @@ final class AppendingView implements CourseView {
     }
 
     @Override
-    public boolean redraws() {
-        return false;
+    public void onNotStarted() {
+        updates.clearStatus();
+        new SavePage(state, Medium.CONSOLE).current().print(out);
     }
 
     @Override
@@ -109,6 +111,12 @@ final class AppendingView implements CourseView {
             page.line(Tone.BAD, "✗ %s does not pass level %s yet.".formatted(exercise.fileName(), exercise.level()));
         }
         page.print(out);
+    }
+
+    @Override
+    public void onSolutionMeasured(TestResult ours) {
+        String bytes = Figures.digits(ours.bytesPerOperation());
+        Page.builder().fact("Ours", bytes + " bytes per operation").print(out);
     }
 
     @Override

@@ -20,7 +20,9 @@ import bench.course.Lesson;
 import bench.course.Progress;
 import bench.course.ProgressFiles;
 import bench.course.RunRetention;
+import bench.course.Solution;
 import bench.engine.RunFlag;
+import bench.report.explain.Explanation;
 import bench.run.log.HelperLine;
 import bench.run.storage.Store;
 import bench.verify.TestResult;
@@ -39,6 +41,7 @@ final class CourseSession implements WatchLoop.Session {
             w        the result of the last save; if that is in view, all of its steps
             r        test again, and show all details
             h        the next hint
+            e        the earlier hints, also those that were skipped
             t        the task of this level
             p        what your nodes have printed
             o        open the report in a browser
@@ -119,7 +122,20 @@ final class CourseSession implements WatchLoop.Session {
         loop.watch(state.exercise::filesToWatch);
         updateProgress(before -> before.withLast(challenge.level()));
         showStatement();
-        startTest(Trigger.LEVEL_ENTERED);
+        testUnlessUntouched(Trigger.LEVEL_ENTERED);
+    }
+
+    private void testUnlessUntouched(Trigger trigger) {
+        Exercise exercise = state.exercise;
+        if (!exercise.isUntouched()) {
+            startTest(trigger);
+            return;
+        }
+        levelMenu.close();
+        loop.cancelTasks();
+        state.enterLevel(exercise); // earlier results are of other code
+        view.onNotStarted();
+        loop.submit(() -> runner.prepareFor(exercise.level()), _ -> {});
     }
 
     private void updateProgress(UnaryOperator<Progress> change) {
@@ -140,7 +156,7 @@ final class CourseSession implements WatchLoop.Session {
         } else {
             view.clearAnswers();
             out.println("\n" + out.dim(description));
-            startTest(Trigger.FILE_SAVED);
+            testUnlessUntouched(Trigger.FILE_SAVED);
         }
     }
 
@@ -201,8 +217,11 @@ final class CourseSession implements WatchLoop.Session {
 
         state.endTest(test);
         view.onTestEnded();
-        if (result.isValid() && state.countedBytes() > 0 && view.redraws()) {
-            solutionViewer.measure(tested.lesson().solution(), _ -> {}); // the page of the pass then shows its bytes
+        if (result.isValid() && state.countedBytes() > 0) {
+            Solution solution = tested.lesson().solution();
+            if (!state.referenceResults.containsKey(solution)) {
+                solutionViewer.measure(solution, view::onSolutionMeasured);
+            }
         }
     }
 
@@ -230,6 +249,7 @@ final class CourseSession implements WatchLoop.Session {
         switch (key) {
             case 'r' -> startTest(Trigger.RERUN_KEY);
             case 'h' -> showHint();
+            case 'e' -> showEarlierHints();
             case 'w' -> showAllSteps();
             case 'p' -> showNodeLogs();
             case 't' -> {
@@ -289,16 +309,26 @@ final class CourseSession implements WatchLoop.Session {
     /** Prints advice on the first error of the last test, if that test failed, and then the level's next hint. */
     private void printAdviceAndNextHint() {
         HintPrinter hints = new HintPrinter(context);
-        Optional<TestResult> lastResult = state.lastResult();
-        if (lastResult.isPresent() && !lastResult.get().isValid()) {
-            lastResult.get().findings().errors().stream().findFirst().ifPresent(hints::advice);
-        }
+        Optional<Explanation> failure =
+                state.lastResult()
+                        .filter(result -> !result.isValid())
+                        .flatMap(result -> result.findings().errors().stream().findFirst());
+        failure.ifPresent(hints::advice);
 
-        hints.next(state.exercise.lesson(), progressFiles);
+        boolean hasSkipped = hints.next(state.exercise.lesson(), progressFiles, failure);
+        if (hasSkipped) {
+            out.println("Your node is past the hints before this one. Press e to read them.");
+        }
         state.progress = progressFiles.read();
         if (hasSeenAllHints()) {
             out.println("There are no more hints. Press s for our solution.");
         }
+    }
+
+    private void showEarlierHints() {
+        out.println();
+        new HintPrinter(context).earlier(state.exercise.lesson(), progressFiles.read());
+        view.prompt();
     }
 
     private boolean hasSeenAllHints() {

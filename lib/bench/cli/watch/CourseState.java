@@ -25,6 +25,8 @@ final class CourseState {
 
     /** What is known about the latest save. */
     enum Phase {
+        /** The file is still the starter, so there is nothing to test. */
+        NOT_STARTED,
         TESTING,
         PASSES,
         FAILS,
@@ -73,6 +75,7 @@ final class CourseState {
         exercise = entered;
         lastTest = Optional.empty();
         error = Optional.empty();
+        isTesting = false;
     }
 
     void beginTest(Trigger reason, boolean withDetails) {
@@ -112,6 +115,9 @@ final class CourseState {
         }
         if (error.isPresent()) {
             return Phase.UNTESTABLE;
+        }
+        if (lastTest.isEmpty()) {
+            return Phase.NOT_STARTED;
         }
         TestResult result = lastResult().orElseThrow();
         if (result.isValid()) {

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.term.Screen;
 import bench.cli.print.progress.TestUpdate;
+import bench.verify.TestResult;
 
 /**
  * The user interface of {@code maelstrom watch}. {@link ScreenView} takes over the whole terminal, and
@@ -17,8 +18,8 @@ interface CourseView extends AutoCloseable {
     /** Returns the context to which answers are printed. */
     Context context();
 
-    /** Whether the view draws the {@link CourseState} again after every event, and so can add to a result later. */
-    boolean redraws();
+    /** Is called in place of a level's first test, if its file is still the starter. */
+    void onNotStarted();
 
     /** Is called when the state says that a test begins. */
     void onTestBegan();
@@ -28,6 +29,9 @@ interface CourseView extends AutoCloseable {
 
     /** Is called when the state has the result of the test, or the reason why the file could not be tested. */
     void onTestEnded();
+
+    /** Is called after a pass, when the state has the result of our solution, too. */
+    default void onSolutionMeasured(TestResult ours) {}
 
     void show(Screen.Page page);
 

@@ -9,6 +9,8 @@ import bench.cli.course.WorkshopFolder;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.Lesson;
+import bench.course.Starter;
+import bench.course.WorkloadPage;
 import bench.engine.RunFlag;
 import bench.program.BinParser;
 import bench.program.BuildException;
@@ -71,6 +73,15 @@ record Exercise(Context context, Challenge challenge, String fileName) {
 
     Path file() {
         return context.absoluteFolder().resolve(fileName);
+    }
+
+    /** Whether the file is still the level's starter, in which a test could only find a TODO. */
+    boolean isUntouched() {
+        try {
+            return Starter.isUntouched(file(), WorkloadPage.of(challenge.workload()).orElseThrow());
+        } catch (IOException | LenientText.Unreadable e) {
+            return false; // the file's test reports the error
+        }
     }
 
     /** Returns the level's lesson: the one for Raft if a comment in the file currently asks for Raft's checks. */

@@ -40,6 +40,10 @@ record SavePage(CourseState state, Medium medium) {
 
     /** Returns the page of the latest save, whether or not its test has ended. It names the keys that lead on. */
     Page current() {
+        if (state.phase() == Phase.NOT_STARTED) {
+            String format = "Level %s is not started. Edit %s. Each save tests it.";
+            return Page.builder().line(format.formatted(state.exercise.level(), state.exercise.fileName())).build();
+        }
         if (!state.isTesting) {
             return outcome(offerKeys());
         }
@@ -151,17 +155,16 @@ record SavePage(CourseState state, Medium medium) {
         addComparisonWithEarlierLevels(page);
         page.add(changes());
 
-        findRaftNote(findings).ifPresent(note -> page.note(note.title()));
+        findings.ranked().stream().filter(SavePage::qualifiesPass).forEach(note -> page.note(note.title()));
         page.unchecked(BriefFindings.of(findings)).fallbacks(findings);
         page.gap().fact("Question", lesson.closingQuestion());
         return page.add(new HintPrinter(exercise.context()).guidePath(lesson)).build();
     }
 
-    /** Returns the note on how much {@code --invariants raft} was able to check, if the test has that option. */
-    private static Optional<Explanation> findRaftNote(Explanations findings) {
-        return findings.ranked().stream()
-                .filter(note -> note.finding().is(Code.RAFT_RULES_HELD) || note.finding().is(Code.RAFT_ON_ONE_NODE))
-                .findFirst();
+    /** Whether a pass shows this note: on requests that timed out, or on what {@code --invariants raft} has checked. */
+    private static boolean qualifiesPass(Explanation note) {
+        return Stream.of(Code.REQUESTS_TIMED_OUT, Code.RAFT_RULES_HELD, Code.RAFT_ON_ONE_NODE)
+                .anyMatch(note.finding()::is);
     }
 
     /**

@@ -59,8 +59,8 @@ final class ScreenView implements CourseView {
     }
 
     @Override
-    public boolean redraws() {
-        return true;
+    public void onNotStarted() {
+        showsAllSteps = false;
     }
 
     @Override
@@ -80,8 +80,10 @@ final class ScreenView implements CourseView {
         } else if (state.trigger == Trigger.LEVEL_ENTERED && screen.isAtTop()) {
             // If a level passes as soon as it is entered, say so above its statement, unless the user has scrolled
             // down.
-            Page pass = Page.builder().add(new SavePage(state, Medium.SCREEN).current()).gap().build();
-            chosenPage = chosenPage.map(onScreen(pass)::then);
+            // The page is made anew for each drawing, because the bytes of our solution are measured later.
+            SavePage save = new SavePage(state, Medium.SCREEN);
+            Screen.Page pass = out -> onScreen(Page.builder().add(save.current()).gap().build()).print(out);
+            chosenPage = chosenPage.map(pass::then);
         }
     }
 
@@ -164,8 +166,8 @@ final class ScreenView implements CourseView {
     /** Returns the top bar. The count of passed levels is left out if the line would be too long. */
     private String topBar() {
         String status = describeState();
-        if (loop.hasTask()) {
-            // The only task besides a test of the user's file is a run of our solution.
+        if (loop.hasTask() && state.phase() != Phase.NOT_STARTED) {
+            // After the first save, the only task besides a test of the user's file is a run of our solution.
             String otherTask = state.phase() == Phase.TESTING ? "" : "running our solution │ ";
             status = loop.secondsOfTask() + " s │ " + otherTask + status;
         }
@@ -214,6 +216,7 @@ final class ScreenView implements CourseView {
     private String describeState() {
         String file = state.exercise.fileName();
         return switch (state.phase()) {
+            case NOT_STARTED -> "not started: edit " + file + " and save";
             case TESTING -> state.status;
             case PASSES -> "✓ " + file + " passes";
             case FAILS -> "✗ " + file + " fails" + remarkOnFailure();

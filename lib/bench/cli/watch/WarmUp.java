@@ -8,6 +8,7 @@ import bench.base.term.TerminalStream;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.engine.EngineKind;
+import bench.search.pool.WorkerMessage;
 import bench.verify.TestListener;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
@@ -35,6 +36,9 @@ public final class WarmUp {
     /** The level to warm up for. Empty before the first test, and if no level has that test's workload. */
     private Optional<Challenge> expectedLevel = Optional.empty();
 
+    /** A job that only chooses the level. The learner has not begun it yet, and the first save should be quick, too. */
+    public record ForLevel(String level) implements WorkerMessage.Job {}
+
     public WarmUp(Context process) {
         TerminalStream discarded = process.out().redirectedTo(OutputStream.nullOutputStream());
         this.context = process.withStdoutAndStderr(discarded).with(ActivityListener.NONE);
@@ -47,6 +51,10 @@ public final class WarmUp {
     public void chooseLevelFor(TestSpec spec) {
         Optional<Challenge> ownLevel = spec.level().flatMap(Catalogue::named);
         expectedLevel = ownLevel.or(() -> firstLevelOf(spec.options().workload()));
+    }
+
+    public void chooseLevel(String level) {
+        expectedLevel = Catalogue.named(level);
     }
 
     private static Optional<Challenge> firstLevelOf(String workload) {

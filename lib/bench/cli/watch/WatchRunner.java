@@ -52,6 +52,14 @@ public final class WatchRunner implements AutoCloseable {
         return FinishedTest.fromJson(worker.run(job, Worker.NO_TIMEOUT));
     }
 
+    /** Starts the worker, which then warms up for a level until it gets a test. */
+    Void prepareFor(String level) throws IOException, InterruptedException {
+        if (!context.isDebugged()) {
+            worker.run(new WarmUp.ForLevel(level), Worker.NO_TIMEOUT);
+        }
+        return null;
+    }
+
     /** Runs one of this project's solutions, and returns its result. */
     TestResult measureSolution(Solution solution) throws IOException, InterruptedException {
         ReferenceRun job = new ReferenceRun(solution);

@@ -119,7 +119,7 @@ public final class ParityCheck implements AutoCloseable {
      */
     public Optional<ProcessDifference> compareHangingNode() {
         Comparison first = oneNode.getFirst();
-        try (var _ = context.activities().begin("trying the node as a process")) {
+        try (var _ = context.activities().begin("starting your program on its own")) {
             if (!first.hasResult()) {
                 boolean processCompletes = first.startFirstProcess().awaitPromptCompletion();
                 if (!processCompletes) {
@@ -214,7 +214,7 @@ public final class ParityCheck implements AutoCloseable {
         /** Returns the difference, and first makes the trials if it is not known yet. */
         Optional<ProcessDifference> compareUnlessKnown() {
             if (!hasResult()) {
-                try (var _ = context.activities().begin("comparing the node with a process")) {
+                try (var _ = context.activities().begin("checking that your program also works on its own")) {
                     result = Optional.of(new ParityCache.Result(compareAndStore()));
                 }
             }

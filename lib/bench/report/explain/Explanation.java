@@ -4,6 +4,7 @@ import module java.base;
 
 import bench.base.text.Printable;
 import bench.finding.Finding;
+import bench.report.explain.advice.Advice;
 import bench.report.explain.trace.Trace;
 
 /**
@@ -17,6 +18,7 @@ import bench.report.explain.trace.Trace;
  * @param source the lines of the user's program that the finding points to
  * @param trace  the steps that led to the finding. Only the first finding of a run has any
  * @param repeat the command that repeats the finding's run, if the test does not show that run; otherwise empty
+ * @param firstHint the number of the first hint of the test's level that can still help; 0 if that is not known
  */
 public record Explanation(
         Finding finding,
@@ -27,7 +29,8 @@ public record Explanation(
         List<String> log,
         List<SourceExcerpt> source,
         Trace trace,
-        String repeat) {
+        String repeat,
+        int firstHint) {
 
     /** What an explanation says of its finding, apart from the trace and the source lines. */
     public record Sentences(String label, List<String> text, List<String> hint, String value, List<String> log) {
@@ -49,18 +52,25 @@ public record Explanation(
                 sentences.log,
                 /* source= */ List.of(),
                 Trace.NONE,
-                /* repeat= */ "");
+                /* repeat= */ "",
+                /* firstHint= */ 0);
     }
 
     /** Returns the same explanation for another finding, such as one with a lower severity. */
     Explanation about(Finding other) {
-        return new Explanation(other, label, text, hint, value, log, source, trace, repeat);
+        return new Explanation(other, label, text, hint, value, log, source, trace, repeat, firstHint);
     }
 
     /** Returns this explanation for a test that does not show the finding's run. The command repeats that run. */
     public Explanation shownBy(String command) {
         Finding withoutEvidence = finding.withEvidence(List.of(), List.of()); // only a stored run can resolve that
-        return new Explanation(withoutEvidence, label, text, hint, value, log, source, trace, command);
+        return new Explanation(withoutEvidence, label, text, hint, value, log, source, trace, command, firstHint);
+    }
+
+    /** Returns this explanation with advice as its last line. */
+    Explanation with(Advice advice) {
+        List<String> all = Stream.concat(text.stream(), Stream.of(advice.line())).toList();
+        return new Explanation(finding, label, all, hint, value, log, source, trace, repeat, advice.firstHint());
     }
 
     /** Returns the first line of the text, which says what is wrong. */

@@ -122,6 +122,9 @@ public final class ExplanationFile {
         putUnlessEmpty(map, "repeat", explanation.repeat());
         putUnlessEmpty(map, "nodes", finding.nodes());
         finding.nanos().ifPresent(nanos -> map.put(Keyword.of("nanos"), nanos));
+        if (explanation.firstHint() > 0) {
+            map.put(Keyword.of("first-hint"), (long) explanation.firstHint());
+        }
         if (!explanation.trace().steps().isEmpty()) {
             map.put(Keyword.of("trace"), Json.read(TraceMapper.JSON.valueToTree(explanation.trace())));
         }
@@ -154,7 +157,8 @@ public final class ExplanationFile {
                 map.list("log", String.class),
                 source,
                 readTrace(map),
-                map.get("repeat", String.class).orElse(""));
+                map.get("repeat", String.class).orElse(""),
+                map.get("first-hint", Long.class).orElse(0L).intValue());
     }
 
     /** Reads the stored part of a finding. Its detail and its text values are not stored. */

@@ -4,6 +4,7 @@ import module java.base;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Finding.Severity;
+import bench.report.explain.advice.Advice;
 import bench.report.explain.trace.Trace;
 
 /**
@@ -61,6 +62,13 @@ public record Explanations(List<Explanation> ranked) {
     /** Returns the notes that are not {@link #remarksOnFirstError}. */
     public List<Explanation> otherNotes() {
         return select(finding -> finding.severity() == Severity.NOTE && !finding.is(Code.BEYOND_FLY_IO));
+    }
+
+    /** Returns these explanations with the advice, if there is any, at the end of the first. */
+    public Explanations withAdvice(Optional<Advice> advice) {
+        List<Explanation> all = new ArrayList<>(ranked);
+        advice.ifPresent(present -> all.set(0, all.getFirst().with(present)));
+        return new Explanations(List.copyOf(all));
     }
 
     /** Returns the first explanation that has a trace. */

@@ -1,6 +1,7 @@
 package bench.report.explain;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.check.Anomaly;
 import bench.check.Violation;
 import bench.finding.Code;
@@ -95,7 +96,8 @@ public record Wording(Run run, Optional<Abort> abort, Supplier<SourceFiles> sour
                 sentences.log(),
                 List.copyOf(source),
                 evidence.trace(),
-                /* repeat= */ "");
+                /* repeat= */ "",
+                /* firstHint= */ 0);
     }
 
     /** Quotes the line to which a finding itself points, such as the user's innermost line in a logged stack trace. */
@@ -116,9 +118,14 @@ public record Wording(Run run, Optional<Abort> abort, Supplier<SourceFiles> sour
             return List.of();
         }
         String[] fileAndLine = failed.get().values().getFirst().toString().split(":");
-        Path file = workload.get().sources().resolve(fileAndLine[0]);
-        Frame place = new Frame(file.toString(), Integer.parseInt(fileAndLine[1]));
-        return new SourceFiles(List.of(file), file.getParent()).quoteInnermost("The check is at %s.", List.of(place));
+        Path folder = workload.get().sources();
+        List<Path> files = FileTree.filesBelow(folder, Integer.MAX_VALUE, _ -> true).toList();
+        List<Frame> places =
+                files.stream()
+                        .filter(file -> file.endsWith(fileAndLine[0]))
+                        .map(file -> new Frame(file.toString(), Integer.parseInt(fileAndLine[1])))
+                        .toList();
+        return new SourceFiles(files, folder).quoteInnermost("The check is at %s.", places);
     }
 
     private static List<Frame> framesOf(List<SourceExcerpt> excerpts) {

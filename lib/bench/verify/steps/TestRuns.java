@@ -200,7 +200,7 @@ public final class TestRuns {
             prepareFor(engine, request);
         }
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers");
-                var _ = context.activities().begin("running the quiet run")) {
+                var _ = context.activities().begin("sending one request at a time")) {
             RunResult run = engine.run(request, scratch.path(), (_, event) -> watchForStart(event));
             reportFallbacks(engine, request);
             RunReport report = explainer.explainWithoutReplay(run);

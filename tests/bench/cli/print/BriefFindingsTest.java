@@ -37,7 +37,8 @@ class BriefFindingsTest {
                         List.of(),
                         List.of(),
                         Trace.NONE,
-                        "");
+                        "",
+                        0);
         Explanations brief = BriefFindings.of(new Explanations(List.of(explanation)));
         assertEquals(isShown, brief.ranked().contains(explanation));
     }

@@ -31,7 +31,7 @@ class WatchCommandTest {
         Path foreignRun = Store.create(folder, "echo").folder();
         try (Terminal terminal = Terminal.open(folder)) {
             terminal.type("sh -c 'trap : INT; ./maelstrom watch; echo ended with $?'");
-            terminal.await("✗ echo.java fails");
+            terminal.await("not started");
             terminal.press("s");
             terminal.await("Pass level 1 first");
             terminal.press("h");
@@ -41,7 +41,7 @@ class WatchCommandTest {
                     file,
                     correct.replace(
                             "new EchoOk(request.echo())", "{ while (true) { Arrays.sort(new int[100_000]); } }"));
-            terminal.await("quiet run");
+            terminal.await("one request at a time");
             Files.writeString(
                     file,
                     correct.replace(
@@ -61,6 +61,8 @@ class WatchCommandTest {
             terminal.press("s");
             assertTrue(terminal.await("yours     ours").contains("new EchoOk(request.echo())"));
             terminal.press("c");
+            terminal.await("not started");
+            terminal.press("r");
             terminal.await("✗ echo.java fails now; an earlier save passed");
             terminal.press("n");
             terminal.await("Level 2 │ 1/14 done");
@@ -92,7 +94,7 @@ class WatchCommandTest {
     @Test
     void aSavedFileOfAnotherLevelShowsTheWayThere() throws IOException {
         try (Terminal terminal = watch("echo.java", "./maelstrom watch")) {
-            terminal.await("✗ echo.java fails");
+            terminal.await("not started");
             saveExample("one_set");
             terminal.await("broadcast.java belongs to level 3a");
             terminal.type("l3a");
@@ -214,7 +216,7 @@ class WatchCommandTest {
     @Test
     void aFailureScrollsIsRedrawnAndStaysAfterCtrlC() throws IOException {
         try (Terminal terminal = watch("broadcast.java", "./maelstrom watch 3c")) {
-            assertShows(terminal, "edit it and save", "Level 3c, Broadcast", "In Java:");
+            assertShows(terminal, "not started", "Level 3c, Broadcast", "In Java:");
             saveExample("flooding");
             terminal.await("is lost");
             List<String> rows = terminal.await("fails\n").lines().toList();
@@ -257,7 +259,7 @@ class WatchCommandTest {
                                 "new EchoOk(request.echo())",
                                 "{\n" + manyChanges + "return new EchoOk(counts.size() < 200 ? request.echo() : 0); }");
         try (Terminal terminal = watch("echo.java", "./maelstrom watch 1")) {
-            terminal.await("edit it and save");
+            terminal.await("not started");
             Files.writeString(folder.resolve("echo.java"), wrong);
             List<String> rows = terminal.await("⇒ ok 0").lines().toList();
             assertTrue(rows.get(1).matches("✗ .*got 0 back.*"), rows::toString);
@@ -278,7 +280,7 @@ class WatchCommandTest {
     void aLimitShowsDuringTheSearchAndASaveEndsThat() throws IOException {
         String withWholeSearch = "MAELSTROM_OTHER_RUNS= ./maelstrom watch 3e";
         try (Terminal terminal = watch("broadcast.java", withWholeSearch)) {
-            terminal.await("edit it and save");
+            terminal.await("not started");
             saveSlowHub();
             assertShows(terminal, "a limit is exceeded; searching", "the limit is 1000 ms");
             saveExample("hub");
@@ -305,7 +307,7 @@ class WatchCommandTest {
     @Test
     void aRunThatIsStoppedAtItsLimitShowsItsProfileAndADirection() throws IOException {
         try (Terminal terminal = watch("broadcast.java", "./maelstrom watch 3e")) {
-            terminal.await("edit it and save");
+            terminal.await("not started");
             saveExample("retry");
             assertShows(terminal, "Next: Count the messages", "The run was stopped", "bytes/op", "q quit");
         }
@@ -330,7 +332,7 @@ class WatchCommandTest {
     @Test
     void keysNeedNoEnterAfterAStopFromOutside() throws IOException {
         try (Terminal terminal = watch("echo.java", "./maelstrom watch")) {
-            terminal.await("edit it and save");
+            terminal.await("not started");
             terminal.signal("TSTP");
             terminal.await("Stopped");
             assertFalse(terminal.isTaken());
@@ -352,7 +354,7 @@ class WatchCommandTest {
     @Test
     void aProgramsTextCannotMoveTheCursor() throws IOException {
         try (Terminal terminal = watch("echo.java", "./maelstrom watch")) {
-            terminal.await("edit it and save");
+            terminal.await("not started");
             Path file = folder.resolve("echo.java");
             String starter = Files.readString(file);
             for (String statement : List.of("throw new Error(\"%sthrown\");", "no such code // %scompiled")) {
@@ -370,7 +372,10 @@ class WatchCommandTest {
     void otherwiseOutputIsAppendedAndAFailingSaveDoesNotSayPassed(String command) throws IOException {
         MaelstromCommand.run(folder, "challenge", "1", Shell.home().resolve("echo.java").toString(), "--seed", "1");
         try (Terminal terminal = watch("echo.java", command)) {
-            assertShows(terminal, "q quit", "does not pass level 1 yet", "This save fails; an earlier one passed.");
+            assertShows(terminal, "q quit", "Level 1 is not started");
+            Path file = folder.resolve("echo.java");
+            Files.writeString(file, Files.readString(file).replace("throw todo();", "return new EchoOk(null);"));
+            assertShows(terminal, "This save fails; an earlier one passed.", "does not pass level 1 yet");
             assertFalse(terminal.isTaken());
             terminal.press("l");
             terminal.await("~ 1   Echo (passed without a search)");

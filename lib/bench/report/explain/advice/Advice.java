@@ -6,8 +6,17 @@ import bench.base.io.Paragraph;
 import bench.finding.Finding;
 import bench.report.explain.FindingText;
 
-/** The table {@code advice.txt}: facts go in, and the sentences of the first matching row come out. */
-public final class Advice {
+/**
+ * What to try after a failure, from the first matching row of {@code advice.txt}.
+ *
+ * @param line      begins with "Next:"
+ * @param firstHint the number of the first hint of the test's level that can still help; 0 if the row names none
+ */
+public record Advice(String line, int firstHint) {
+    /** Begins the line of a row that names hints, such as {@code > hint 2 at 4, hint 4 at 5b}. */
+    private static final String HINTS_PREFIX = "> ";
+
+    private static final Pattern HINT_AT_LEVEL = Pattern.compile("hint (?<number>\\d+) at (?<level>\\w+)");
 
     /**
      * Says to which failures a row applies. The heading {@code 3c 3d | lost | dropped} has two levels, one code of a
@@ -48,15 +57,25 @@ public final class Advice {
         }
     }
 
-    private Advice() {}
-
-    /** Returns the line that says what to try after an error with these {@link Facts}, if any row matches. */
-    public static Optional<String> on(Finding error, Map<String, Object> facts) {
+    /** Returns the advice after an error with these {@link Facts}, if any row matches. */
+    public static Optional<Advice> on(Finding error, Map<String, Object> facts) {
         for (Paragraph row : Paragraph.read("bench/report/explain/advice/advice.txt")) {
             if (row.headings().stream().map(Heading::parse).anyMatch(each -> each.matches(error.code(), facts))) {
-                return Optional.of("Next: " + String.join(" ", new FindingText(error, facts).fill(row.body())));
+                List<String> lines = row.body().stream().filter(line -> !line.startsWith(HINTS_PREFIX)).toList();
+                String text = String.join(" ", new FindingText(error, facts).fill(lines));
+                return Optional.of(new Advice("Next: " + text, firstHintOf(row, facts.get("level"))));
             }
         }
         return Optional.empty();
+    }
+
+    private static int firstHintOf(Paragraph row, Object level) {
+        return row.body().stream()
+                .filter(line -> line.startsWith(HINTS_PREFIX))
+                .flatMap(line -> HINT_AT_LEVEL.matcher(line).results())
+                .filter(hint -> hint.group("level").equals(level))
+                .mapToInt(hint -> Integer.parseInt(hint.group("number")))
+                .findFirst()
+                .orElse(0);
     }
 }

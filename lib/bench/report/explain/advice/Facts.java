@@ -78,8 +78,8 @@ public record Facts(
         }
     }
 
-    /** Returns the line that says what to try next, if the run has an error for which the table has a row. */
-    public Optional<String> advice() {
+    /** Returns what to try next, if the run has an error for which the table has a row. */
+    public Optional<Advice> advice() {
         Optional<Finding> error = findings.stream().findFirst().filter(first -> first.severity() == Severity.ERROR);
         return error.flatMap(first -> Advice.on(first, collect(first)));
     }

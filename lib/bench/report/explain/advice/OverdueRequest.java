@@ -3,6 +3,7 @@ package bench.report.explain.advice;
 import module java.base;
 
 import bench.engine.replay.Turn;
+import bench.finding.Frame;
 import bench.history.Cause;
 import bench.history.Op;
 import bench.node.stack.Wait;
@@ -53,6 +54,23 @@ record OverdueRequest(RunIndex index, LinkedMessage request, long failureNanos) 
      * task of {@code node.after(0, …)} as a part of the handler that started it. The turns of a replay keep them apart.
      */
     Optional<String> awaitedPeer(List<Turn> turns) {
+        List<Turn> lastTurns = lastTurnsOfTasks(turns);
+        return lastTurns.stream().findFirst().flatMap(handler -> peerAwaitedAfter(handler, lastTurns));
+    }
+
+    /** Returns the line at which the handler was waiting, or else the last line that it is known to have run. */
+    Optional<Frame> lastLine(List<Turn> turns) {
+        return lastTurnsOfTasks(turns).stream()
+                .limit(1)
+                .flatMap(handler ->
+                        Stream.concat(
+                                handler.waitsFor().stream().flatMap(wait -> wait.stack().stream()),
+                                handler.lines().reversed().stream()))
+                .findFirst();
+    }
+
+    /** Returns the last turn before the failure of the request's handler, and then of each task that it has started. */
+    private List<Turn> lastTurnsOfTasks(List<Turn> turns) {
         Cause arrival = new Cause.Arrival(request.id());
         SequencedMap<Long, Turn> lastTurnsByTask = new LinkedHashMap<>();
         for (Turn turn : turns) {
@@ -60,9 +78,7 @@ record OverdueRequest(RunIndex index, LinkedMessage request, long failureNanos) 
                 lastTurnsByTask.put(turn.task().number(), turn);
             }
         }
-        // The handler runs before any task that it starts.
-        Optional<Turn> handler = lastTurnsByTask.values().stream().findFirst();
-        return handler.flatMap(turn -> peerAwaitedAfter(turn, lastTurnsByTask.values()));
+        return List.copyOf(lastTurnsByTask.values());
     }
 
     private Optional<String> peerAwaitedAfter(Turn turn, Collection<Turn> lastTurns) {

@@ -381,7 +381,7 @@ class AdviceTest {
     @Test
     void aFailureThatOnlyAProcessHasIsToldAboutEqualsFirst() throws Exception {
         Finding error = Finding.of("duplicate-id", Finding.Kind.VIOLATION, Finding.Severity.ERROR);
-        Optional<String> advice = Advice.on(error, Map.of("level", "2", "only-as-process", true));
+        Optional<String> advice = Advice.on(error, Map.of("level", "2", "only-as-process", true)).map(Advice::line);
         assertTrue(advice.orElse("").contains("use equals"), advice::toString);
     }
 
@@ -411,7 +411,7 @@ class AdviceTest {
     @CsvSource({"3c, lost", "6b, diverged-replicas"})
     void aLossThatWasRepairedIsNotBlamed(String level, String code) {
         Finding error = Finding.of(code, Finding.Kind.VIOLATION, Finding.Severity.ERROR);
-        String advice = Advice.on(error, Map.of("level", level, "dropped", true, "arrived", true)).orElseThrow();
+        String advice = Advice.on(error, Map.of("level", level, "dropped", true, "arrived", true)).orElseThrow().line();
         assertTrue(advice.contains("has reached the node that lacks it"), advice);
     }
 
@@ -424,8 +424,9 @@ class AdviceTest {
     @Test
     void onlyAScriptOnTheHelperIsToldAboutItsMethods() {
         Finding error = Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR);
-        String toScript = Advice.on(error, Map.of("level", "3b", "not-sent", true, "helper", true)).orElseThrow();
-        String toOthers = Advice.on(error, Map.of("level", "3b", "not-sent", true)).orElseThrow();
+        String toScript =
+                Advice.on(error, Map.of("level", "3b", "not-sent", true, "helper", true)).orElseThrow().line();
+        String toOthers = Advice.on(error, Map.of("level", "3b", "not-sent", true)).orElseThrow().line();
         assertTrue(toScript.contains("node.every"), toScript);
         assertFalse(toOthers.contains("node."), toOthers);
     }
