@@ -11,9 +11,6 @@ public final class Children {
     /** What the marks of all children of this process contain. */
     private static final String BENCH = UUID.randomUUID().toString();
 
-    /** What they begin with: the id of the outermost bench, which thus also finds the nodes of its workers. */
-    private static final String ROOT = System.getenv().getOrDefault(MARK, BENCH).split(" ")[0];
-
     /** A child that forks on and on can start new processes while the old ones are killed. */
     private static final int MOST_ROUNDS = 100;
 
@@ -81,7 +78,9 @@ public final class Children {
 
     /** Starts a process. Kill or await it, even if it ends by itself: it may leave others behind. */
     public static Process start(ProcessBuilder builder) throws IOException {
-        String mark = ROOT + " " + BENCH + " " + UUID.randomUUID();
+        // A mark begins with the id of the outermost bench, which thus also finds the nodes of its workers.
+        String root = builder.environment().getOrDefault(MARK, BENCH).split(" ")[0];
+        String mark = root + " " + BENCH + " " + UUID.randomUUID();
         builder.environment().put(MARK, mark);
         STARTS.lock();
         try {

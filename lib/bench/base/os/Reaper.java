@@ -32,7 +32,8 @@ final class Reaper {
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of("-cp", classPath().toString(), Reaper.class.getName(), mark));
 
-        ProcessBuilder builder = new ProcessBuilder(Children.inOwnSession(command, System.getenv()));
+        ProcessBuilder builder = new ProcessBuilder();
+        builder.command(Children.inOwnSession(command, builder.environment()));
         builder.environment().keySet().removeIf(name -> name.contains("JAVA") || name.equals(Children.MARK));
         builder.directory(new File("/"));
         builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD);
