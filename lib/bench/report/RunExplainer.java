@@ -7,6 +7,7 @@ import bench.base.os.BackgroundTask;
 import bench.check.KeyAccess;
 import bench.check.Status;
 import bench.check.Violation;
+import bench.check.liveness.Coordination;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.finding.Code;
@@ -43,7 +44,6 @@ import bench.run.result.Advice;
 import bench.run.result.RaftCheck;
 import bench.run.result.RunResult;
 import bench.run.storage.Store;
-import bench.search.swarm.ChaosRuns;
 
 /**
  * Takes the runs of one test from their verdicts to their reports. {@link #explain(RunResult, Occasion)} has all steps,
@@ -220,7 +220,9 @@ public record RunExplainer(SimEngine sim, Request test, Optional<String> level) 
     /** Returns a note if requests of a valid run have timed out, unless its faults leave a correct node no choice. */
     private Optional<Finding> noteOnTimeouts(RunResult run, Run recorded, boolean isReplayed) {
         TestOptions options = run.test();
-        boolean areExpected = options.hasPlan() || options.killsNodes() || ChaosRuns.needsConsensus(options);
+        boolean mayLackMajority =
+                !options.nemesis().isEmpty() && options.newWorkload().coordination() == Coordination.CONSENSUS;
+        boolean areExpected = options.hasPlan() || options.killsNodes() || mayLackMajority;
         if (run.ending() != Status.VALID || areExpected) {
             return Optional.empty();
         }

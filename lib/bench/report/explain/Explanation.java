@@ -4,7 +4,6 @@ import module java.base;
 
 import bench.base.text.Printable;
 import bench.finding.Finding;
-import bench.report.explain.advice.Advice;
 import bench.report.explain.trace.Trace;
 
 /**
@@ -67,10 +66,10 @@ public record Explanation(
         return new Explanation(withoutEvidence, label, text, hint, value, log, source, trace, command, firstHint);
     }
 
-    /** Returns this explanation with advice as its last line. */
-    Explanation with(Advice advice) {
-        List<String> all = Stream.concat(text.stream(), Stream.of(advice.line())).toList();
-        return new Explanation(finding, label, all, hint, value, log, source, trace, repeat, advice.firstHint());
+    /** Returns this explanation with advice as its last line, and with the hint that follows from that advice. */
+    Explanation withAdvice(String line, int hintNumber) {
+        List<String> all = Stream.concat(text.stream(), Stream.of(line)).toList();
+        return new Explanation(finding, label, all, hint, value, log, source, trace, repeat, hintNumber);
     }
 
     /** Returns the first line of the text, which says what is wrong. */

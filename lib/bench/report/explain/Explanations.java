@@ -67,7 +67,7 @@ public record Explanations(List<Explanation> ranked) {
     /** Returns these explanations with the advice, if there is any, at the end of the first. */
     public Explanations withAdvice(Optional<Advice> advice) {
         List<Explanation> all = new ArrayList<>(ranked);
-        advice.ifPresent(present -> all.set(0, all.getFirst().with(present)));
+        advice.ifPresent(present -> all.set(0, all.getFirst().withAdvice(present.line(), present.firstHint())));
         return new Explanations(List.copyOf(all));
     }
 
